@@ -58,15 +58,16 @@ say "1/4 Debian $suite for $arch, $(tr , '\n' <<<"$packages" | wc -l) packages a
 started=$SECONDS
 # Documentation and translations are a third of the files, and nothing in a guest reads them. The initrd needs no udev either:
 # its modules are listed in root/etc/initramfs-tools/modules, and devtmpfs makes the device node of the only disk.
-setsid mmdebstrap --quiet --variant=apt --architectures="$arch" --include="$packages" \
+# The hooks are shell text, so paths reach them as variables: a path may hold a quote.
+RECIPE=$here TOOLS=$tools setsid mmdebstrap --quiet --variant=apt --architectures="$arch" --include="$packages" \
     --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/doc/*' \
     --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/info/*' \
     --dpkgopt='path-exclude=/usr/share/initramfs-tools/*/udev' \
     --aptopt='Acquire::Languages "none"' \
     --essential-hook='mkdir -p "$1/etc/postgresql-common" && echo "create_main_cluster = false" >"$1/etc/postgresql-common/createcluster.conf"' \
-    --customize-hook="tar -C '$here/root' --owner=0 --group=0 --mode=u=rwX,go=rX -c . | tar -C \"\$1\" -x" \
-    --customize-hook="install -m 755 '$tools/bao' \"\$1/usr/local/bin/bao\"" \
-    --customize-hook="chroot \"\$1\" sh -eu -s <'$here/customize.sh'" \
+    --customize-hook='tar -C "$RECIPE/root" --owner=0 --group=0 --mode=u=rwX,go=rX -c . | tar -C "$1" -x' \
+    --customize-hook='install -m 755 "$TOOLS/bao" "$1/usr/local/bin/bao"' \
+    --customize-hook='chroot "$1" sh -eu -s <"$RECIPE/customize.sh"' \
     "$suite" "$work/tree" "${sources[@]}" >&2 &
 # mmdebstrap runs in the background and in its own session: a signal to this script then interrupts `wait` at once, and `clean`
 # kills mmdebstrap with all its child processes.
