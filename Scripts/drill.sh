@@ -37,14 +37,16 @@ if [ "${STALE:-}" = 1 ]; then
     [ -n "$stale" ] || { printf 'drill: no drill is stale, so none is run\n'; exit 0; }
     filter="^Drills\.($(paste -sd '|' <<<"$stale"))/"
 fi
-latest=${DRILL_EVIDENCE:-evidence}/latest
+evidence=${DRILL_EVIDENCE:-evidence}
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/drill.XXXXXX")
 trap 'rm -rf "$scratch"' EXIT
 events=$scratch/events.jsonl
 
 # The checkpoint is built before the drills, so that its progress is visible.
 "$drillctl" checkpoint
-before=$(readlink "$latest" || true)
+# The drills note the name of their run here, since `latest` may be that of other drills by the time these end.
+export DRILL_RUN_NOTE=$scratch/run
+: >"$DRILL_RUN_NOTE"
 # If its output is no terminal, `swift test` holds back what a test prints until the test ends, and loses it when it is
 # killed. So drills write their progress to a file.
 if [ ! -t 1 ]; then
@@ -66,24 +68,24 @@ status=0
     --event-stream-output-path "$events" --event-stream-version 6.3 || status=$?
 touch "$scratch/ended"
 wait
-after=$(readlink "$latest" || true)
+run=$(<"$DRILL_RUN_NOTE")
 
 count() { grep -cE "$1" "$events" 2>/dev/null || true; }
 ended=$(count '"kind":"testEnded".*"testID":"Drills\.[^"]*\(')
 skipped=$(count '"kind":"(testSkipped|testCancelled|testCaseCancelled)"')
 
 verdicts=0 secrets=0
-if [ -n "$after" ] && [ "$after" != "$before" ]; then
+if [ -n "$run" ]; then
     printf '\n'
-    "$drillctl" verdicts --run "$after" || verdicts=$?
-    printf 'evidence: %s\n' "${DRILL_EVIDENCE:-evidence}/$after"
-    "$drillctl" secrets "${DRILL_EVIDENCE:-evidence}/$after" "$events" || secrets=$?
+    "$drillctl" verdicts --run "$run" || verdicts=$?
+    printf 'evidence: %s\n' "$evidence/$run"
+    "$drillctl" secrets "$evidence/$run" "$events" || secrets=$?
 fi
 [ "$(count '"kind":"runEnded"')" != 0 ] || die "the drills were cut off before their end (swift test: $status)"
 [ "$status" = 0 ] || exit "$status"
 [ "$ended" != 0 ] || die "no drill matches FILTER='${FILTER:-}', so nothing was drilled: swift test list shows their names"
 [ "$skipped" = 0 ] || die "$skipped drills were skipped or cancelled, which proves nothing"
-[ "$after" != "$before" ] || die "the drills ended but left no run in $latest: there is no verdict"
-[ "$secrets" -lt 2 ] || die "the evidence of run $after could not be searched for secrets, as told above"
-[ "$secrets" = 0 ] || die "the evidence of run $after may hold a secret, listed above: check before sharing it"
-[ "$verdicts" = 0 ] || die "the tests passed, but not every case of the run $after has"
+[ -n "$run" ] || die "the drills ended but left no run in $evidence: there is no verdict"
+[ "$secrets" -lt 2 ] || die "the evidence of run $run could not be searched for secrets, as told above"
+[ "$secrets" = 0 ] || die "the evidence of run $run may hold a secret, listed above: check before sharing it"
+[ "$verdicts" = 0 ] || die "the tests passed, but not every case of the run $run has"

@@ -13,7 +13,6 @@ cd "$(dirname "$0")/.."
 what=${1-} times=${2-}
 case "$what:$times" in runs:[1-9]* | kills:[1-9]*) ;; *) die "usage: soak.sh runs N | kills N" ;; esac
 filter='^Drills\.'${FILTER:+".*($FILTER)"}
-latest=${DRILL_EVIDENCE:-evidence}/latest
 drillctl=$(swift build --show-bin-path)/drillctl
 "$drillctl" explain --cases "${CASES-}" >/dev/null
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/soak.XXXXXX")
@@ -38,13 +37,14 @@ start() {
 soak_runs() {
     local n status began differing=0
     for n in $(seq "$times"); do
-        began=$SECONDS status=0 before=$(readlink "$latest" || true)
+        began=$SECONDS status=0
+        export DRILL_RUN_NOTE=$scratch/$n.run
         start
         wait "$running" || status=$?
         running=
-        # If the filter matches nothing, `swift test` succeeds, and the latest run is still an earlier one.
-        [ "$(readlink "$latest" || true)" != "$before" ] || { tail -n 5 "$scratch/log" >&2; die "run $n drilled nothing"; }
-        "$drillctl" verdicts --json >"$scratch/$n.json" || true
+        # If the filter matches nothing, `swift test` succeeds, and there is no run.
+        [ -s "$DRILL_RUN_NOTE" ] || { tail -n 5 "$scratch/log" >&2; die "run $n drilled nothing"; }
+        "$drillctl" verdicts --json --run "$(<"$DRILL_RUN_NOTE")" >"$scratch/$n.json" || true
         python3 - "$scratch" "$n" "$status" "$times" $((SECONDS - began)) <<'PY' || differing=$((differing + 1))
 import json, sys
 scratch, n, status, times, seconds = sys.argv[1], sys.argv[2], *map(int, sys.argv[3:])

@@ -62,7 +62,8 @@ public struct Workshop: Sendable {
 
     /// Opens the evidence of one run: host, accelerator, provider, commit and digests are written at once.
     ///
-    /// Evidence of controls and of recoveries by hand is kept apart from verdicts of the runbook.
+    /// Evidence of controls and of recoveries by hand is kept apart from verdicts of the runbook. The run's name goes
+    /// into the file that DRILL_RUN_NOTE names, for the script that started it: `latest` may soon be another run.
     func openRun(with checkpoint: Checkpoint, on shelf: EvidenceShelf) async throws -> EvidenceRun {
         let commit = await Commit(of: checkout)
         let acceleration = checkpoint.acceleration
@@ -96,7 +97,11 @@ public struct Workshop: Sendable {
             harness: try? SourceDigest.of(SourceDigest.harness, in: checkout.path))
         let store =
             shelf == .verdicts ? evidence : EvidenceStore(root: evidence.root.appending(path: shelf.rawValue))
-        return try store.openRun(record)
+        let run = try store.openRun(record)
+        if let note = ProcessInfo.processInfo.environment["DRILL_RUN_NOTE"] {
+            try run.record.id.write(toFile: note, atomically: false, encoding: .utf8)
+        }
+        return run
     }
 
     /// Where verdicts go: `evidence/` in the checkout, or the folder that DRILL_EVIDENCE names.
