@@ -2,6 +2,7 @@ public import DrillKit
 public import Evidence
 import Foundation
 import Machines
+import Synchronization
 public import Testing
 
 /// Runs one case of a drill in a freshly restored lab and records its verdict as the test's result.
@@ -30,10 +31,21 @@ public func rehearse(
         name, case: "\(caseName) - \(control)", into: .controls, adjust: adjust, body)
 }
 
+/// All cases of this process, whatever their suite.
+private let tally = Mutex(CaseTally())
+
 private func take(
     _ name: String, case label: String, into shelf: EvidenceShelf,
     adjust: (inout DrillPlan) -> Void = { _ in }, _ body: @Sendable (Drill) async throws -> Void
 ) async throws -> Verdict {
+    var result = Verdict.Result.unproven
+    tally.withLock { $0.begin() }
+    defer {
+        // After Ctrl-C, every case that waited ends at once.
+        if !OpenSandboxes.areClosing {
+            Workshop.announce("\(name) / \(label): \(tally.withLock { $0.end(result) })")
+        }
+    }
     let bench = try LabBench.ofThisTest()
     var plan = try bench.workshop.plan(drill: name, case: label)
     plan.say = Workshop.announce
@@ -43,6 +55,7 @@ private func take(
         let draft = try await CurrentRun.on(shelf).draft(
             in: bench.workshop, from: bench.checkpoint, proving: sandbox)
         let (verdict, evidence) = try await Drill.run(plan, on: sandbox, draft: draft, body)
+        result = verdict.result
         try attach(evidence)
         if shelf == .verdicts, verdict.result != .passed {
             await Hold.ifAsked(sandbox, because: verdict.reason)
