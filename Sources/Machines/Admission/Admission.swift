@@ -84,6 +84,11 @@ struct Admission: Sendable {
         }
     }
 
+    /// How many sandboxes wait for a slot; one that asked now would come after them all.
+    func waiting() async throws -> Int {
+        try await queue.locked(before: .max) { others in others.count { !$0.admitted } }
+    }
+
     /// What keeps a request waiting.
     private struct Obstacle {
         let words: String

@@ -76,6 +76,9 @@ public struct CheckpointBuilder: Sendable {
         try await Admission(runs: runs).obstacle(memoryMB: plan.memoryMB, cores: 0)
     }
 
+    /// How many sandboxes wait for their turn on this host; a new lab would come after them all.
+    public func waiting() async throws -> Int { try await Admission(runs: runs).waiting() }
+
     /// Whether the files that a checkpoint was built from are still the same.
     ///
     /// A drill may have waited for hours between finding its checkpoint and restoring it.

@@ -52,6 +52,15 @@ public struct RunFolders: Sendable {
         return false
     }
 
+    /// Runs `body` unless a process that shares this folder is running one under the same name; nil if one is.
+    ///
+    /// - Throws: What `body` throws; `MachineError` if the lock file cannot be made.
+    public func alone<Value>(_ name: String, _ body: () async throws -> Value) async throws -> Value? {
+        guard let lock = try FileLock.attempt("\(root)/\(name).lock", .exclusive) else { return nil }
+        defer { lock.release() }
+        return try await body()
+    }
+
     /// The file that a sandbox's owner keeps locked.
     ///
     /// It is not in the sandbox's folder, so that the whole folder can be removed while the lock is held.

@@ -23,12 +23,23 @@ struct Restore: AsyncParsableCommand {
 
     func run() async throws {
         let runs = try RunFolders.open()
+        try await Supervisor.alone(in: runs) { try await restore(in: runs) }
+    }
+
+    private func restore(in runs: RunFolders) async throws {
         let old = try Down.choose(sandbox, in: SandboxRoll(runs: runs))
         let profile = old.record?.profile ?? "lab"
         let clock = ContinuousClock()
         let start = clock.now
         let lab = try await Interrupt.guarding("the restore", leftovers: Supervisor.leftovers) {
             let builder = try Workshop(profile: profile, say: tell).builder
+            let waiting = try await builder.waiting()
+            guard waiting == 0 else {
+                throw DrillError(
+                    "\(old.id) stays as it is: a new lab would wait behind drills, perhaps for hours",
+                    lastSeen: "\(waiting) in the queue",
+                    next: "restore when they have ended, or queue now: `drillctl down`, then `drillctl up`")
+            }
             // Builds a missing checkpoint first, so that the old lab is still up if a play fails. Where the host has no room
             // for two labs, the build would wait for the old one for ever.
             let obstacle = try await builder.obstacle()

@@ -30,6 +30,19 @@ enum Supervisor {
         OpenSandboxes.leftovers ?? "'drillctl list' tells whether anything is left of it"
     }
 
+    /// Runs `body`, which brings a lab up, unless another command is doing so.
+    ///
+    /// A lab that waits for its checkpoint or for a slot is on no list yet, so each command would start its own.
+    ///
+    /// - Throws: ``DrillError`` if another command is.
+    static func alone(in runs: RunFolders, _ body: () async throws -> Void) async throws {
+        guard try await runs.alone("up", body) != nil else {
+            throw DrillError(
+                "another `drillctl up` or `drillctl restore` is bringing a lab up",
+                next: "wait for it, or end it with Ctrl-C in its terminal")
+        }
+    }
+
     /// Starts a supervisor and waits until its sandbox is healthy, printing the supervisor's messages meanwhile.
     ///
     /// If the wait is cancelled, the supervisor ends, and with it the sandbox.

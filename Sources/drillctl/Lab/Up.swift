@@ -21,21 +21,20 @@ struct Up: AsyncParsableCommand {
 
     func run() async throws {
         let runs = try RunFolders.open()
+        try await Supervisor.alone(in: runs) { try await bringUp(in: runs) }
+    }
+
+    private func bringUp(in runs: RunFolders) async throws {
         if let lab = SandboxRoll(runs: runs).up.first { return Self.alreadyUp(lab) }
         if let reaped = try await Reaper(runs: runs).reap().message { tell(reaped) }
         let profile = choice.profile
-        let lab: LabUp? = try await Interrupt.guarding("the bring-up", leftovers: Supervisor.leftovers) {
+        let lab = try await Interrupt.guarding("the bring-up", leftovers: Supervisor.leftovers) {
             // Builds the checkpoint here and not in the supervisor, so that the build has the terminal and Ctrl-C to
             // itself.
             _ = try await Workshop(profile: profile, say: tell).builder.checkpoint()
-            // Another `up` may have started a lab in the meantime, because building the checkpoint takes minutes.
-            if let other = SandboxRoll(runs: runs).up.first {
-                Self.alreadyUp(other)
-                return nil
-            }
             return try await Supervisor.start(profile: profile, runs: runs)
         }
-        if let lab { Self.introduce(lab, safe: "\(runs.folder(of: lab.id))/safe") }
+        Self.introduce(lab, safe: "\(runs.folder(of: lab.id))/safe")
     }
 
     private static func alreadyUp(_ lab: SandboxRoll.Entry) {

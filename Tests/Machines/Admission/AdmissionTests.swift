@@ -158,6 +158,16 @@ import Testing
         slot.release()
     }
 
+    @Test func thoseThatWaitAreCountedAndThoseThatRunAreNot() async throws {
+        let pool = try pool(["DRILL_SANDBOXES": "1"])
+        let first = try await pool.acquire(memoryMB: 1)
+        #expect(try await pool.waiting() == 0)
+        async let second = pool.acquire(memoryMB: 1)
+        try await eventually("one waits", within: .seconds(60)) { try await pool.waiting() == 1 ? () : nil }
+        first.release()
+        try await second.release()
+    }
+
     @Test func whatNeverFitsIsToldAtOnce() async throws {
         let error = await #expect(throws: WaitError.self) { try await pool().acquire(memoryMB: 8000) }
         #expect(error?.hopeless == true)

@@ -20,6 +20,13 @@ import Testing
         #expect(mode == 0o700)
     }
 
+    @Test func whatIsDoneAloneIsNotBegunTwice() async throws {
+        let runs = try RunFolders.open(environment: ["DRILL_RUNS": scratch("runs")])
+        let meanwhile = try await runs.alone("up") { try await runs.alone("up") { "begun" } ?? "refused" }
+        #expect(meanwhile == "refused")
+        #expect(try await runs.alone("up") { "begun" } == "begun")
+    }
+
     @Test func aLinkIsRefused() throws {
         try FileManager.default.createSymbolicLink(
             atPath: scratch("link"), withDestinationPath: "/tmp")
