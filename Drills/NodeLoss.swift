@@ -9,7 +9,7 @@ import Testing
 ///   one with the plays, joins it to raft and the volume, and restores database and repositories from their backups if
 ///   they were lost.
 /// - Fails: when the new machine does not join, a voter or a replica is missing, more acknowledged writes are lost than
-///   the backups of pi2 allow, or a step fails.
+///   the backups of pi2 allow, the off-site box gets no copies from a new pi3, or a step fails.
 @Suite(.lab())
 struct NodeLoss {
     @Test("A machine is lost for good", arguments: Experiment.nodeLoss.asked)

@@ -2,7 +2,8 @@
 # without Markdown's marks, and `minutes` is how long a person takes for it, which counts towards the recovery time.
 # `does` is his manual work: bring-back switches on dark machines, plugs in loose network cables and power-cycles hanging
 # machines; power-cycle does so with machines whose disk light stays on; replace puts new machines in place of dark ones;
-# fetch-disk and take-disk-back carry the off-site disk to the laptop and back. Secrets are named here, never written out.
+# fetch-disk and take-disk-back carry the off-site disk to the laptop and back; tell-box gives the off-site box the host keys
+# that the laptop knows. Secrets are named here, never written out.
 - item: "[HUMAN] Unseal each sealed node: three holders type three different shares."
   minutes: 3
   answers:
@@ -27,6 +28,9 @@
 - item: "[HUMAN] Put a new machine in the place of the lost one: the lab's image on a blank disk, your key in it. Note the host key that its screen shows in place of the old one's."
   minutes: 15
   does: replace
+- item: "[HUMAN] If it was pi3, tell the off-site box the new host key: put this laptop's /safe/known_hosts in place of the box's known_hosts. Until then it copies nothing but Vault."
+  minutes: 5
+  does: tell-box
 - item: "[HUMAN] Put new machines in the place of the lost ones: the lab's image on blank disks, your key in them. Note the host keys that their screens show in place of the old ones'."
   minutes: 25
   does: replace

@@ -12,12 +12,14 @@ public enum HumanErrand: String, Sendable, CaseIterable {
     case fetchDisk = "fetch-disk"
     /// He takes that disk back into its box, and tells the box the host keys that he has noted.
     case takeDiskBack = "take-disk-back"
+    /// He tells the off-site box the host keys that he has noted.
+    case tellBox = "tell-box"
 
-    /// Whether it changes a machine, rather than the off-site disk.
+    /// Whether it changes a machine, rather than the off-site box.
     public var isAtTheMachines: Bool {
         switch self {
         case .bringBack, .powerCycle, .replace: true
-        case .fetchDisk, .takeDiskBack: false
+        case .fetchDisk, .takeDiskBack, .tellBox: false
         }
     }
 }

@@ -28,6 +28,7 @@ struct NodeLossControls {
         "Wait until all three nodes": "settling checks the voters all the same",
         "Wait until all three replicas": "settling waits for the heal all the same",
         "Wait until the app says": "settling asks the app all the same",
+        "tell the off-site box": "here it was pi1; the loss of pi3 fails without it",
     ]
 
     @Test("each step removed in turn", arguments: Self.leader.inTurn)
@@ -38,5 +39,12 @@ struct NodeLossControls {
     /// Only the loss of the database's machine needs this step.
     @Test func aLostDatabaseDoesNotComeBackByItself() async throws {
         try await Self.database.fails(without: "If it was pi2, bring the database")
+    }
+
+    /// The lab itself is whole without this step, and nothing in it says that its last backups have stopped.
+    @Test func aBoxThatDoesNotKnowTheNewMachineIsFoundOut() async throws {
+        let backups = Control(experiment: .nodeLoss, name: "pi3, with the backups")
+        let verdict = try await backups.fails(without: "tell the off-site box")
+        #expect(verdict.reason.contains("none yet of base, git, postgres, volume"), "\(verdict.reason)")
     }
 }

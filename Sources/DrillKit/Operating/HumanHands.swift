@@ -19,8 +19,9 @@ public struct HumanHands: Sendable {
         case .bringBack: try await bringBack()
         case .powerCycle: try await powerCycle()
         case .replace: try await forDarkMachines("put a blank machine in the place of", replace)
-        case .fetchDisk: try carry("fetched the off-site disk", OffsiteDisk(sandbox).fetch)
-        case .takeDiskBack: try carry("took the off-site disk back", OffsiteDisk(sandbox).takeBack)
+        case .fetchDisk: try atTheBox("fetched the off-site disk", OffsiteDisk(sandbox).fetch)
+        case .takeDiskBack: try atTheBox("took the off-site disk back", OffsiteDisk(sandbox).takeBack)
+        case .tellBox: try atTheBox("told the off-site box the host keys", OffsiteDisk(sandbox).tellBox)
         }
     }
 
@@ -78,7 +79,7 @@ public struct HumanHands: Sendable {
         try OperatorSafe(sandbox).knownHosts.learn(line, of: machine.name)
     }
 
-    private func carry(_ deed: String, _ act: () throws -> Void) throws -> ErrandReport {
+    private func atTheBox(_ deed: String, _ act: () throws -> Void) throws -> ErrandReport {
         try act()
         return ErrandReport(saw: "the off-site box", did: deed)
     }

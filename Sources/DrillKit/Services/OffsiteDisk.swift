@@ -36,8 +36,16 @@ public struct OffsiteDisk: Sendable {
     ///
     /// - Throws: ``DrillError`` if the laptop has no disk.
     public func takeBack() throws {
-        try KnownHosts(in: box).write(OperatorSafe(sandbox).knownHosts.lines())
+        try tellBox()
         try move(from: plugged, to: place)
+    }
+
+    /// Gives the box the host keys that the operator knows now, whether or not it runs in this drill.
+    ///
+    /// - Throws: `BoundaryError` if they cannot be read or written.
+    public func tellBox() throws {
+        try SharedPath(box).makeFolder()
+        try KnownHosts(in: box).write(OperatorSafe(sandbox).knownHosts.lines())
     }
 
     private var plugged: String { "\(laptop)/offsite" }

@@ -17,6 +17,7 @@ struct Break: AsyncParsableCommand {
               plug pi2    plug its network cable back in
               new pi2     replace it with a blank machine that knows your key
               disk out    bring the off-site disk to your laptop; `disk back` returns it
+              tell box    give the off-site box the host keys that you know
               status      show what the lab looks like from outside
               give up     end the drill as failed; no write is read back
             When the lab is whole again every write is read back, and the score is printed. Its evidence \
@@ -108,8 +109,6 @@ private struct Broken: Sendable {
         }
         answer("your laptop: \(CommandLine.arguments[0]) shell --sandbox \(sandbox.id)")
         answer("your safe:   \(sandbox.safe) (shares.json, operator_token)")
-        answer(
-            "your hands:  type `on pi1`, `off pi1`, `plug pi1`, `new pi1`, `disk out`, `status` or `give up` here"
-        )
+        answer("your hands:  type \(SwitchDesk.wishes) here")
     }
 }

@@ -6,6 +6,10 @@ import Machines
 struct SwitchDesk: Sendable {
     let lab: Lab
 
+    /// All that can be typed.
+    static let wishes =
+        "`on pi1`, `off pi1`, `plug pi1`, `new pi1`, `disk out`, `disk back`, `tell box`, `status` or `give up`"
+
     /// What a typed line asks for.
     enum Wish: Equatable {
         case on(String)
@@ -13,6 +17,7 @@ struct SwitchDesk: Sendable {
         case plug(String)
         case new(String)
         case disk(isOut: Bool)
+        case tellBox
         case status
         case giveUp
 
@@ -24,6 +29,7 @@ struct SwitchDesk: Sendable {
             case ("plug", 2): self = .plug(words[1])
             case ("new", 2): self = .new(words[1])
             case ("disk", 2) where ["out", "back"].contains(words[1]): self = .disk(isOut: words[1] == "out")
+            case ("tell", 2) where words[1] == "box": self = .tellBox
             case ("status", 1): self = .status
             case ("give", 2) where words[1] == "up": self = .giveUp
             default: return nil
@@ -47,10 +53,7 @@ struct SwitchDesk: Sendable {
 
     private func fulfil(_ line: String) async throws {
         guard !line.allSatisfy(\.isWhitespace) else { return }
-        guard let wish = Wish(line) else {
-            return answer(
-                "on MACHINE, off MACHINE, plug MACHINE, new MACHINE, disk out, disk back, status or give up")
-        }
+        guard let wish = Wish(line) else { return answer("type \(Self.wishes)") }
         let hands = HumanHands(sandbox: lab.sandbox)
         do {
             switch wish {
@@ -70,6 +73,9 @@ struct SwitchDesk: Sendable {
                 let disk = lab.offsite.disk
                 isOut ? try disk.fetch() : try disk.takeBack()
                 answer("the off-site disk is \(isOut ? "at your laptop: /media/offsite" : "in its box")")
+            case .tellBox:
+                try lab.offsite.disk.tellBox()
+                answer("the off-site box knows the host keys of your safe")
             case .status:
                 answer("\(await lab.vault.survey())")
             case .giveUp:
