@@ -108,6 +108,7 @@ public final class Offsite: Sendable {
 
     private var lastWords: String {
         let said = (try? String(contentsOfFile: log, encoding: .utf8)) ?? ""
-        return said.split(separator: "\n").suffix(3).joined(separator: " / ")
+        // ssh ends its lines with CR LF, which Swift takes for one character, and not for "\n".
+        return said.split(whereSeparator: \.isNewline).suffix(3).joined(separator: " / ")
     }
 }
