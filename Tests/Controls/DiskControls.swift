@@ -58,7 +58,11 @@ struct DiskControls {
         ("stuck disk", "Go to the machines"),
     ]
 
-    @Test("the step that one case alone needs", arguments: decisive)
+    /// Those of the cases that CASES names.
+    static let asked = decisive.filter { name, _ in Experiment.diskTrouble.asked.contains { $0.name == name }
+    }
+
+    @Test("the step that one case alone needs", arguments: asked)
     func needed(_ name: String, step words: String) async throws {
         try await Control(experiment: .diskTrouble, name: name).fails(without: words)
     }
