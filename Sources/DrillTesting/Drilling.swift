@@ -50,10 +50,8 @@ private func take(
     var plan = try bench.workshop.plan(drill: name, case: label)
     plan.say = Workshop.announce
     adjust(&plan)
-    let sandbox = try await bench.workshop.builder.restore(bench.checkpoint, purpose: "\(name): \(label)")
-    return try await sandbox.closing { sandbox in
-        let draft = try await CurrentRun.on(shelf).draft(
-            in: bench.workshop, from: bench.checkpoint, proving: sandbox)
+    let run = CurrentRun.on(shelf)
+    return try await run.withLab(for: plan, in: bench.workshop, from: bench.checkpoint) { sandbox, draft in
         let (verdict, evidence) = try await Drill.run(plan, on: sandbox, draft: draft, body)
         result = verdict.result
         try attach(evidence)

@@ -1,6 +1,5 @@
 public import Evidence
 public import Machines
-import Runbooks
 
 extension Drill {
     /// Runs one case of a drill and writes its verdict, whatever happens on the way.
@@ -13,14 +12,7 @@ extension Drill {
         _ body: @Sendable (Drill) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let lab = try Lab(sandbox)
-        var verdict = draft.verdict
-        verdict.drill = plan.drill
-        verdict.case = plan.caseName
-        verdict.section = .init(
-            title: plan.section.title, line: plan.section.line, sha256: plan.section.sha256)
-        verdict.mapRowSHA256 = plan.row.sha256
-        verdict.drillSHA256 = plan.drillSHA256
-        verdict.budgetSeconds = plan.row.recoveryBudget.seconds
+        var verdict = plan.naming(draft.verdict)
         let secrets = try SafeKeeping(folder: sandbox.safe).secrets()
         let evidence = try draft.run.beginCase(verdict, redactor: Redactor(secrets))
         let drill = try Drill(

@@ -1,3 +1,4 @@
+import Evidence
 public import Operator
 public import Runbooks
 
@@ -29,4 +30,16 @@ public struct DrillPlan: Sendable {
     ///
     /// A lab that is not whole by then has not recovered, whatever is left of the recovery budget.
     public var settling: Duration = .seconds(300)
+
+    /// A verdict that says which case it is of, with its section, its row and its budget.
+    func naming(_ blank: Verdict) -> Verdict {
+        var verdict = blank
+        verdict.drill = drill
+        verdict.case = caseName
+        verdict.section = .init(title: section.title, line: section.line, sha256: section.sha256)
+        verdict.mapRowSHA256 = row.sha256
+        verdict.drillSHA256 = drillSHA256
+        verdict.budgetSeconds = row.recoveryBudget.seconds
+        return verdict
+    }
 }

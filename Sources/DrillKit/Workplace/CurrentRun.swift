@@ -23,6 +23,7 @@ public actor CurrentRun {
     private let opened = Once<EvidenceRun>()
     private let observed = Once<Inspection.Parity>()
     private let standing = Once<Standing>()
+    private let missed = MissedCases()
 
     private init(_ shelf: EvidenceShelf) { self.shelf = shelf }
 
@@ -36,6 +37,31 @@ public actor CurrentRun {
     static func mayGoOn(_ record: RunRecord) throws {
         try WallOrder(of: record).admit(
             record.boundary, or: "the wall did not hold when this run began, so nothing is injected in it")
+    }
+
+    /// Restores a lab for a case, runs `body` with it and the draft of the case's verdict, and ends the lab.
+    ///
+    /// - Throws: What `body` throws, or what kept the case from getting a lab. Then the case is unproven in the run's
+    ///   evidence, unless the run was cut off.
+    public nonisolated(nonsending) func withLab<Value>(
+        for plan: DrillPlan, in workshop: Workshop, from checkpoint: Checkpoint,
+        _ body: (Sandbox, VerdictDraft) async throws -> Value
+    ) async throws -> Value {
+        var hasLab = false
+        do {
+            let purpose = "\(plan.drill): \(plan.caseName)"
+            return try await workshop.builder.restore(checkpoint, purpose: purpose).closing { sandbox in
+                let draft = try await draft(in: workshop, from: checkpoint, proving: sandbox)
+                try await missed.open(draft.run, blank: draft.verdict)
+                hasLab = true
+                return try await body(sandbox, draft)
+            }
+        } catch let error where !hasLab && !Task.isCancelled && !OpenSandboxes.areClosing {
+            // If the evidence cannot be written either, the first error says more.
+            try? await missed.add(
+                plan, because: error, redactor: Redactor(SafeKeeping(folder: checkpoint.safe).secrets()))
+            throw error
+        }
     }
 
     /// Proves a sandbox's wall, and drafts the verdict of its case.

@@ -41,6 +41,9 @@ public struct Checkpoint: Sendable {
     /// What runs the guests' instructions, and why.
     public var acceleration: AcceleratorChoice { provider.acceleration }
 
+    /// The folder with its secrets, of which each sandbox gets a copy.
+    public var safe: String { "\(entry.path)/safe" }
+
     /// Compares every byte of the checkpoint, and of the entries below it, with the digests recorded at build time.
     ///
     /// - Throws: `MachineError` naming the first file that differs.
