@@ -17,7 +17,9 @@ import Testing
 
     @Test func flakesAreOfTheTextAsItIsNowAndOfRunsThatEnded() {
         func entry(_ result: Verdict.Result, _ section: String, cut: Bool = false) -> CaseHistory.Entry {
-            .init(run: "r", started: .now, result: result, wasCutOff: cut, section: section)
+            .init(
+                run: "r", started: .now, result: result, reason: "of the \(section) text", wasCutOff: cut,
+                section: section)
         }
         let entries = [
             entry(.failed, "old"), entry(.failed, "old"), entry(.passed, "new"), entry(.failed, "new"),
@@ -26,6 +28,7 @@ import Testing
         let one = CaseHistory(profile: "lab", drill: "D", case: "c", section: "S", entries: entries)
         #expect(one.flakes.seen == 1 && one.flakes.of == 3)
         #expect(one.flakeWords == "1 of 3, at most 87 %")
+        #expect(one.misses.map(\.reason) == ["of the new text"])
     }
 
     @Test func runsAndCasesOfAStore() throws {

@@ -11,6 +11,8 @@ public struct CaseHistory: Sendable, Encodable, Equatable {
         public var started: Timestamp
         /// The result.
         public var result: Verdict.Result
+        /// The verdict's reason.
+        public var reason: String
         /// Whether it was cut off before it had a verdict.
         public var wasCutOff: Bool
         /// From the fault until everything was whole again, in seconds; nil if it never was.
@@ -45,15 +47,21 @@ public struct CaseHistory: Sendable, Encodable, Equatable {
         entries.filter { $0.result == .passed }.compactMap(\.tookSeconds).median
     }
 
+    /// The runs that ended with the section's latest text, and did not pass.
+    public var misses: [Entry] { comparable.filter { $0.result != .passed } }
+
     /// Of the runs that ended with the section's latest text: how many did not pass, their number, and a bound for the
     /// true rate.
     ///
-    /// A case that never passed with this text is broken rather than flaky, and one that was cut off says nothing.
+    /// A case that never passed with this text is broken rather than flaky.
     var flakes: (seen: Int, of: Int, atMost: Double) {
-        let text = entries.last?.section
-        let ended = entries.filter { $0.section == text && !$0.wasCutOff }
-        let seen = ended.count { $0.result != .passed }
-        return (seen, ended.count, ProportionBound.upper(seen, of: ended.count))
+        let (seen, ended) = (misses.count, comparable.count)
+        return (seen, ended, ProportionBound.upper(seen, of: ended))
+    }
+
+    /// The runs with the section's latest text; one that was cut off says nothing.
+    private var comparable: [Entry] {
+        entries.filter { $0.section == entries.last?.section && !$0.wasCutOff }
     }
 }
 

@@ -1,7 +1,7 @@
 public import Evidence
 import Foundation
 
-/// All runs in the evidence folder, and each case's results over them.
+/// Runs in the evidence folder, and each case's results over them.
 public struct RunHistory: Sendable, Encodable {
     /// One run in short.
     public struct Run: Sendable, Encodable, Equatable {
@@ -19,6 +19,10 @@ public struct RunHistory: Sendable, Encodable {
         public var gameDay: String?
         /// The number of cases with each result, by the result's name.
         public var counts: [String: Int]
+        /// How many writes were acknowledged in its cases.
+        public var acknowledged: Int
+        /// How many of these are gone, conceded ones included.
+        public var lost: Int
         /// From its opening to the end of its last case, in seconds.
         public var tookSeconds: Double?
     }
@@ -28,11 +32,13 @@ public struct RunHistory: Sendable, Encodable {
     /// The cases, sorted by profile, drill and name; an unreadable verdict counts in its run but belongs to no case.
     public let cases: [CaseHistory]
 
-    /// Reads all runs of a store; throws `EvidenceError` when its folder cannot be listed.
-    public init(of store: EvidenceStore) throws {
+    /// Reads the runs of a store that have these names, or all.
+    ///
+    /// - Throws: `EvidenceError` when its folder cannot be listed, or has no run of such a name.
+    public init(of store: EvidenceStore, only names: Set<String>? = nil) throws {
         var runs: [Run] = []
         var entries: [[String]: [(Verdict, CaseHistory.Entry)]] = [:]
-        for name in try store.runs() {
+        for name in try names?.sorted() ?? store.runs() {
             let list = try store.verdicts(run: name)
             let record = try? RunRecord(run: store.runFolder(name))
             runs.append(Self.run(name, record, list.verdicts))
@@ -56,12 +62,14 @@ public struct RunHistory: Sendable, Encodable {
         return Run(
             name: name, started: record?.started, profile: record?.profile, commit: record?.commit,
             dirty: record?.dirty, gameDay: record?.gameDay, counts: counts,
+            acknowledged: verdicts.reduce(0) { $0 + $1.ledger.acknowledged },
+            lost: verdicts.reduce(0) { $0 + ($1.ledger.lost ?? 0) },
             tookSeconds: record.flatMap { record in last.map { $0.seconds(since: record.started) } })
     }
 
     private static func entry(_ verdict: Verdict, run: String) -> CaseHistory.Entry {
         CaseHistory.Entry(
-            run: run, started: verdict.started, result: verdict.result,
+            run: run, started: verdict.started, result: verdict.result, reason: verdict.reason,
             wasCutOff: verdict.isCutOff,
             recoverySeconds: verdict.recoverySeconds, budgetSeconds: verdict.budgetSeconds,
             tookSeconds: verdict.finished.map { $0.seconds(since: verdict.started) },

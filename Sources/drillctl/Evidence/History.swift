@@ -8,41 +8,42 @@ struct History: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "List all runs, and how each case's recovery went over them.",
         discussion: """
-            Reads the verdicts of every run in the evidence folder. For each case: how often it passed, its \
-            latest recovery beside the median and the worst, its budget, and how flaky it is: of the runs that \
+            Reads the verdicts of every run in the evidence folder, or of those that are named. For each \
+            case: how often it passed, its latest recovery beside the median and the worst, its budget, and how flaky it is: of the runs that \
             came to an end with the text that the section had in the latest, how many did not pass, and how high \
-            the true rate may be (one-sided 95 % bound of Clopper and Pearson, 1934; after n passes about 3/n).
+            the true rate may be (one-sided 95 % bound of Clopper and Pearson, 1934; after n passes about 3/n). \
+            Last comes the reason of each of those that did not pass.
 
-            Exits 0, or 2 when the folder cannot be read.
+            Exits 0, or 2 when the folder cannot be read or lacks a run that is named.
 
             Examples:
               $ drillctl history
               $ drillctl history --json | jq '.cases[] | {case, entries: (.entries | length)}'
             """)
 
+    @Argument(help: "The names of the runs, if not all.") var runs: [String] = []
     @Flag(help: "Print one JSON object.") var json = false
 
     func run() throws {
         let store = Verdicts.store
-        let history = try RunHistory(of: store)
+        let history = try RunHistory(of: store, only: runs.isEmpty ? nil : Set(runs))
         if json {
             print(try EvidenceJSON.text(history))
         } else if history.runs.isEmpty {
             print("there is no run in \(store.root.path) yet: run 'make drill'")
         } else {
-            print(Self.table(history.runs))
-            print("")
-            print(Self.table(history.cases))
+            let parts = [Self.table(history.runs), Self.table(history.cases), Self.reasons(history.cases)]
+            print(parts.filter { !$0.isEmpty }.joined(separator: "\n\n"))
         }
     }
 
     private static func table(_ runs: [RunHistory.Run]) -> String {
-        let heads = ["RUN", "PROFILE", "COMMIT", "PASSED", "FAILED", "UNPROVEN", "TOOK", "GAME DAY"]
+        let heads = ["RUN", "PROFILE", "COMMIT", "PASSED", "FAILED", "UNPROVEN", "LOST", "TOOK", "GAME DAY"]
         let rows = runs.map { run -> [String] in
             let commit = run.commit.map { $0.prefix(8) + (run.dirty == false ? "" : "+") } ?? "-"
             let counts = Verdict.Result.allCases.map { "\(run.counts[$0.rawValue] ?? 0)" }
             return [run.name, run.profile ?? "-", commit] + counts + [
-                run.tookSeconds?.asTime ?? "-", run.gameDay ?? "-",
+                "\(run.lost) of \(run.acknowledged)", run.tookSeconds?.asTime ?? "-", run.gameDay ?? "-",
             ]
         }
         return Table.columns([heads] + rows)
@@ -52,7 +53,7 @@ struct History: ParsableCommand {
         let heads = ["CASE", "RUNS", "PASSED", "RECOVERY", "MEDIAN", "WORST", "BUDGET", "FLAKES"]
         let rows = cases.map { one in
             [
-                "\(one.profile) \(one.drill) / \(one.case)", "\(one.entries.count)",
+                name(one), "\(one.entries.count)",
                 "\(one.entries.count { $0.result == .passed })", one.latestRecovery?.asTime ?? "-",
                 one.median?.asTime ?? "-",
                 one.recoveries.max()?.asTime ?? "-", one.entries.last?.budgetSeconds?.asTime ?? "-",
@@ -60,5 +61,18 @@ struct History: ParsableCommand {
             ]
         }
         return Table.columns([heads] + rows)
+    }
+
+    /// Why cases did not pass, a line for each time.
+    private static func reasons(_ cases: [CaseHistory]) -> String {
+        cases.flatMap { one in
+            one.misses.map {
+                "\($0.result.rawValue) in \($0.run): \(name(one)): \($0.reason)".withoutControls
+            }
+        }.joined(separator: "\n")
+    }
+
+    private static func name(_ one: CaseHistory) -> String {
+        "\(one.profile) \(one.drill) / \(one.case)".withoutControls
     }
 }
