@@ -4,7 +4,7 @@ import Evidence
 import Runbooks
 import Testing
 
-/// Drills of NodeLoss that must not pass: a step of the section is missing, or no machine is lost.
+/// Drills of NodeLoss with something changed: a step of the section is missing, no machine is lost, or a peer is late.
 @Suite(.lab())
 struct NodeLossControls {
     /// The machine whose loss needs the most steps: what was only there comes back from backups.
@@ -18,6 +18,13 @@ struct NodeLossControls {
 
     /// Vault's leader, and the machine that runs the app.
     static let leader = Control(experiment: .nodeLoss, name: "pi1, Vault's leader")
+
+    /// The plays must wait for that peer: a brick is replaced only if all of them reach its machine.
+    @Test func aPeerThatIsLateIsWaitedFor() async throws {
+        let verdict = try await Self.leader.verdict(
+            "a peer is late", dueToPass: true, fault: { PeerLate("pi3", after: $0) })
+        #expect(verdict.result == .passed, "\(verdict.reason)")
+    }
 
     /// Removals that still pass, each with its reason.
     static let mayGo = [
