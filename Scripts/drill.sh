@@ -45,7 +45,7 @@ events=$scratch/events.jsonl
 # The checkpoint is built before the drills, so that its progress is visible.
 "$drillctl" checkpoint
 # The drills note the name of their run here, since `latest` may be that of other drills by the time these end.
-export DRILL_RUN_NOTE=$scratch/run
+export DRILL_RUN_NOTE=${DRILL_RUN_NOTE:-$scratch/run}
 : >"$DRILL_RUN_NOTE"
 # If its output is no terminal, `swift test` holds back what a test prints until the test ends, and loses it when it is
 # killed. So drills write their progress to a file.

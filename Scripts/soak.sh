@@ -1,6 +1,6 @@
 #!/bin/bash
 # soak.sh runs N | kills N: shows whether the drills are reliable, by running them again and again.
-#   runs N    runs the drills of FILTER N times; every run must come to the same verdicts, and all cases must pass.
+#   runs N    runs drill.sh N times; every case must pass each time. Says at the end which did not, and why.
 #   kills N   starts them N times and kills the test process (SIGKILL) at a random moment. After the cleanup with which
 #             every run begins, no process, folder or mount may be left, and the cache must be undamaged.
 # The package must be built already. SEED repeats the random moments of an earlier soak.
@@ -17,8 +17,20 @@ drillctl=$(swift build --show-bin-path)/drillctl
 "$drillctl" explain --cases "${CASES-}" >/dev/null
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/soak.XXXXXX")
 running='' runs=''
+
+# Tells how each case did in the runs so far, and why it did not pass. A soak takes hours, so one that is stopped tells too.
+sum_up() {
+    local note names=()
+    for note in "$scratch"/*.run; do
+        [ ! -s "$note" ] || names+=("$(<"$note")")
+        rm -f "$note"
+    done
+    [ ${#names[@]} = 0 ] || { echo; "$drillctl" history "${names[@]}"; }
+}
+
 end() {
     if [ -n "$running" ]; then kill -INT -- "-$running" 2>/dev/null || true; wait "$running" 2>/dev/null || true; fi
+    sum_up || true
     if [ -n "$runs" ]; then "$drillctl" reap >/dev/null 2>&1 || true; rm -rf "$runs"; fi
     rm -rf "$scratch"
 }
@@ -26,49 +38,27 @@ trap end EXIT
 trap 'exit 130' INT TERM
 "$drillctl" checkpoint
 
-# One run in a process group of its own, so that a signal reaches all of it and nothing else.
+# Starts a command in a process group of its own, so that a signal reaches all of it and nothing else.
 start() {
     set -m
-    swift test --skip-build --disable-xctest --filter "$filter" </dev/null >"$scratch/log" 2>&1 &
+    "$@" </dev/null &
     running=$!
     set +m
 }
 
 soak_runs() {
-    local n status began differing=0
+    local n bad=0
     for n in $(seq "$times"); do
-        began=$SECONDS status=0
+        say "run $n of $times begins after $((SECONDS / 60)) min; $bad did not pass so far"
         export DRILL_RUN_NOTE=$scratch/$n.run
-        start
-        wait "$running" || status=$?
+        start Scripts/drill.sh
+        wait "$running" || bad=$((bad + 1))
         running=
-        # If the filter matches nothing, `swift test` succeeds, and there is no run.
-        [ -s "$DRILL_RUN_NOTE" ] || { tail -n 5 "$scratch/log" >&2; die "run $n drilled nothing"; }
-        "$drillctl" verdicts --json --run "$(<"$DRILL_RUN_NOTE")" >"$scratch/$n.json" || true
-        python3 - "$scratch" "$n" "$status" "$times" $((SECONDS - began)) <<'PY' || differing=$((differing + 1))
-import json, sys
-scratch, n, status, times, seconds = sys.argv[1], sys.argv[2], *map(int, sys.argv[3:])
-said = lambda run: {f'{v["drill"]} / {v["case"]}': v["result"] for v in json.load(open(f"{scratch}/{run}.json"))}
-now, first = said(n), said(1)
-odd = [f"{case}: {result}" for case, result in now.items() if result != "passed"]
-print(f"soak: run {n} of {times}: {len(now)} cases in {seconds} s, {len(odd)} not passed {odd or ''}", flush=True)
-sys.exit(0 if now == first and not odd and status == 0 else 1)
-PY
+        [ -s "$DRILL_RUN_NOTE" ] || die "run $n drilled nothing, as told above"
     done
-    python3 - "$scratch" "$times" <<'PY'
-import json, statistics, sys
-seconds, lost = {}, 0
-for n in range(1, int(sys.argv[2]) + 1):
-    for v in json.load(open(f"{sys.argv[1]}/{n}.json")):
-        if v.get("recoverySeconds") is not None:
-            seconds.setdefault(f'{v["drill"]} / {v["case"]}', []).append(v["recoverySeconds"])
-        lost += v["ledger"].get("lost") or 0
-for case, all in sorted(seconds.items()):
-    print(f"soak: {case}: {len(all)} times whole again, {min(all):.0f} to {max(all):.0f} s, median {statistics.median(all):.0f} s")
-print(f"soak: acknowledged writes lost: {lost}")
-PY
-    [ "$differing" = 0 ] || die "$differing of $times runs came to other verdicts, or not all passed"
-    say "$times of $times runs came to the same verdicts"
+    sum_up
+    [ "$bad" = 0 ] || die "$bad of $times runs did not pass"
+    say "every case passed in each of $times runs"
 }
 
 # The test process below `swift test`, which puts it into a group of its own.
@@ -99,7 +89,7 @@ soak_kills() {
     for n in $(seq "$times"); do
         before_mounts=$(mounts)
         wait=$((2 + RANDOM % 58))
-        start
+        start swift test --skip-build --disable-xctest --filter "$filter" >/dev/null 2>&1
         sleep "$wait"
         # The test process comes some seconds after `swift test`.
         until victim=$(test_process "$running" | head -1); [ -n "$victim" ] || ! kill -0 "$running" 2>/dev/null; do sleep 0.2; done
