@@ -8,7 +8,8 @@ import Testing
 ///   emergency remount; pi2's disk slows down to 16 KiB/s; pi3's disk stops answering; Vault's data is damaged on two
 ///   disks.
 /// - The runbook: has each machine write a mebibyte to find the bad disk. It makes room, reboots, or has the machine
-///   switched off and on, then brings back what failed meanwhile, in the same order as after a power cut.
+///   switched off and on, then brings back what failed meanwhile, in the same order as after a power cut. Vault's
+///   node on a disk that was read-only joins anew.
 /// - Fails: when the lab is not whole again, redundancy included, an acknowledged write is gone, or a step fails.
 @Suite(.lab())
 struct DiskTrouble {

@@ -50,7 +50,8 @@ struct DiskControls {
     /// Steps that other cases always need, each with such a case.
     static let decisive = [
         ("root read-only", "Where it is read-only, boot"),
-        ("root read-only", "Unseal each sealed node"),
+        ("root read-only", "Unseal each node that joined anew"),
+        ("Vault's data damaged on two of three", "Unseal each sealed node"),
         ("root read-only", "The app: it starts"),
         ("Vault's data damaged on two of three", "Have each node whose data is damaged"),
         ("Vault's data damaged on two of three", "If two are damaged"),
