@@ -16,7 +16,7 @@ enum LiveCase {
             case .followed: return "settling"
             case .whole: return "whole again, reading back"
             case .ledger: return "reading back"
-            case .verdict: return "ending"
+            case .logged, .verdict: return "ending"
             case .humanAnswered(let answer): return "step at line \(answer.line)"
             case .note: continue
             }

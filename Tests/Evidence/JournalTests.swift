@@ -31,6 +31,7 @@ import Testing
         .followed(.init(steps: 3)),
         .whole(.init(seen: ["peers": "3"], seconds: 3)),
         .ledger(.init(store: "vault", acknowledged: 120, refused: 4, unknown: 1, lost: [7])),
+        .logged(.init(machine: "pi1", text: "bao[7]: core: vault is sealed\n")),
         .note(.init("leader forced", fields: ["leader": "pi2"])),
         .verdict(.init(result: .failed, reason: "CLUSTER_RECOVERY.md:52 exited 1")),
     ]

@@ -53,6 +53,18 @@ import Testing
         #expect(!html.unicodeScalars.contains(where: isControl))
     }
 
+    @Test func showsWhatTheMachinesHadLogged() throws {
+        let run = try fixture.store.openRun(RunRecord())
+        var verdict = Verdict(drill: "NodeKill", case: "pi2")
+        let one = try run.beginCase(verdict, redactor: Redactor(["share-1": "opensesame"]))
+        try one.journal.record(.logged(.init(machine: "pi2", text: "bao[7]: <panic>\nat opensesame")))
+        verdict.result = .failed
+        try one.finish(verdict)
+        let html = try RunReport(runs: [run.id], in: fixture.store).html()
+        #expect(html.contains("What pi2 had logged last"))
+        #expect(html.contains("<pre>bao[7]: &lt;panic&gt;\nat [redacted:share-1]</pre>"))
+    }
+
     @Test func needsNothingBesideIt() throws {
         let html = try fixture.html()
         for word in [" src=", "<link", "@import", "url(http", "href=\"http"] {

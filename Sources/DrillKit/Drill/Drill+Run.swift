@@ -6,7 +6,7 @@ extension Drill {
     ///
     /// `body` calls the drill's methods in their order. An unproven verdict is written before that, so that a case
     /// which is cut off has one too; the final verdict replaces it. If the draft was refused, `body` is not called and
-    /// the case is unproven.
+    /// the case is unproven. If it does not pass, its journal gets what the machines have logged last.
     public static func run(
         _ plan: DrillPlan, on sandbox: Sandbox, draft: VerdictDraft,
         _ body: @Sendable (Drill) async throws -> Void
@@ -33,6 +33,10 @@ extension Drill {
             isCutOff
             ? CancellationError() : await blamingHost(of: sandbox, asleep: sleep.duration, for: ending)
         verdict = await drill.course.verdict(drill.verdict, after: explained)
+        if verdict.result != .passed, !isCutOff, draft.refusal == nil {
+            // The verdict matters more than the logs, so it is written even if they cannot be.
+            for log in await lab.lastLogs() { _ = try? evidence.journal.record(.logged(log)) }
+        }
         // Plays and scripts are read from the checkout while the drill runs, so an edit since the run began may have
         // been part of what was tested.
         let commit = await Commit(of: draft.checkout)

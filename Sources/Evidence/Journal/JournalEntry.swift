@@ -18,6 +18,8 @@ public enum JournalEntry: Sendable, Equatable {
     case whole(Observed)
     /// Acknowledged writes were read back.
     case ledger(ReadBack)
+    /// What a machine had logged when a case ended that did not pass.
+    case logged(Logged)
     /// Anything else worth knowing.
     case note(Note)
     /// The case's verdict.
@@ -34,6 +36,7 @@ public enum JournalEntry: Sendable, Equatable {
         case followed
         case whole
         case ledger
+        case logged
         case note
         case verdict
     }
@@ -50,6 +53,7 @@ public enum JournalEntry: Sendable, Equatable {
         case .followed: .followed
         case .whole: .whole
         case .ledger: .ledger
+        case .logged: .logged
         case .note: .note
         case .verdict: .verdict
         }
@@ -74,6 +78,7 @@ public enum JournalEntry: Sendable, Equatable {
         case .stepFinished(let fields): fields
         case .humanAnswered(let fields): fields
         case .ledger(let fields): fields
+        case .logged(let fields): fields
         case .note(let fields): fields
         case .verdict(let fields): fields
         }
@@ -91,6 +96,7 @@ public enum JournalEntry: Sendable, Equatable {
             case .followed: .followed(try Followed(from: decoder))
             case .whole: .whole(try Observed(from: decoder))
             case .ledger: .ledger(try ReadBack(from: decoder))
+            case .logged: .logged(try Logged(from: decoder))
             case .note: .note(try Note(from: decoder))
             case .verdict: .verdict(try Judged(from: decoder))
             }

@@ -83,6 +83,20 @@ extension JournalEntry {
         }
     }
 
+    /// The end of a machine's own log.
+    public struct Logged: Codable, Sendable, Equatable {
+        /// The machine, such as `pi2`.
+        public var machine: String
+        /// The lines, or why they could not be read.
+        public var text: String
+
+        /// Records what a machine has logged.
+        public init(machine: String, text: String) {
+            self.machine = machine
+            self.text = text
+        }
+    }
+
     /// Anything else worth knowing.
     public struct Note: Codable, Sendable, Equatable {
         /// One sentence.

@@ -24,6 +24,7 @@ struct CasePage {
     let bar: BarPart?
     let timeline: TimelinePage?
     let transcript: TranscriptPage?
+    let logs: [JournalEntry.Logged]
     let troubles: [String]
 
     /// One store's outage.
@@ -88,6 +89,7 @@ struct CasePage {
             TimelinePage($0, failing: point, of: verdict, prefix: "case-\(number)")
         }
         transcript = steps.isEmpty ? nil : TranscriptPage(steps, failing: point, prefix: "case-\(number)")
+        logs = one.events.compactMap { if case .logged(let log) = $0.entry { log } else { nil } }
         troubles = one.troubles
     }
 

@@ -1,0 +1,31 @@
+import Evidence
+import Machines
+
+/// What the machines have logged, which is gone with their sandbox.
+extension Lab {
+    /// The last lines that each machine has logged since its boot, in the order of the machines' names.
+    ///
+    /// It takes half a minute at most. For a machine that is off or gives no answer, that stands in their place.
+    func lastLogs() async -> [JournalEntry.Logged] {
+        let texts = try? await sandbox.askEveryMachine { machine in
+            do {
+                return try await machine.mustRun(
+                    ["sh", "-c", Self.lastLines], deadline: .seconds(30), failing: "it has no log")
+            } catch {
+                return "its log could not be read: \(error)"
+            }
+        }
+        return (texts ?? [:]).sorted { $0.key < $1.key }.map { .init(machine: $0.key, text: $0.value) }
+    }
+
+    /// Prints the end of the journal, then the warnings and errors of GlusterFS, which has files of its own.
+    ///
+    /// Logins and the agent's commands are left out: a step that waits makes hundreds, and the transcript has them.
+    /// PostgreSQL logs a statement that fails, and one of Vault's has a password that no safe knows.
+    private static let lastLines = #"""
+        journalctl --lines 3000 --no-pager --no-hostname --output short-iso |
+          grep -vE '^[^ ]+ (sshd|sudo|runuser|qemu-ga)\[' | tail -n 200 |
+          sed -E "s/(password +)'[^']*'/\1[redacted:password]/Ig"
+        grep -hsE '^\[[^]]+\] [WEC] ' /var/log/glusterfs/*.log /var/log/glusterfs/bricks/*.log | sort | tail -n 40
+        """#
+}
