@@ -24,7 +24,7 @@ extension Lab {
     /// PostgreSQL logs a statement that fails, and one of Vault's has a password that no safe knows.
     private static let lastLines = #"""
         journalctl --lines 3000 --no-pager --no-hostname --output short-iso |
-          grep -vE '^[^ ]+ (sshd|sudo|runuser|qemu-ga)\[' | tail -n 200 |
+          awk '/^[^ ]/ { skip = $2 ~ /^(sshd|sudo|runuser|qemu-ga)\[/ } !skip' | tail -n 400 |
           sed -E "s/(password +)'[^']*'/\1[redacted:password]/Ig"
         grep -hsE '^\[[^]]+\] [WEC] ' /var/log/glusterfs/*.log /var/log/glusterfs/bricks/*.log | sort | tail -n 40
         """#
