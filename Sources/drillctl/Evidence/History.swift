@@ -9,10 +9,10 @@ struct History: ParsableCommand {
         abstract: "List all runs, and how each case's recovery went over them.",
         discussion: """
             Reads the verdicts of every run in the evidence folder, or of those that are named. For each \
-            case: how often it passed, its latest recovery beside the median and the worst, its budget, and how flaky it is: of the runs that \
-            came to an end with the text that the section had in the latest, how many did not pass, and how high \
-            the true rate may be (one-sided 95 % bound of Clopper and Pearson, 1934; after n passes about 3/n). \
-            Last comes the reason of each of those that did not pass.
+            case: how often it passed, its latest recovery beside the median and the worst, its budget, and \
+            how flaky it is: of the runs that came to an end with the text that the section had in the latest, \
+            how many did not pass, and how high the true rate may be (one-sided 95 % bound of Clopper and \
+            Pearson, 1934; after n passes about 3/n). Last comes the reason of each of those that did not pass.
 
             Exits 0, or 2 when the folder cannot be read or lacks a run that is named.
 
