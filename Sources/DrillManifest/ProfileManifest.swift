@@ -16,6 +16,8 @@ public struct ProfileManifest: Sendable {
         "gates", "changes",
     ]
 
+    /// The rules by which it is read and judged.
+    public let schema: Schema
     /// The folder that holds the manifest, `parity.yml` and `tools.lock`.
     public let folder: String
     /// The profile's files, and the check of the paths that the manifest names.
@@ -71,10 +73,11 @@ public struct ProfileManifest: Sendable {
     /// Decodes a manifest whose paths are relative to `folder`, or to its `root`.
     public init(_ document: YAMLNode, folder: String) throws {
         // The schema comes first: a newer manifest would otherwise be refused for a key that is new.
-        let schema = try document.anyMapping().require("schema")
-        guard try schema.int() == 1 else {
-            throw schema.error("this version reads schema 1 only; install a newer one")
+        let number = try document.anyMapping().require("schema")
+        guard let schema = Schema(rawValue: try number.int()) else {
+            throw number.error("this version reads schemas 1 and 2 only; install a newer one")
         }
+        self.schema = schema
         let keys = try document.mapping(keys: Self.keys)
         let files = try ProfileFiles(ofProfile: folder, root: keys["root"])
         (self.folder, self.files) = (folder, files)

@@ -206,8 +206,8 @@ package struct NewProject: Sendable {
         let files =
             own + (schema.map { [("\(folder)/profile.schema.json", $0)] } ?? []) + [
                 ("RECOVERY_MAP.md", map),
-                (".gate/rules.yml", ProjectDraft.rules(for: tree.paths, runbook: runbook)),
-                (".gate/policy.yml", ProjectDraft.policy), ("drills/.gitignore", "/.drill-profile\n"),
+                (".gate/rules.yml", GateDraft.rules(for: tree.paths, runbook: runbook)),
+                (".gate/policy.yml", GateDraft.policy), ("drills/.gitignore", "/.drill-profile\n"),
                 ("evidence/.gitignore", "*\n!.gitignore\n"),
             ]
         var result = Result(notes: notes)

@@ -1,0 +1,18 @@
+extension ProfileManifest {
+    /// A manifest's `schema`, and every way in which the schemas differ (docs/profiles.md has the same table).
+    ///
+    /// A correction of a wrong verdict applies to all of them. A rule that could also fail a case which rightly passed
+    /// belongs to the newer one, and under the older one a run only notes what that rule would say.
+    public enum Schema: Int, Sendable, CaseIterable {
+        /// The first.
+        case one = 1
+        /// What `drillctl init` writes.
+        case two
+
+        /// Whether every finding of `runbook check` stops a run, and not only a step that would be typed in the wrong place.
+        package var refusesEveryFinding: Bool { self != .one }
+
+        /// Whether a `confirm` that still holds after the recovery fails the case, whatever the probes could have seen.
+        package var faultMustBeGone: Bool { self != .one }
+    }
+}
