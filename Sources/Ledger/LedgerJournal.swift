@@ -20,6 +20,8 @@ public struct LedgerJournal: Sendable, Equatable {
     public private(set) var notes: [String] = []
     /// Whether the last line was cut off, by a killed client or a full disk; it is then ignored.
     public private(set) var isTorn = false
+    /// A journal of an earlier release does not say this, and is judged as that release judged it.
+    private var listing = LedgerPlan.listingOfLab
 
     /// Reads a journal from its bytes.
     ///
@@ -49,6 +51,7 @@ public struct LedgerJournal: Sendable, Equatable {
         prefix = reader.prefix
         stores = reader.stores
         notes = reader.notes
+        listing = reader.listing ?? listing
     }
 
     /// Reads a journal from a file.
@@ -61,12 +64,6 @@ public struct LedgerJournal: Sendable, Equatable {
         try self.init(parsing: data)
     }
 
-    /// How many seconds the off-site box may take to list the volume's files (`take_new` in the profile's
-    /// `offsite/pull`).
-    ///
-    /// Every other backup shows its store at a single moment.
-    private static let listing = 5.0
-
     /// The account of each store, by name.
     ///
     /// - Parameters:
@@ -78,7 +75,7 @@ public struct LedgerJournal: Sendable, Equatable {
         stores.sorted { $0.key < $1.key }.map { name, store in
             let judgement = LedgerJudgement(
                 store.history, readings: store.readings, conceding: windows[name],
-                listing: name == StoreKind.volume.rawValue ? Self.listing : 0
+                listing: listing[name] ?? 0
             ) { LedgerContent.of(store: name, prefix: prefix, number: $0) }
             let oldestLost = store.history.writes.filter { judgement.lost.contains($0.number) }.map(\.ended)
                 .min()

@@ -46,6 +46,10 @@ public struct LedgerLine: Sendable, Codable, Equatable {
     public var prefix: String?
     /// Words for a person; never a secret.
     public var detail: String?
+    /// On `began`: by store, the seconds that its backup may take to list its files.
+    ///
+    /// A backup of any other store shows it at a single moment. Earlier releases did not write this.
+    public var listing: [String: Double]?
 
     /// Makes a line; the time is kept to the microsecond.
     public init(

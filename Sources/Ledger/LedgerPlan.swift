@@ -40,6 +40,14 @@ public struct LedgerPlan: Sendable, Codable, Equatable {
         self.stores = stores
     }
 
+    /// How many seconds `lab`'s off-site box may take to list the volume's files (`take_new` in its `offsite/pull`).
+    static let listingOfLab = [StoreKind.volume.rawValue: 5.0]
+
+    /// By store, the seconds that its backup may take to list its files; see ``LedgerLine/listing``.
+    package var listing: [String: Double] {
+        stores.contains { $0.store == .volume } ? Self.listingOfLab : [:]
+    }
+
     /// The plan as JSON.
     public func encoded() throws -> Data {
         let encoder = JSONEncoder()

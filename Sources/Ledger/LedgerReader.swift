@@ -8,6 +8,7 @@ struct LedgerReader {
     private(set) var prefix = ""
     private(set) var stores: [String: LedgerJournal.Store] = [:]
     private(set) var notes: [String] = []
+    private(set) var listing: [String: Double]?
     /// The index of each write in its store's history, by the write's number.
     private var places: [String: [Int: Int]] = [:]
     /// The readings that are not complete yet.
@@ -23,6 +24,7 @@ struct LedgerReader {
                 throw Contradiction(words: "it begins \(named), and the journal is \(prefix)'s")
             }
             prefix = named
+            listing = line.listing ?? listing
             end()
             began = line.at
         case .note:

@@ -40,7 +40,7 @@ struct LedgerClient {
             fail("\(error)", status: 78)
         }
         let stop = arguments[0] == "write" ? StopSignal() : nil
-        lines.put(.began, prefix: plan.prefix, detail: arguments[0], synced: true)
+        lines.put(.began, prefix: plan.prefix, detail: arguments[0], listing: plan.listing, synced: true)
         let everyone = DispatchGroup()
         for visit in visits {
             everyone.enter()

@@ -20,12 +20,14 @@ final class LineWriter: Sendable {
     /// If the journal cannot be written, the program ends, because a write that is not in the journal must not be sent.
     func put(
         _ event: LedgerLine.Event, store: String? = nil, number: Int? = nil, content: String? = nil,
-        count: Int? = nil, prefix: String? = nil, detail: String? = nil, synced: Bool = false
+        count: Int? = nil, prefix: String? = nil, detail: String? = nil, listing: [String: Double]? = nil,
+        synced: Bool = false
     ) {
         let written = turn.withLock { _ in
-            let line = LedgerLine(
+            var line = LedgerLine(
                 at: now, event: event, store: store, number: number, content: content,
                 count: count, prefix: prefix, detail: detail.map { String($0.prefix(300)) })
+            line.listing = listing
             guard let data = try? line.encoded() else { return false }
             return LineFile.append(data, to: STDOUT_FILENO) == 0
         }

@@ -138,6 +138,30 @@ import Testing
         #expect(one.suffix(136) != LedgerContent.of(store: "app", prefix: "q", number: 1).suffix(136))
     }
 
+    @Test(arguments: [(#","listing":{}"#, false), (#","listing":{"volume":5}"#, true), ("", true)])
+    func onlyTheVolumeOfLabMayHaveAGapInItsBackup(listing: String, isSound: Bool) throws {
+        let content = LedgerContent.of(store: "volume", prefix: "p", number: 2)
+        let lines = [
+            #"{"at":0,"detail":"write","event":"began","prefix":"p"\#(listing)}"#, Self.sent(1, 1),
+            Self.answer(1, 1),
+            Self.sent(2, 2), Self.answer(2, 2), Self.reads,
+            #"{"at":8,"content":"\#(content)","event":"found","number":2,"store":"app"}"#, Self.read(1), "",
+        ]
+        let journal = try LedgerJournal(
+            parsing: Data(lines.joined(separator: "\n").replacing("app", with: "volume").utf8))
+        #expect(journal.accounts(since: 3, conceding: ["volume": 0...4]).first?.judgement.isSound == isSound)
+    }
+
+    @Test func onlyAPlanOfLabHasSuchAVolume() {
+        var plan = LedgerPlan(prefix: "p", epoch: 0, authority: "", credentials: "", stores: [])
+        plan.clients = [
+            .init(name: "volume", client: .http(url: ""), interval: 1, timeout: 1, readTimeout: 1)
+        ]
+        #expect(plan.listing.isEmpty)
+        plan.stores = [StorePlan(.volume, addresses: [])]
+        #expect(plan.listing == ["volume": 5])
+    }
+
     @Test func aPlanIsReadAsItWasWrittenAndNeverFilledUp() throws {
         let plan = LedgerPlan(
             prefix: "p", epoch: 5, authority: "ca.pem", credentials: "ledger.json",
