@@ -22,6 +22,27 @@ struct SecretStoreTests {
             ])
     }
 
+    @Test(arguments: [
+        (
+            "vars.yml",
+            "passwords: {postgres: s3cret-of-pg, user_name: the-administrator}\nhost: db.example.org\n"
+        ),
+        (
+            ".env",
+            "DB_HOST=db.example.org\nexport DB_PASS='s3cret-of-pg' # rotated\nKEY_FILE=/safe/some/key.pem\n"
+        ),
+        (".my.cnf", "[client]\nuser = the-administrator\npassword = s3cret-of-pg\n"),
+        (".netrc", "machine git.example.org\nlogin the-administrator\npassword s3cret-of-pg\n"),
+        (".pgpass", "db.example.org:5432:*:postgres:s3cret-of-pg\n*:*:*:test:postgres\n"),
+        ("urls", "https://example.org/\npostgres://app:s3cret-of-pg@db/app\n"),
+    ])
+    func findsThePasswordInAFileOfSettings(file: String, text: String) throws {
+        let fixture = try ProfileFixture()
+        try fixture.write(text, to: "safe/\(file)")
+        #expect(
+            Set(try SecretStore(folder: fixture.folder.path + "/safe").secrets().values) == ["s3cret-of-pg"])
+    }
+
     @Test func followsNoLink() throws {
         let fixture = try ProfileFixture()
         try fixture.write("the-host's-own-secret", to: "outside")

@@ -39,34 +39,78 @@ public struct SecretStore: Sendable {
     private static func secrets(in text: String, named name: String) -> [(String, String)] {
         let text = text.trimmingCharacters(in: .whitespacesAndNewlines)
         if let document = try? YAMLNode(parsing: text, file: name), document.isMapping || document.isList {
-            return values(in: document, named: name, isSecret: false)
+            return values(in: document, named: name, under: nil)
         }
         if text.contains("PRIVATE KEY-----") { return [(name, text)] }
         let isPublic = [".pem", ".crt", ".pub", ".srl", "known_hosts"].contains(where: name.hasSuffix)
-        return isPublic || text.contains("\n") || text.count < shortestInAFile ? [] : [(name, text)]
+        guard !isPublic else { return [] }
+        let lines = text.split(whereSeparator: \.isNewline)
+        let whole = lines.count == 1 && text.count >= shortestInAFile ? [(name, text)] : []
+        return whole
+            + lines.enumerated().flatMap { index, line in
+                settings(in: line).filter { isSecret($0.value, under: $0.key) }
+                    .map { ("\(name).\(index + 1).\($0.key)", $0.value) }
+            }
     }
 
-    private static func values(in node: YAMLNode, named name: String, isSecret: Bool) -> [(String, String)] {
+    /// The keys and values in a line of a file such as `.env`, `.my.cnf`, `.netrc`, `.pgpass` or `.git-credentials`.
+    private static func settings(in line: Substring) -> [(key: String, value: String)] {
+        // Where the form says that it is a password, no key does.
+        let passwords = [
+            line.firstMatch(of: /(?:^|\s)password\s+"?([^\s"=]+)/)?.1,
+            line.firstMatch(of: /:\/\/[^\/\s:@]*:([^\/\s@]+)@/)?.1,
+            line.wholeMatch(of: /[^:\s]+:(?:[0-9]+|\*):[^:]+:[^:]+:(.+)/)?.1.replacing(/\\(.)/) { $0.1 },
+        ]
+        let assigned = line.wholeMatch(
+            of: /\s*(?:export\s+)?([A-Za-z0-9_.-]+)\s*=\s*(?:"(.*)"|'(.*)'|(\S+))\s*(?:#.*)?/
+        )
+        .map { (String($0.1), String($0.2 ?? $0.3 ?? $0.4 ?? "")) }
+        return passwords.compactMap { $0.map { ("password", String($0)) } } + [assigned].compactMap(\.self)
+    }
+
+    /// The secrets at or below a node; `key` is the one that says whether they are any.
+    private static func values(in node: YAMLNode, named name: String, under key: String?) -> [(
+        String, String
+    )] {
         if let text = try? node.string() {
-            let isOneWord = !text.contains(where: \.isWhitespace) && text.count >= shortestUnderAKey
-            return (isSecret && isOneWord && !text.hasPrefix("/")) || text.contains("PRIVATE KEY-----")
+            return key.map { isSecret(text, under: $0) } == true || text.contains("PRIVATE KEY-----")
                 ? [(name, text)] : []
         }
         if node.isList {
             return node.oneOrMany().enumerated().flatMap {
-                values(in: $1, named: "\(name).\($0)", isSecret: isSecret)
+                values(in: $1, named: "\(name).\($0)", under: key)
             }
         }
         return ((try? node.entries()) ?? []).flatMap { entry in
-            values(in: entry.value, named: "\(name).\(entry.key)", isSecret: namesASecret(entry.key))
+            // Below `passwords`, the keys name the owners.
+            let isOwner =
+                key.map(namesASecret) == true && !namesASecret(entry.key) && !namesASetting(entry.key)
+            return values(in: entry.value, named: "\(name).\(entry.key)", under: isOwner ? key : entry.key)
         }
+    }
+
+    private static func isSecret(_ value: String, under key: String) -> Bool {
+        guard namesASecret(key), !value.hasPrefix("/") else { return false }
+        // A password may be short or have spaces, but one such as `postgres` is also a name in the evidence.
+        if key.lowercased().contains("pass"), !value.allSatisfy(\.isLowercase), !value.contains("\n") {
+            return value.trimmingCharacters(in: .whitespaces).count >= shortestInAFile
+        }
+        return !value.contains(where: \.isWhitespace) && value.count >= shortestUnderAKey
     }
 
     /// Whether a key holds a secret, and not a setting about one such as `token_policies`.
     private static func namesASecret(_ key: String) -> Bool {
         let key = key.lowercased()
-        let settings = ["name", "type", "path", "file", "policies", "policy", "authentication", "index_key"]
-        return ["key", "token", "password", "secret"].contains(where: key.contains)
-            && !settings.contains(where: key.hasSuffix)
+        return
+            (["key", "token", "password", "passwd", "passphrase", "secret"].contains(where: key.contains)
+            || ["_pass", "_pwd"].contains(where: key.hasSuffix)) && !namesASetting(key)
+    }
+
+    private static func namesASetting(_ key: String) -> Bool {
+        let settings = [
+            "name", "namespace", "type", "path", "file", "policies", "policy", "authentication", "encryption",
+            "index_key",
+        ]
+        return settings.contains(where: key.lowercased().hasSuffix)
     }
 }

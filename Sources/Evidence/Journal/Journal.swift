@@ -13,7 +13,7 @@ public final class Journal: Sendable {
     public let url: URL
 
     private let descriptor: Int32
-    let redactor: Redactor
+    private let secrets: Mutex<Redactor>
     private let clockStart = ContinuousClock.now
     private let state: Mutex<State>
 
@@ -33,11 +33,22 @@ public final class Journal: Sendable {
     init(descriptor: Int32, url: URL, redactor: Redactor) {
         self.descriptor = descriptor
         self.url = url
-        self.redactor = redactor
+        secrets = Mutex(redactor)
         state = Mutex(State())
     }
 
     deinit { close(descriptor) }
+
+    var redactor: Redactor { secrets.withLock { $0 } }
+
+    /// Redacts these secrets too from now on.
+    package func learn(_ more: [String: String]) throws { try secrets.withLock { $0 = try $0.adding(more) } }
+
+    /// A text for the terminal: without this journal's secrets, and without what looks like one.
+    package func redact(_ text: String) -> String {
+        var search = LastSearch(knowing: redactor)
+        return search.clean(text)
+    }
 
     /// The time since the journal began, from which each event's `at` is taken.
     public var elapsed: Duration { ContinuousClock.now - clockStart }

@@ -83,10 +83,12 @@ extension JournalEntry {
         }
     }
 
-    /// The end of a machine's own log.
+    /// The end of a machine's own log, or of another one.
     public struct Logged: Codable, Sendable, Equatable {
         /// The machine, such as `pi2`.
         public var machine: String
+        /// Whose log it is, such as `container postgres`; absent for the machine's own.
+        public var of: String?
         /// The lines, or why they could not be read.
         public var text: String
 

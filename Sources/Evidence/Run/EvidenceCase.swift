@@ -29,7 +29,7 @@ public final class EvidenceCase: Sendable {
 
     /// Ends the case: records the verdict in the journal, replaces the draft with it, and enters it in the chain.
     ///
-    /// All three pass through the journal's redactor. `finished` is set to now when it is still null. Call it once, and
+    /// Before that, the case's files are searched for secrets, which are removed. `finished` is set to now when it is still null. Call it once, and
     /// write nothing more into the case's folder, because the entry holds the digests of its files. If the entry cannot
     /// be made, the verdict's file is changed to unproven, or removed.
     ///
@@ -41,6 +41,7 @@ public final class EvidenceCase: Sendable {
         verdict.mutation = verdict.mutation ?? mutation
         let event = try journal.record(.verdict(.init(result: verdict.result, reason: verdict.reason)))
         verdict.finished = verdict.finished ?? event.t
+        verdict = try withoutSecrets(verdict)
         let written = try Self.write(verdict, journal.redactor, to: folder)
         do {
             try book.end(written, in: folder, begun: begun)
@@ -54,6 +55,21 @@ public final class EvidenceCase: Sendable {
             }
             throw error
         }
+    }
+
+    /// Removes secrets from journal and ledger; returns the verdict without them, and with a note on unknown ones.
+    private func withoutSecrets(_ verdict: Verdict) throws -> Verdict {
+        var search = LastSearch(knowing: journal.redactor)
+        try search.clean(journal: journal.url)
+        try search.clean(ledger: folder.appending(path: CaseFiles.ledger))
+        let data = try EvidenceJSON.line.encode(search.clean(EvidenceJSON.tree(verdict)))
+        var cleaned = try EvidenceJSON.decoder.decode(Verdict.self, from: data)
+        if !search.lookalikes.isEmpty {
+            cleaned.note(
+                "What looks like \(search.lookalikes.sorted().joined(separator: " and ")) was removed from the "
+                    + "evidence. See which command prints it.")
+        }
+        return cleaned
     }
 
     /// Writes a verdict without its secrets; returns what was written.

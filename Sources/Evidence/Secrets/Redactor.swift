@@ -19,6 +19,9 @@ public struct Redactor: Sendable {
     /// Whether any candidate begins with these two bytes, which quickly rules out almost every place in a text.
     private var pairs: [Bool] = Array(repeating: false, count: 65_536)
 
+    /// The values that it knows, by name.
+    private var known: [String: Set<String>] = [:]
+
     private init() {}
 
     /// Takes secrets by name; surrounding white space is removed, since secrets that are read from files often have
@@ -33,7 +36,8 @@ public struct Redactor: Sendable {
     /// This redactor with more secrets; one name may have several values.
     public func adding(_ secrets: [String: String]) throws -> Redactor {
         var extended = self
-        for (name, value) in secrets.sorted(by: { $0.key < $1.key }) {
+        for (name, value) in secrets.sorted(by: { $0.key < $1.key })
+        where extended.known[name, default: []].insert(value).inserted {
             for text in try SecretPattern.texts(of: value, named: name) {
                 extended.insert(SecretPattern(text, named: name))
             }

@@ -19,6 +19,13 @@ struct SecretLook: Sendable {
             \.range.location)
     }
 
+    /// The text with `[redacted:what it looks like]` in place of each match.
+    func removed(from text: String) -> String {
+        expression.stringByReplacingMatches(
+            in: text, range: NSRange(location: 0, length: text.utf16.count),
+            withTemplate: "[redacted:\(what)]")
+    }
+
     /// Quotes, also as they stand within JSON and in a report's HTML.
     ///
     /// The match is possessive, because a quote that was given back would count as the beginning of a value.
@@ -30,7 +37,10 @@ struct SecretLook: Sendable {
 
     /// All patterns.
     static let all = [
-        SecretLook("a private key", "-----BEGIN [A-Z0-9 ]*PRIVATE KEY-----"),
+        SecretLook(
+            "a private key",
+            #"-----BEGIN [A-Z0-9 ]*PRIVATE KEY-----(?:(?s:.{0,8000}?)-----END [A-Z0-9 ]*PRIVATE KEY-----|[A-Za-z0-9+/=\s]*)"#
+        ),
         SecretLook(
             "a Vault token",
             #"(?<![A-Za-z0-9._-])(?:hv[sbr]\.[A-Za-z0-9_-]{20,}|[sbr]\.[A-Za-z0-9]{24}(?![A-Za-z0-9]))"#),

@@ -4,7 +4,8 @@ package import Foundation
 ///
 /// A new verdict is unproven until the drill proves something else. Unknown values are written as `null`, never left
 /// out and never as zero. `notes`, `mutation`, `lostWrites`, `providerLimits`, `wallLowered` and a substitution's
-/// `standIn` are left out if there is nothing to report; `kind`, `checks` and `base` are left out of a drill's verdict.
+/// `standIn` are left out if there is nothing to report, and so are `warnings`, `unreadStores`, `longestGapSeconds` and
+/// `probeFailedSeconds`; `kind`, `checks` and `base` are left out of a drill's verdict.
 public struct Verdict: Codable, Sendable, Equatable {
     /// The schema that this code writes, and the only one that it reads.
     public static let currentSchema = "drill-verdict/1"
@@ -53,6 +54,8 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var reason: String
     /// What a reader should know besides, one sentence each, such as what a loss means at prod's backup schedule.
     public var notes: [String]?
+    /// What production would not achieve although this drill does, one sentence each.
+    public var warnings: [String]?
     /// How the drill was altered on purpose, such as `step 3 removed`; absent in a drill of the runbook as written.
     ///
     /// A verdict with a mutation enters the chain as a control, whatever its run's shelf, so it never counts for the gate
@@ -73,6 +76,12 @@ public struct Verdict: Codable, Sendable, Equatable {
     /// A write failed if it was refused or got no answer. 0 when none failed; null when the store did not come back, or
     /// nothing was written after the injection. A store that is not here was not written to.
     public var outageSeconds: [String: Double?]
+    /// For each store that acknowledged a write after the fault, the longest time between two acknowledgements.
+    public var longestGapSeconds: [String: Double]?
+    /// For each probe that was seen to fail after the fault, for about how many seconds it did.
+    public var probeFailedSeconds: [String: Double]?
+    /// The stores that could not be read back while others could; ``ledger`` counts no loss of theirs.
+    public var unreadStores: [String]?
     /// What the drill ran in.
     public var sandbox: Sandbox
     /// When the case began.
@@ -102,6 +111,9 @@ public struct Verdict: Codable, Sendable, Equatable {
 }
 
 extension Verdict {
+    /// Adds what a reader should know besides.
+    package mutating func note(_ sentence: String) { notes = (notes ?? []) + [sentence] }
+
     /// Reads a `verdict.json`.
     ///
     /// - Throws: `EvidenceError` when it is missing, or is not what this code writes.

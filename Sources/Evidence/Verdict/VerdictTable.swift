@@ -51,7 +51,11 @@ extension VerdictList {
         let notes = verdicts.flatMap { verdict in
             (verdict.notes ?? []).map { "note: \(Self.name(verdict)): \($0)" }
         }
-        return reasons + needs + notes
+        var warned: Set<String> = []
+        let warnings = verdicts.flatMap { verdict in
+            (verdict.warnings ?? []).map { "warning: \(verdict.drill): \($0)" }
+        }
+        return reasons + needs + notes + warnings.filter { warned.insert($0).inserted }
     }
 
     /// Each provider that names limits, with them.
@@ -80,7 +84,8 @@ extension VerdictList {
         let recovery = verdict.recoverySeconds?.asTime ?? "-"
         let budget = verdict.budgetSeconds.map { " of \($0.asTime)" } ?? ""
         let gone = verdict.ledger.conceded > 0 ? ", \(verdict.ledger.conceded) conceded" : ""
-        let lost = verdict.ledger.lost.map { "\($0) of \(verdict.ledger.acknowledged)\(gone)" }
+        let unread = verdict.unreadStores.map { "; not read back: \($0.joined(separator: ", "))" } ?? ""
+        let lost = verdict.ledger.lost.map { "\($0) of \(verdict.ledger.acknowledged)\(gone)\(unread)" }
         return [
             name(verdict), verdict.result.rawValue, outages.isEmpty ? "-" : outages.joined(separator: ", "),
             recovery + budget, lost ?? (verdict.kind == .gate ? "-" : "not read back"),

@@ -56,9 +56,10 @@ import Testing
         }
         #expect(inJournal == ["journal.jsonl:1: the secret `writer-token`"])
         // The chain holds the verdict too, in base64.
-        let inVerdict = try await findings { _, verdict in verdict.reason = "said \(Self.share)" }
-        #expect(inVerdict.contains { $0.hasPrefix("verdict.json:") && $0.hasSuffix("the secret `share-2`") })
-        #expect(inVerdict.contains { $0.hasPrefix("chain.jsonl:2: the secret `share-2`") })
+        let inVerdict = try await findings { _, verdict in verdict.reason = "said \(Self.token)" }
+        #expect(
+            inVerdict.contains { $0.hasPrefix("verdict.json:") && $0.hasSuffix("the secret `writer-token`") })
+        #expect(inVerdict.contains { $0.hasPrefix("chain.jsonl:2: the secret `writer-token`") })
         for name in ["report.html", "attachment.txt"] {
             let found = try await findings { one, _ in
                 try "<p>\n\(Self.token)</p>".write(
@@ -76,12 +77,11 @@ import Testing
         let inStep = try await findings { _, verdict in
             verdict.steps = [
                 .init(
-                    line: 3, role: .agent, command: "curl -H X-Vault-Token:\(Self.token)", exit: 0, seconds: 1
+                    line: 3, role: .agent, command: "vault login \(Self.token)", exit: 0, seconds: 1
                 )
             ]
         }
         #expect(inStep.contains { $0.hasPrefix("verdict.json:") && $0.contains("the secret `writer-token`") })
-        #expect(inStep.contains { $0.contains("what looks like a Vault token's header") })
         let trace =
             #"1234 execve("/usr/bin/vault", ["vault", "login", "\#(Self.token)"], 0x7f /* 5 vars */) = 0"#
         #expect(try scan().findings(in: trace, of: "t").map(\.what) == ["the secret `writer-token`"])

@@ -1,0 +1,38 @@
+/// A span of a case in which a probe did not hold.
+///
+/// The journal has it as a note with fields, which every release can read.
+package struct ProbeFailure: Sendable, Equatable {
+    /// The probe's name.
+    package let probe: String
+    /// When it began, in seconds since the start of the case.
+    package let from: Double
+    /// When the probe held again, or was asked no more.
+    package var to: Double
+    /// What the probe saw first.
+    package let seen: String
+
+    /// Describes a failure; see the properties.
+    package init(probe: String, from: Double, to: Double, seen: String) {
+        (self.probe, self.from, self.to, self.seen) = (probe, from, max(from, to), seen)
+    }
+
+    /// Reads a journal's entry; nil if that is about something else.
+    package init?(_ entry: JournalEntry) {
+        guard case .note(let note) = entry, let probe = note.fields["probe"],
+            let from = note.fields["from"].flatMap(Double.init),
+            let to = note.fields["to"].flatMap(Double.init)
+        else { return nil }
+        self.init(probe: probe, from: from, to: to, seen: note.fields["seen"] ?? "")
+    }
+
+    /// How long it lasted.
+    package var seconds: Double { to - from }
+
+    /// Its entry in the journal.
+    package var entry: JournalEntry {
+        .note(
+            .init(
+                "probe \(probe) failed for about \(seconds.asTime)",
+                fields: ["probe": probe, "from": "\(from)", "to": "\(to)", "seen": seen]))
+    }
+}
