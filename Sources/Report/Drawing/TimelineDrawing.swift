@@ -23,18 +23,24 @@ struct TimelineDrawing {
         scale = Scale(end: timeline.end)
     }
 
-    var height: Double { Self.lanes + Double(timeline.lanes.count) * Self.row + 4 }
+    var height: Double { top(ofProbe: timeline.probes.count) + 4 }
+
+    /// The rows of probes follow those of the stores.
+    private func top(ofProbe index: Int) -> Double {
+        Self.lanes + Double(timeline.lanes.count + index) * Self.row
+    }
 
     /// The names at the left of the rows, with the rows' tops.
     var rows: [(name: String, top: Double)] {
         [("phase", Self.phases), ("steps", Self.steps)]
             + timeline.lanes.enumerated().map { ($1.store, Self.lanes + Double($0) * Self.row) }
+            + timeline.probes.enumerated().map { ($1.name, top(ofProbe: $0)) }
     }
 
     func svg(title: String, description: String) -> String {
         SVG.drawing(
             prefix, title, description, width: scale.width, height: height,
-            ticks + phaseParts + stepParts + laneParts + momentParts
+            ticks + phaseParts + stepParts + laneParts + probeParts + momentParts
         ).text
     }
 
@@ -106,6 +112,17 @@ struct TimelineDrawing {
                 marks("refused", lane.refused, from: 14, to: 23),
                 marks("unknown", lane.unknown, from: 14, to: 19),
             ].compactMap(\.self)
+        }
+    }
+
+    private var probeParts: [SVG] {
+        timeline.probes.enumerated().flatMap { index, probe in
+            probe.failures.map {
+                SVG.rectangle(
+                    "probe", x: scale.x($0.from), y: top(ofProbe: index) + 7,
+                    width: max(scale.x($0.to) - scale.x($0.from), 2), height: 12,
+                    words: "probe \(probe.name) failed for about \($0.seconds.asTime): \($0.seen)")
+            }
         }
     }
 

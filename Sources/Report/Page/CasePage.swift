@@ -10,6 +10,7 @@ struct CasePage {
     let isRepeated: Bool
     let reason: String
     let notes: [String]
+    let warnings: [String]
     let provider: String
     let failing: String?
     let failingTarget: String
@@ -25,6 +26,10 @@ struct CasePage {
     let took: String
     let outages: [OutageCell]
     let outageShort: String
+    /// Each store's longest gap between acknowledgements.
+    let gaps: String?
+    /// For how long each probe failed.
+    let failedProbes: String?
     let recovery: String
     let budget: String
     /// Recovery against budget, for the table of cases.
@@ -35,7 +40,7 @@ struct CasePage {
     let bar: BarPart?
     let timeline: TimelinePage?
     let transcript: TranscriptPage?
-    let logs: [JournalEntry.Logged]
+    let logs: [Log]
     let troubles: [String]
 
     /// One check of a fidelity gate or of an applied change.
@@ -57,6 +62,16 @@ struct CasePage {
         let point: String
         let conceded: String
     }
+    /// One log of a case that did not pass.
+    struct Log {
+        let logTitle: String
+        let text: String
+
+        init(_ log: JournalEntry.Logged) {
+            logTitle = log.of.map { "\($0), from \(log.machine)" } ?? "Last log lines of \(log.machine)"
+            text = log.text
+        }
+    }
     /// The bar of recovery against budget.
     struct BarPart {
         let barDrawing: String
@@ -73,6 +88,7 @@ struct CasePage {
         self.name = name + (verdict.mutation.map { " [\($0)]" } ?? "")
         provider = verdict.sandbox.providerDescription
         notes = verdict.notes ?? []
+        warnings = verdict.warnings ?? []
         self.verdict = verdict.result.rawValue
         self.isRepeated = isRepeated
         reason = verdict.reason
@@ -93,6 +109,10 @@ struct CasePage {
             return OutageCell(store: store, outage: text, kind: seconds == nil ? "bad" : "")
         }
         outageShort = hasClients ? Self.short(verdict.outageSeconds) : "-"
+        gaps = Self.list(
+            (timeline?.lanes ?? []).compactMap { lane in lane.longestGap.map { (lane.store, $0) } })
+        failedProbes = Self.list(
+            (verdict.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }.map { ($0, $1) })
         recovery = verdict.recoverySeconds?.asTime ?? "not measured"
         budget = verdict.budgetSeconds?.asTime ?? "not known"
         recoveryShort =
@@ -100,7 +120,7 @@ struct CasePage {
                 $0.asTime + (verdict.budgetSeconds.map { " of \($0.asTime)" } ?? "")
             }
             ?? (isDrill ? "not measured" : "-")
-        loss = hasClients ? Self.loss(verdict.ledger) : "-"
+        loss = hasClients ? Self.loss(verdict) : "-"
         lossDetail = Set(verdict.ledger.recoveryPointSeconds.keys).union(verdict.ledger.concededSeconds.keys)
             .sorted()
             .map { store in
@@ -120,7 +140,7 @@ struct CasePage {
             TimelinePage($0, failing: point, of: verdict, prefix: "case-\(number)")
         }
         transcript = steps.isEmpty ? nil : TranscriptPage(steps, failing: point, prefix: "case-\(number)")
-        logs = one.events.compactMap { if case .logged(let log) = $0.entry { log } else { nil } }
+        logs = one.events.compactMap { if case .logged(let log) = $0.entry { Log(log) } else { nil } }
         troubles = one.troubles
     }
 
@@ -140,9 +160,16 @@ struct CasePage {
         return seconds == 0 ? "none" : "\(worst.key) \(seconds.asTime)"
     }
 
-    private static func loss(_ ledger: Verdict.Ledger) -> String {
+    /// Names with their times; nil if there are none.
+    private static func list(_ times: [(String, Double)]) -> String? {
+        times.isEmpty ? nil : times.map { "\($0) \($1.asTime)" }.joined(separator: ", ")
+    }
+
+    private static func loss(_ verdict: Verdict) -> String {
+        let ledger = verdict.ledger
         guard let lost = ledger.lost else { return "not read back" }
         let conceded = ledger.conceded > 0 ? ", \(ledger.conceded) of them allowed" : ""
-        return "\(lost) of \(ledger.acknowledged)\(conceded)"
+        let unread = verdict.unreadStores.map { "; not read back: \($0.joined(separator: ", "))" } ?? ""
+        return "\(lost) of \(ledger.acknowledged)\(conceded)\(unread)"
     }
 }

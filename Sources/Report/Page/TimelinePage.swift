@@ -22,6 +22,7 @@ struct TimelinePage {
         let refused: Int
         let unknown: Int
         let outage: String
+        let longestGap: String
     }
 
     let drawing: String
@@ -34,6 +35,7 @@ struct TimelinePage {
     let ticks: [TimelineDrawing.Label]
     let lines: [Line]
     let storeLines: [StoreLine]
+    let hasProbes: Bool
 
     init(_ timeline: Timeline, failing: FailingPoint?, of verdict: Verdict, prefix: String) {
         let drawing = TimelineDrawing(timeline, failing: failing, prefix: prefix)
@@ -55,8 +57,10 @@ struct TimelinePage {
             let out = lane.outage.map { ($0.upperBound - $0.lowerBound).asTime } ?? "none"
             return StoreLine(
                 store: lane.store, acknowledged: lane.acknowledged.count, refused: lane.refused.count,
-                unknown: lane.unknown.count, outage: lane.isOutForGood ? "not back" : out)
+                unknown: lane.unknown.count, outage: lane.isOutForGood ? "not back" : out,
+                longestGap: lane.longestGap?.asTime ?? "not measured")
         }
+        hasProbes = !timeline.probes.isEmpty
     }
 
     private static func lines(
@@ -83,8 +87,16 @@ struct TimelinePage {
                     link: "\(prefix)-step-\(index + 1)")
             )
         }
+        let probes = timeline.probes.flatMap(\.failures).map {
+            (
+                at: $0.from,
+                line: Line(
+                    from: $0.from.asTime, to: $0.to.asTime, what: "probe \($0.probe) failed", detail: $0.seen,
+                    link: nil)
+            )
+        }
         // Lines that begin at the same moment keep their order, which puts the phase first.
-        return (phaseLines + moments + steps).enumerated()
+        return (phaseLines + moments + steps + probes).enumerated()
             .sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.map(\.element.line)
     }
 }

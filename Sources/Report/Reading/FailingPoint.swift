@@ -34,8 +34,11 @@ extension FailingPoint {
         let count = { (kind: JournalEntry.Kind) in one.events.count { $0.entry.kind == kind } }
         // A fault that strikes again in the middle of the recovery must be confirmed too.
         if count(.confirmed) < count(.inject) { return "the fault, which was not confirmed" }
-        if one.moment(.ledger) != nil { return "after every write was read back" }
-        if one.moment(.whole) != nil { return "after it was healthy again" }
+        // Stores are also read back after a case has failed earlier.
+        if one.moment(.whole) != nil {
+            return one.moment(.ledger) == nil
+                ? "after it was healthy again" : "after every write was read back"
+        }
         if one.moment(.followed) != nil { return "after the section's last step" }
         return one.moment(.stepFinished) == nil ? "before the section's first step" : nil
     }

@@ -20,11 +20,15 @@ struct Timeline {
         var outage: ClosedRange<Double>?
         /// Whether it was still out at the end.
         var isOutForGood = false
+        /// The longest time between two acknowledgements after the fault; nil if there was none.
+        var longestGap: Double?
     }
 
     let moments: [Moment]
     let steps: [StepSpan]
     let lanes: [Lane]
+    /// The probes that were seen to fail, by name, each with its failures.
+    let probes: [(name: String, failures: [ProbeFailure])]
     /// The last second of which anything is known.
     let end: Double
 
@@ -36,6 +40,8 @@ struct Timeline {
         end = max(last, written)
         moments = one.events.compactMap(Self.moment)
         steps = StepSpan.all(in: one.events)
+        probes = Dictionary(grouping: one.events.compactMap { ProbeFailure($0.entry) }, by: \.probe)
+            .sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
         let injected = one.moment(.inject)
         let end = end
         lanes = one.writes.sorted { $0.key < $1.key }.map { store, history in
@@ -74,6 +80,7 @@ struct Timeline {
             unknown: answers(.unknown))
         // Without a write after the fault, it is unknown whether the store was out.
         guard let injected, history.writes.contains(where: { $0.ended >= injected }) else { return lane }
+        lane.longestGap = history.longestGap(since: injected)
         if let seconds = history.outage(since: injected) {
             lane.outage = seconds > 0 ? injected...injected + seconds : nil
         } else {
