@@ -44,7 +44,9 @@ extension FidelityGate {
     /// The chosen profile's gate of a name, as the argument of a test; none if the profile has no such gate.
     public static func named(_ name: String) throws -> [FidelityGate] {
         let checkout = try Checkout()
-        return try checkout.profile(named: checkout.chosenProfile()).gates.filter { $0.name == name }
+        let gates = try checkout.profile(named: checkout.chosenProfile()).gates.filter { $0.name == name }
+        if gates.isEmpty { try EmptyFilter.check(name, in: checkout) }
+        return gates
     }
 }
 
@@ -52,7 +54,13 @@ extension DrillCase {
     /// The cases of a drill in the chosen profile, as arguments of a test; none if the profile has no such drill.
     ///
     /// CASES narrows them down to those that it names, separated by semicolons.
-    public static func of(_ drill: String) throws -> [DrillCase] { try chosen().filter { $0.drill == drill } }
+    ///
+    /// - Throws: `DrillError` if CASES names a case that does not exist, or `--filter` leaves nothing to drill.
+    public static func of(_ drill: String) throws -> [DrillCase] {
+        let cases = try chosen().filter { $0.drill == drill }
+        if cases.isEmpty { try EmptyFilter.check(drill, in: Checkout()) }
+        return cases
+    }
 
     /// The cases of all drills of the chosen profile but these, which have suites of their own.
     ///
