@@ -102,7 +102,8 @@ let package = Package(
         module("DrillEngine", engineParts + [subprocess]),
         .target(
             name: "DrillComponents", dependencies: engineParts + ["DrillEngine", subprocess],
-            resources: [.embedInCode("Tools/install.py")], swiftSettings: strict),
+            resources: [.embedInCode("Tools/install.py"), .embedInCode("Services/services.py")],
+            swiftSettings: strict),
         module("ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams]),
         module(
             "DrillKit",

@@ -1,6 +1,6 @@
 # A lab of prod's shape: Kubernetes on three machines, Vault in a pod, PostgreSQL and Gitea under Docker Compose, Argo CD.
 # docs/profiles.md explains the keys, and parity.yml what differs from prod.
-schema: 1
+schema: 2
 provider: containers
 
 production:
@@ -119,6 +119,7 @@ probes:
     # On one line, so that a failure is told with the app's own reason.
     run: curl --fail-with-body --silent --show-error --max-time 30 --request POST https://erp.lab.test/selftest 2>&1 | paste -sd ' '
 settle: 90s
+logs: {script: changes/logs.sh}
 
 baseline:
   # What the runbook has scaled down must run again. Namespace admission is a fault's own.
@@ -161,12 +162,10 @@ changes:
       - &push {script: changes/push.sh}
       - {run: psql --dbname=erp --set=ON_ERROR_STOP=1 --file=repositories/erp/schema.sql}
     probes: erp
-    logs: &logs {script: changes/logs.sh}
   - name: push and sync
     paths: repositories/**
     apply: *push
     probes: [applications, erp]
-    logs: *logs
     example:
       file: repositories/erp/chart/templates/app.yaml
       append: |
@@ -176,7 +175,6 @@ changes:
     paths: iac/**
     apply: {run: bash plays/scripts/tofu.sh apply -auto-approve}
     probes: erp
-    logs: *logs
     example:
       file: iac/vault.tf
       append: |
@@ -335,6 +333,7 @@ drills:
           - name: etcd has failed to start
             on: pi1
             run: systemctl show etcd --property=AssertResult,NRestarts | grep -E 'AssertResult=no|NRestarts=[1-9]'
+            history: true
         keepsWorking: &all-stores [vault, postgres, git, rows, documents]
         expect: &git-is-applied
           name: Argo CD has pruned the old notice and brought back the new one
@@ -411,6 +410,7 @@ drills:
         confirm:
           - name: Vault Agent is refused
             run: kubectl -n erp logs deployment/erp-secrets | grep 'permission denied'
+            history: true
           - name: the app cannot log in to its database
             run: curl -sS -X POST https://erp.lab.test/selftest | grep 'pgbouncer.* FATAL'
         keepsWorking: [vault, postgres, git, documents]
@@ -445,6 +445,7 @@ drills:
           - name: the kubelet refuses its configuration
             on: pi3
             run: journalctl --unit kubelet --lines 20 --output cat | grep 'failed to load kubelet config file'
+            history: true
         keepsWorking: [vault, postgres, git]
 
   BadCertificates:

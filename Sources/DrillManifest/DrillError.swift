@@ -10,6 +10,8 @@ public struct DrillError: Error, CustomStringConvertible {
     public let lastSeen: String?
     /// What the reader can do next.
     public let next: String?
+    /// Whether something gave no answer in time, so that nothing was seen at all.
+    package var isTimeout = false
 
     /// Makes an error; empty observations are left out of its text.
     public init(_ what: String, lastSeen: String? = nil, next: String? = nil) {

@@ -13,7 +13,7 @@ public struct ProfileManifest: Sendable {
         "schema", "root", "provider", "needs", "production", "machines", "image", "tools", "downloads",
         "ansible",
         "provision", "afterBoot", "operator", "runbook", "probes", "settle", "baseline", "stores", "drills",
-        "gates", "changes",
+        "gates", "changes", "logs",
     ]
 
     /// The rules by which it is read and judged.
@@ -50,6 +50,8 @@ public struct ProfileManifest: Sendable {
     public let probes: [YAMLMapping.Entry]
     /// How long the lab may take to become healthy.
     public let settle: Duration
+    /// The command that prints the log lines which explain a failure.
+    public let logs: YAMLNode?
     /// The commands that must print the same after a recovery as before the fault.
     public let baseline: [YAMLMapping.Entry]
     /// The stores that clients write to.
@@ -99,6 +101,7 @@ public struct ProfileManifest: Sendable {
         runbook = try files.runbook(keys["runbook"], near: document)
         probes = try Self.someEntries(keys.require("probes"))
         settle = try keys["settle"]?.duration() ?? .seconds(120)
+        logs = keys["logs"]
         baseline = try keys["baseline"]?.entries() ?? []
         stores = try Self.someEntries(keys.require("stores"))
         let storeNames = stores.map(\.key)

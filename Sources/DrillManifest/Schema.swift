@@ -14,5 +14,11 @@ extension ProfileManifest {
 
         /// Whether a `confirm` that still holds after the recovery fails the case, whatever the probes could have seen.
         package var faultMustBeGone: Bool { self != .one }
+
+        /// Whether a unit or container that kept dying even before the fault makes a case unproven.
+        package var mustBeginCalm: Bool { self != .one }
+
+        /// Whether the files that are not in the checkpoint's key are empty while plays run.
+        package var hidesDrillFilesFromPlays: Bool { self != .one }
     }
 }

@@ -42,7 +42,10 @@ struct StepFailure: Sendable, Equatable {
         let (complained, printed) = (LastWords.of(said), LastWords.of(result.stdout.text))
         let lastSaid =
             isTest(result.notes.failure?.line, of: step) ? printed ?? complained : complained ?? printed
-        let lastWords = lastSaid.map { "; its last output: `\($0)`" } ?? ""
+        let lastWords =
+            FailedTask.of(result.stdout.text).map { "; \($0)" } ?? lastSaid.map {
+                "; its last output: `\($0)`"
+            } ?? ""
         func at(_ line: Int?, _ reason: String) -> StepFailure {
             StepFailure(line: line ?? step.firstLine, reason: reason)
         }

@@ -20,7 +20,7 @@ struct SchemaTests {
             guard let name = try keys.anyMapping()["use"]?.anyMapping().require("const").string() else {
                 return
             }
-            all[name] = Set(try keys.entries().map(\.key)).subtracting(["use", "within"])
+            all[name] = Set(try keys.entries().map(\.key)).subtracting(["use"] + ConfirmProbe.keys)
         }
     }
 

@@ -23,10 +23,10 @@ struct CheckRunTests {
         #expect(judged([false], after: DrillEnding.failed("R.md:3")) == "failed: R.md:3; link 0: seen")
     }
 
-    /// The checks for writes that were answered at these seconds, with a change at second 2.
-    private func checks(
+    /// The account of writes that were answered at these seconds, with a change at second 2.
+    private func accounts(
         _ answers: [(second: Int, event: String)], found: [Int], isRead: Bool = true
-    ) throws -> [String] {
+    ) throws -> [LedgerAccount] {
         var lines = [#"{"at":0,"detail":"write","event":"began","prefix":"p"}"#]
         for (index, answer) in answers.enumerated() {
             lines += ["sent", answer.event].map {
@@ -39,10 +39,33 @@ struct CheckRunTests {
             return #"{"at":91,"content":"\#(content)","event":"found","number":\#($0),"store":"app"}"#
         }
         if isRead { lines.append(#"{"at":92,"count":\#(found.count),"event":"read","store":"app"}"#) }
-        let accounts = try LedgerJournal(parsing: Data((lines.joined(separator: "\n") + "\n").utf8))
+        return try LedgerJournal(parsing: Data((lines.joined(separator: "\n") + "\n").utf8))
             .accounts(since: 2, conceding: [:])
+    }
+
+    /// The names of the checks that do not hold.
+    private func checks(
+        _ answers: [(second: Int, event: String)], found: [Int], isRead: Bool = true
+    ) throws -> [String] {
+        let accounts = try accounts(answers, found: found, isRead: isRead)
         return try CheckRun.checks(of: accounts, stores: 1, allowing: .seconds(30)).filter { !$0.holds }.map(
             \.name)
+    }
+
+    @Test func `a long outage fails a change, but on emulated machines it proves nothing`() throws {
+        let ok = "acknowledged"
+        func doubts(_ accounts: [LedgerAccount], on accelerator: String) throws -> Bool {
+            let checks = try CheckRun.checks(of: accounts, stores: 1, allowing: .seconds(30))
+            return CheckRun.doubt(about: checks, of: accounts, accelerator: accelerator) != nil
+        }
+        let late = try accounts([(1, ok), (40, ok)], found: [1, 2])
+        #expect(try doubts(late, on: "emulation") && !doubts(late, on: "kvm"))
+        #expect(try !doubts(accounts([(1, ok), (40, ok)], found: [2]), on: "emulation"), "a loss is a loss")
+        #expect(
+            try !doubts(accounts([(1, ok), (40, "refused")], found: [1]), on: "emulation"),
+            "it never came back")
+        let slowed = try CheckRun.checks(of: late, stores: 1, allowing: .seconds(30), beyond: ["app": 27])
+        #expect(slowed.allSatisfy { $0.holds }, "a client's own pause is no outage")
     }
 
     @Test func `an applied change is judged by its longest outage and by its ledger`() throws {

@@ -16,7 +16,7 @@ import Testing
         draft.fault = .init(kind: "seal", target: "pi1", confirmed: true, seen: "pi1 sealed")
         (draft.recoverySeconds, draft.budgetSeconds) = (60, 60)
         var course = DrillCourse(isByHand: byHand)
-        (course.isFollowed, course.isLedgerSound) = (true, true)
+        (course.isFollowed, course.isLedgerSound, course.hasSucceededStep) = (true, true, true)
         change(&draft, &course)
         return course.verdict(draft, after: ending)
     }
@@ -25,6 +25,41 @@ import Testing
         #expect(verdict().result == .passed)
         #expect(verdict().reason == "the section brought the lab back, and nothing was lost")
         #expect(verdict(byHand: true).reason.hasPrefix("a person brought the lab back"))
+    }
+
+    @Test func namesItsStores() {
+        let reason = verdict { draft, _ in draft.outageSeconds = ["disk": 0, "carts": 2] }.reason
+        #expect(reason.hasSuffix("nothing was lost from carts, disk"))
+    }
+
+    @Test("A lab that came back although no step did anything shows nothing of the section")
+    func idle() {
+        func idle(byHand: Bool = false, _ change: (inout Verdict, inout DrillCourse) -> Void) -> Verdict {
+            verdict(byHand: byHand) { draft, course in
+                course.hasSucceededStep = false
+                change(&draft, &course)
+            }
+        }
+        let none = idle { _, _ in }
+        #expect(none.result == .unproven && none.reason.hasPrefix("no step of the section ran"))
+        let failed = idle { draft, _ in
+            draft.steps = [.init(line: 4, role: .agent, command: "x", exit: 127, seconds: 0)]
+        }
+        #expect(failed.result == .unproven && failed.reason.hasPrefix("no step of the section succeeded"))
+        #expect(idle { _, course in course.healsItself = true }.result == .passed)
+        #expect(idle { draft, _ in draft.mutation = "empty section" }.result == .passed)
+        #expect(idle(byHand: true) { _, _ in }.result == .passed)
+    }
+
+    @Test("There is no recovery time without a recovery")
+    func recoveryTime() {
+        #expect(verdict(after: DrillEnding.failed("the lab did not stay healthy")).recoverySeconds == nil)
+        let doubted = verdict { _, course in course.doubt = "no answer" }
+        #expect(
+            doubted.result == .unproven && doubted.reason == "no answer" && doubted.recoverySeconds == nil)
+        #expect(
+            verdict { draft, _ in draft.recoverySeconds = 61 }.recoverySeconds == 61,
+            "a late one is a recovery")
     }
 
     @Test("Whoever forgets a line does not pass")

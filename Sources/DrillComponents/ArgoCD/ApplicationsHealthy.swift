@@ -19,15 +19,22 @@ struct ApplicationsHealthy: Probe, Component {
         let metadata: ObjectMeta
         let status: Status?
 
-        var problem: String? {
-            let (sync, health) = (status?.sync?.status ?? "Unknown", status?.health?.status ?? "Unknown")
-            guard (sync, health) != ("Synced", "Healthy") else { return nil }
-            // Helm's error, with its file and line, comes after the whole command that Argo CD ran.
-            let reason = status?.conditions?.first?.message.map {
-                " (\($0.count > 400 ? "\($0.prefix(100)) … \($0.suffix(300))" : $0))"
-            }
-            return "\(metadata.name) is \(sync) and \(health)\(reason ?? "")"
+        var state: String {
+            "\(status?.sync?.status ?? "Unknown") and \(status?.health?.status ?? "Unknown")"
         }
+    }
+
+    /// The Applications that are not Synced and Healthy, by their state; one cause often hits all, so it is told once.
+    static func problems(of applications: [Application]) -> [String] {
+        Dictionary(grouping: applications, by: \.state).filter { $0.key != "Synced and Healthy" }
+            .sorted { $0.key > $1.key }.map { state, group in
+                // Helm's error, with its file and line, comes after the whole command that Argo CD ran.
+                let reason = group.compactMap { $0.status?.conditions?.first?.message }.first.map {
+                    " (\($0.count > 400 ? "\($0.prefix(100)) … \($0.suffix(300))" : $0))"
+                }
+                let names = group.map(\.metadata.name).joined(separator: ", ")
+                return "\(names) \(group.count == 1 ? "is" : "are") \(state)\(reason ?? "")"
+            }
     }
 
     private static let refresh = "argocd.argoproj.io/refresh"
@@ -59,7 +66,7 @@ struct ApplicationsHealthy: Probe, Component {
         let names = applications.map(\.metadata.name)
         let problems =
             expected.filter { !names.contains($0) }.map { "\($0) does not exist" }
-            + applications.compactMap(\.problem)
+            + Self.problems(of: applications)
         guard problems.isEmpty else { throw NotYet(problems.joined(separator: ", ")) }
         guard !names.isEmpty else { throw NotYet("there is no Application in \(namespace)") }
         return "\(names.joined(separator: ", ")) Synced and Healthy"

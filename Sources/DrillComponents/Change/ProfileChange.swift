@@ -58,7 +58,16 @@ package struct ProfileChange: AppliedChange {
             ? "nothing, since production takes none of these files" : rollout.names.joined(separator: ", ")
     }
 
-    package var allowedOutage: Duration { rollout.allowedOutage * slowdown }
+    package var allowedOutage: Duration { rollout.allowedOutage }
+
+    package var filesWithLowerMemoryLimits: [String] {
+        func text(_ file: String, of profile: ManifestProfile) -> String {
+            (try? String(contentsOfFile: "\(profile.manifest.files.folder)/\(file)", encoding: .utf8)) ?? ""
+        }
+        return rollout.appliedFiles.filter {
+            MemoryLimits.areLowered(from: text($0, of: before), to: text($0, of: after))
+        }
+    }
 
     package func review(in run: CheckRun) async throws {
         if before.manifest.provisioningKeys != after.manifest.provisioningKeys

@@ -25,8 +25,9 @@ package struct Rollout: Sendable {
         let files: [String]
         let steps: [any Provisioner]
         let probes: [String]
-        var logs: ShellCommand?
+        let logs: ShellCommand?
         var outage = ProfileManifest.ChangeEntry.usualOutage
+        var isProvisioning = false
     }
 
     private let profile: ManifestProfile
@@ -46,7 +47,7 @@ package struct Rollout: Sendable {
             owned[index].map {
                 Stage(
                     name: change.entry.name, files: $0, steps: change.steps, probes: change.entry.probes,
-                    logs: change.logs, outage: change.entry.outage)
+                    logs: change.logs ?? profile.logs, outage: change.entry.outage)
             }
         }
         let others = owned[nil, default: []].filter(ProvisioningInputs(of: profile).includes)
@@ -56,13 +57,15 @@ package struct Rollout: Sendable {
             stages.append(
                 Stage(
                     name: "provision again", files: others, steps: steps,
-                    probes: profile.health.probes.map(\.name)))
+                    probes: profile.health.probes.map(\.name), logs: profile.logs, isProvisioning: true))
         }
         self.stages = stages
     }
 
     /// What is done, in order.
     package var names: [String] { stages.map(\.name) }
+    /// The edited files that production takes.
+    var appliedFiles: [String] { stages.flatMap(\.files) }
     /// Whether nothing needs to be done.
     package var isEmpty: Bool { stages.isEmpty }
     /// How long a store may go without acknowledging a write meanwhile.
@@ -85,7 +88,9 @@ package struct Rollout: Sendable {
         guard !isEmpty else { return }
         try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) { testbed in
             for stage in stages {
-                let own = testbed.with { $0.environment["CHANGED"] = stage.files.joined(separator: "\n") }
+                let own = try (stage.isProvisioning ? profile.viewOfPlays(in: testbed) : testbed).with {
+                    $0.environment["CHANGED"] = stage.files.joined(separator: "\n")
+                }
                 try await progress.step(stage.name) {
                     for step in stage.steps { try await step.provision(own, progress: progress) }
                 }

@@ -32,7 +32,7 @@ struct Idempotence: GateComponent {
         }
         let progress = BringUp(timings: try Cache.standard().timings) { run.say($0) }
         try await downloads.offer(in: testbed, progress: progress) { testbed in
-            try await replay(profile.playbooks, in: testbed, recordingIn: run)
+            try await replay(profile.playbooks, in: profile.viewOfPlays(in: testbed), recordingIn: run)
         }
     }
 

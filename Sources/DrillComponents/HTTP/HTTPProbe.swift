@@ -36,7 +36,12 @@ extension Testbed {
             "--write-out", "%{http_code}", "--url", url,
         ]
         let withToken = #"token=$(<"$0") && exec "$@" --header @- <<<"Authorization: Bearer $token""#
-        let text = try await output(of: tokenFile.map { ["bash", "-c", withToken, $0] + curl } ?? curl)
-        return (Int(text.suffix(3)) ?? 0, String(text.dropLast(3)))
+        let answer = try await run(tokenFile.map { ["bash", "-c", withToken, $0] + curl } ?? curl)
+        guard answer.exit == 0 else {
+            var error = NotYet(answer.lastLine ?? "curl exited with \(answer.exit)")
+            error.isTimeout = answer.exit == 28
+            throw error
+        }
+        return (Int(answer.stdout.suffix(3)) ?? 0, String(answer.stdout.dropLast(3)))
     }
 }

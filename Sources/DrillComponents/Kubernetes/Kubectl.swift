@@ -24,7 +24,14 @@ extension [Condition]? {
 extension Testbed {
     /// Runs the operator's `kubectl`, with his kubeconfig, and returns what it printed.
     @discardableResult
-    func kubectl(_ arguments: String...) async throws -> String { try await output(of: kubectl(arguments)) }
+    func kubectl(_ arguments: String...) async throws -> String {
+        do {
+            return try await output(of: kubectl(arguments))
+        } catch var error as NotYet {
+            error.isTimeout = error.description.contains(/Timeout exceeded|deadline exceeded|i\/o timeout/)
+            throw error
+        }
+    }
 
     /// The command line of `kubectl`, which gives up on a silent server.
     func kubectl(_ arguments: [String]) -> [String] {

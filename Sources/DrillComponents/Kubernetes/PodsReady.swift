@@ -5,21 +5,6 @@ import StrictYAML
 struct PodsReady: Probe, Component {
     static let keys = ["namespace"]
 
-    private struct Pod: Decodable {
-        struct Status: Decodable {
-            let phase: String?
-            let conditions: [Condition]?
-        }
-        let metadata: ObjectMeta
-        let status: Status
-
-        var problem: String? {
-            let name = "\(metadata.namespace ?? "")/\(metadata.name)"
-            if metadata.deletionTimestamp != nil { return "\(name) is Terminating" }
-            return status.conditions.isReady ? nil : "\(name) is \(status.phase ?? "Pending") and not Ready"
-        }
-    }
-
     private let namespace: String?
 
     init(_ keys: YAMLMapping, _ components: Components) throws { namespace = try keys["namespace"]?.string() }
@@ -30,8 +15,23 @@ struct PodsReady: Probe, Component {
         let path = "/api/v1\(namespace.map { "/namespaces/\($0)" } ?? "")/pods"
         let pods = try await testbed.list(Pod.self, at: path).filter { $0.status.phase != "Succeeded" }
         guard !pods.isEmpty else { throw NotYet("there is no pod\(namespace.map { " in \($0)" } ?? "")") }
-        let problems = pods.compactMap(\.problem)
-        guard problems.isEmpty else { throw NotYet(problems.joined(separator: ", ")) }
+        if let problems = Self.problems(of: pods) { throw NotYet(problems) }
         return "\(pods.count) Ready"
+    }
+
+    /// What keeps pods from being ready, each problem once; nil if nothing does.
+    ///
+    /// A pod that crashes comes first, since others may only wait for it.
+    static func problems(of pods: [Pod]) -> String? {
+        let unready = pods.compactMap { pod in pod.problem.map { (name: pod.name, problem: $0) } }
+        let groups = Dictionary(grouping: unready, by: \.problem.state).values.sorted {
+            ($1[0].problem.restarts, $0[0].name) < ($0[0].problem.restarts, $1[0].name)
+        }
+        let parts = groups.map { group in
+            let (name, problem) = group[0]
+            return
+                "\(name) \(group.count == 1 ? "is" : "and \(group.count - 1) more are") \(problem.state)\(problem.detail)"
+        }
+        return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }
 }

@@ -16,6 +16,7 @@ struct HealthCheck: Sendable {
     func wait(in testbed: Testbed, within timeout: Duration, together: Bool = true) async throws -> [String:
         String]
     {
+        guard timeout > .zero else { return try await check(in: testbed) }
         let deadline = ContinuousClock.now + timeout
         var seen: [String: String] = [:]
         var outdated: Set<String> = []
@@ -54,6 +55,16 @@ struct HealthCheck: Sendable {
         }
         guard problems.isEmpty else { throw Unhealthy(problems) }
         return results.compactMapValues { try? $0.get() }
+    }
+
+    /// Checks all probes once, side by side, and returns as soon as one of them does not hold.
+    func anyFails(in testbed: Testbed) async -> Bool {
+        await withTaskGroup { group in
+            for (_, probe) in probes { group.addTask { (try? await probe.check(in: testbed)) == nil } }
+            defer { group.cancelAll() }
+            for await fails in group where fails { return true }
+            return false
+        }
     }
 
     private static func results(

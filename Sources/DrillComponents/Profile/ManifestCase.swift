@@ -1,4 +1,3 @@
-import Boundary
 import DrillEngine
 import DrillManifest
 import Machines
@@ -10,7 +9,7 @@ struct ManifestCase: Sendable {
     let backup: [any Action]
     let prepare: [any Action]
     let inject: [any Action]
-    let confirm: [(probe: any Probe, within: Duration)]
+    let confirm: [ConfirmProbe]
     let expect: HealthCheck
     /// The case as the engine lists it.
     let declared: DrillCase
@@ -24,12 +23,7 @@ struct ManifestCase: Sendable {
         backup = try entry.backup.map(components.action)
         prepare = try entry.prepare.map(components.action)
         inject = try entry.inject.map(components.action)
-        confirm = try entry.confirm.map { node in
-            (
-                try components.probe(node, more: ["within"]),
-                try node.anyMapping()["within"]?.duration() ?? .seconds(60)
-            )
-        }
+        confirm = try entry.confirm.map { try ConfirmProbe($0, components) }
         expect = HealthCheck(
             probes: try entry.expect.enumerated().map { ("expectation \($0 + 1)", try components.probe($1)) })
         let named = try entry.needs.map { try $0.choice("capability", of: Capability.self) }
@@ -46,46 +40,5 @@ struct ManifestCase: Sendable {
             drill: drill, name: entry.name, needs: needs,
             details: details.filter { !$1.isEmpty }.map { $0 + $1.joined(separator: ", ") },
             healsItself: entry.healsItself != nil)
-    }
-}
-
-/// The fault of a manifest's case, in one sandbox.
-struct ManifestFault: FaultInjector {
-    let of: ManifestCase
-    let testbed: Testbed
-
-    var kind: String { of.inject.map(\.summary).joined(separator: ", ") }
-    var target: String {
-        Set(of.inject.flatMap { $0.target.split(separator: ", ") }).sorted().joined(separator: ", ")
-    }
-    var vantage: String { of.confirm.map(\.probe.summary).joined(separator: "; ") }
-    var bystanders: Set<String> { of.entry.keepsWorking }
-
-    /// Runs the case's preparations, and checks that nothing which is to confirm the fault holds without it.
-    func prepare() async throws {
-        try await of.prepare.run(in: testbed)
-        for (probe, _) in of.confirm {
-            guard let seen = try? await probe.check(in: testbed) else { continue }
-            throw DrillError(
-                "\(probe.summary) cannot confirm the fault, since it holds before it", lastSeen: seen)
-        }
-        for action in of.inject { try await action.prepare(in: testbed) }
-    }
-
-    func inject() async throws {
-        for action in of.inject { try await action.perform(in: testbed) }
-    }
-
-    func confirm() async throws -> String {
-        var seen: [String] = []
-        for (probe, timeout) in of.confirm {
-            seen.append(
-                try await eventually(
-                    "the fault shows in \(probe.summary)", within: timeout * testbed.slowdown,
-                    every: probe.interval * testbed.slowdown
-                ) { try await probe.check(in: testbed) })
-        }
-        for action in of.inject { seen += try await action.traces(in: testbed).map { [$0] } ?? [] }
-        return seen.joined(separator: "; ")
     }
 }

@@ -52,8 +52,9 @@ struct ManifestLab: LabProfile {
     }
 
     private func configure(_ sandbox: Sandbox, from testbed: Testbed, progress: BringUp) async throws {
+        let view = try profile.viewOfPlays(in: testbed)
         for step in profile.provisioners {
-            try await progress.step(step.summary) { try await step.provision(testbed, progress: progress) }
+            try await progress.step(step.summary) { try await step.provision(view, progress: progress) }
         }
         try await ProgramList(of: manifest).record(in: testbed)
         try await OperatorHome.keep(in: testbed)

@@ -25,6 +25,8 @@ package struct ManifestProfile: Profile {
     let provisioners: [any Provisioner]
     let afterBoot: [any Action]
     let health: HealthCheck
+    /// The command that prints what explains a failure.
+    let logs: ShellCommand?
     let baseline: [(name: String, command: ShellCommand)]
     let stores: [StoreClientPlan]
     let cases: [ManifestCase]
@@ -75,6 +77,7 @@ package struct ManifestProfile: Profile {
         }
         gateComponents = try manifest.gates.reduce(into: [:]) { $0[$1.key] = try components.gate($1) }
         changes = try manifest.changes.map { try ManifestChange($0, components: components) }
+        logs = try manifest.logs.map { try ShellCommand($0.mapping(keys: ShellCommand.keys), components) }
         _ = try Downloads(of: manifest)
         for inventory in inventories {
             try Inventory.check(path: "\(manifest.files.folder)/\(inventory)", prod: production())
@@ -172,6 +175,7 @@ package struct ManifestProfile: Profile {
             stepDeadline: manifest.drills.first { $0.name == drill.name }?.stepTimeout ?? manifest.settle)
         plan.stepDeadline *= provider.slowdown
         plan.settling = manifest.settle * provider.slowdown
+        plan.warnings = [backupWarning(for: row)].compactMap(\.self)
         return plan
     }
 

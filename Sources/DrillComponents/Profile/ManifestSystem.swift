@@ -6,7 +6,7 @@ import Machines
 import Operator
 
 /// The lab that a manifest describes, in one sandbox.
-struct ManifestSystem: SystemUnderTest {
+struct ManifestSystem: ProbedSystem {
     let profile: ManifestProfile
     let testbed: Testbed
 
@@ -30,7 +30,7 @@ struct ManifestSystem: SystemUnderTest {
             throw DrillError("profile \(profile.name) has no case \"\(one.name)\" of \(one.drill)")
         }
         let (entry, settle) = (found.entry, profile.manifest.settle * testbed.slowdown)
-        var scenario = Scenario(fault: ManifestFault(of: found, testbed: testbed)) {
+        var scenario = Scenario(fault: ManifestFault(of: found, in: profile, testbed: testbed)) {
             if let seen = try? await profile.health.check(in: testbed) { return seen }
             return try await becomesHealthy(within: settle)
         }
@@ -49,6 +49,16 @@ struct ManifestSystem: SystemUnderTest {
         try await profile.health.wait(in: testbed, within: timeout)
     }
 
+    var probes: [(name: String, check: @Sendable () async throws -> Void)] {
+        profile.health.probes.map { name, probe in (name, { _ = try await probe.check(in: testbed) }) }
+    }
+
+    var mustBeginCalm: Bool { profile.manifest.schema.mustBeginCalm }
+
+    func services(since seconds: Double) async throws -> [Service] {
+        try await testbed.services(since: seconds)
+    }
+
     func baseline() async throws -> any Baseline {
         var printed: [String: String] = [:]
         for (name, command) in profile.baseline { printed[name] = try await command.output(in: testbed) }
@@ -65,12 +75,29 @@ struct ManifestSystem: SystemUnderTest {
 
     func lastLogs() async -> [JournalEntry.Logged] {
         // Logins are left out: a step that waits makes hundreds, and the transcript has them.
-        await sandbox.lastLogs(
+        async let ofMachines = sandbox.lastLogs(
             by: #"""
                 journalctl --lines 3000 --no-pager --no-hostname --output short-iso |
-                    awk '/^[^ ]/ { skip = $2 ~ /^(sshd|sudo|qemu-ga)\[/ } !skip' | tail -n 300 | cut -c 1-600 |
-                    sed -E "s/(password +)'[^']*'/\1[redacted:password]/Ig"
+                    awk '/^[^ ]/ { skip = $2 ~ /^(sshd|sudo|qemu-ga)\[/ } !skip' | tail -n 300
                 """#)
+        async let ofServices = testbed.serviceLogs()
+        return await (ownLogs() + ofServices + ofMachines).map { log in
+            var log = log
+            // PostgreSQL logs a statement that fails, also one that sets a leased password.
+            log.text.replace(/(?i)(password +)'[^']*'/) { "\($0.1)[redacted:password]" }
+            return log
+        }
+    }
+
+    /// What the manifest's own `logs` command prints, whatever its exit status.
+    private func ownLogs() async -> [JournalEntry.Logged] {
+        guard let command = profile.logs ?? profile.changes.compactMap(\.logs).first else { return [] }
+        let output = try? await command.run(in: testbed, timeout: .seconds(30))
+        var log = JournalEntry.Logged(
+            machine: command.machine ?? "the operator's side",
+            text: output.map { $0.stdout + $0.stderr } ?? "it gave no answer in time")
+        log.of = "The output of \(command.summary)"
+        return [log]
     }
 }
 

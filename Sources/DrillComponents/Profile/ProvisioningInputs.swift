@@ -1,17 +1,22 @@
+import Boundary
 import DrillManifest
 import Foundation
 import Runbooks
-import StrictYAML
 
 /// What decides whether a profile must be provisioned again: everything that its plays could read.
 ///
-/// What only drills use is left out, so that an edit of the runbook or of a fault costs no provisioning.
+/// What only drills and people read is left out, so that an edit of the runbook or of a fault costs no provisioning.
+/// Such a file counts after all if a play names it. The others are ``hidden`` from plays.
 struct ProvisioningInputs {
     /// Files and folders of this host, by name.
     private(set) var paths: [String: String]
     /// What their contents do not say: the manifest's keys, links, and which files are executable.
     private(set) var settings: String
+    /// The profile's files, whether they are left out or not.
+    let all: [String]
 
+    /// Files that would be left out, but that plays name.
+    private var named: Set<String> = []
     /// Files that provisioning does not read, and folders with all that is in them.
     private let excluded: Set<String>
     private let isWorkingTree: Bool
@@ -25,20 +30,21 @@ struct ProvisioningInputs {
         (paths, settings) = (["guard": profile.operatorSide.collections], manifest.provisioningKeys)
         let own = manifest.folder.dropFirst(manifest.files.folder.count + 1)
         func beside(_ name: String) -> String { own.isEmpty ? name : "\(own)/\(name)" }
-        let provisioning = Self.scripts(manifest.provision + manifest.afterBoot, of: manifest)
-        let cases = manifest.drills.flatMap(\.cases)
-        let actions = cases.flatMap { [$0.backup, $0.prepare, $0.inject, $0.confirm, $0.expect].joined() }
-        let checks = (manifest.probes + manifest.baseline + manifest.stores).map(\.value)
-        let named: [[String]] = [
+        let forDrills: [[String]] = [
             [ProfileManifest.fileName, "parity.yml"].map(beside),
             Self.reserved.map(beside).filter { !manifest.provisioningKeys.contains("\($0)/") },
-            [manifest.runbook.path] + manifest.runbook.filesFromManifest,
-            [manifest.operatorSide.manualSteps].compactMap(\.self),
+            [manifest.runbook.path, manifest.operatorSide.manualSteps].compactMap(\.self),
             profile.gateComponents.values.flatMap(\.plannedOnly),
         ]
-        excluded = Set(named.joined()).union(
-            Self.scripts(actions + checks, of: manifest).subtracting(provisioning))
+        excluded = Set(forDrills.joined())
         isWorkingTree = manifest.files.tree != nil
+        all = manifest.files.tree?.paths ?? Self.files(below: manifest.folder)
+        let words = Self.fileNames(in: all.filter(includes), of: manifest)
+        named = Set(
+            all.filter {
+                $0 != beside(ProfileManifest.fileName) && words.contains(Self.name(of: $0)) && !includes($0)
+            })
+        if manifest.schema.hidesDrillFilesFromPlays { settings += "\nthe other files are hidden" }
         if let tree = manifest.files.tree {
             add(tree.keeping(tree.paths.filter(includes)), as: "profile")
         } else {
@@ -49,12 +55,18 @@ struct ProvisioningInputs {
         }
     }
 
+    /// The files that are left out, relative to the profile's files.
+    var hidden: [String] { all.filter { !includes($0) }.sorted() }
+
     /// Whether provisioning could read a file, whose path is relative to the profile's files.
     func includes(_ path: String) -> Bool {
+        guard !named.contains(path) else { return true }
         guard !excluded.contains(where: { path == $0 || path.hasPrefix("\($0)/") }) else { return false }
         guard !isWorkingTree else {
             // The tools are part of the image's key, and the first run writes their lock file.
-            return !path.hasSuffix(".md") && !path.hasPrefix(".gate/") && !path.hasSuffix("tools.lock")
+            guard !path.hasPrefix(".gate/"), !path.hasSuffix("tools.lock") else { return false }
+            return !path.hasSuffix(".md")
+                || path.split(separator: "/").contains { $0 == "files" || $0 == "templates" }
         }
         let top = path.prefix { $0 != "/" }
         return top != "mine" && !top.hasPrefix(".") && !top.hasSuffix("~") && !top.hasSuffix(".md")
@@ -67,6 +79,7 @@ struct ProvisioningInputs {
             if !below.isEmpty, !below.contains(where: { includes("\(name)/\($0)") }) { continue }
             paths["profile/\(name)"] = "\(folder)/\(name)"
         }
+        for path in named { paths["profile/\(path)"] = "\(folder)/\(path)" }
     }
 
     private mutating func add(_ tree: WorkingTree, as name: String) {
@@ -82,11 +95,32 @@ struct ProvisioningInputs {
         }
     }
 
-    /// The scripts that some actions, probes or stores name.
-    private static func scripts(_ nodes: [YAMLNode], of manifest: ProfileManifest) -> Set<String> {
-        let values = nodes.flatMap { node in
-            ["script", "write", "readAll"].map { try? node.anyMapping()[$0] }
+    /// The files of a profile that is not in a user's repository; drills see its folder `mine` empty.
+    private static func files(below folder: String) -> [String] {
+        ((try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []).filter {
+            !$0.hasPrefix("mine/") && !HostFiles.isFolder("\(folder)/\($0)")
         }
-        return Set(values.compactMap { try? $0.map(manifest.files.path) })
+    }
+
+    private static func name(of path: String) -> Substring { path.split(separator: "/").last ?? "" }
+
+    /// The words that may be names of files: in `provision`, in YAML files outside their comments, and in links.
+    private static func fileNames(in files: [String], of manifest: ProfileManifest) -> Set<Substring> {
+        let texts = files.compactMap { path in
+            let file = "\(manifest.files.folder)/\(path)"
+            if let target = try? FileManager.default.destinationOfSymbolicLink(atPath: file) { return target }
+            return [".yml", ".yaml"].contains(where: path.hasSuffix) ? HostFiles.text(file) : nil
+        }
+        let separators = Set(" \t\r\"'/=:,[]{}()".utf8)
+        var words: Set<Substring> = []
+        for line in (texts + [manifest.provisioningKeys]).lazy.flatMap({
+            $0.utf8.split(separator: UInt8(ascii: "\n"))
+        }) {
+            let code = line.split(whereSeparator: separators.contains).prefix {
+                $0.first != UInt8(ascii: "#")
+            }
+            words.formUnion(code.filter { $0.contains(UInt8(ascii: ".")) }.map(Substring.init))
+        }
+        return words
     }
 }

@@ -40,7 +40,8 @@ struct ShellCommand: Action, Probe, Provisioner, Component {
         return output.stdout
     }
 
-    private func run(in testbed: Testbed, timeout usual: Duration) async throws -> Testbed.Output {
+    /// Runs it; a non-zero exit is a result.
+    func run(in testbed: Testbed, timeout usual: Duration) async throws -> Testbed.Output {
         try await testbed.run(
             ["bash", "-euo", "pipefail", "-c", script], on: machine, timeout: timeout ?? usual)
     }

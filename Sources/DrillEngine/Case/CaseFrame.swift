@@ -19,6 +19,12 @@ struct CaseFrame: Sendable {
         evidence = try draft.run.beginCase(verdict, redactor: Redactor(secrets))
     }
 
+    /// Has the journal redact the secrets that the sandbox has by now.
+    @Sendable func learnSecrets() {
+        // A section may leave anything in the secret store, and what cannot be read there is no reason to lose a verdict.
+        try? evidence.journal.learn(draft.profile.secrets(in: system.sandbox.safe))
+    }
+
     /// Runs the body of the case unless its draft was refused; returns what ended it early, if anything did.
     func attempt(_ body: () async throws -> Void) async -> (any Error)? {
         do {
@@ -30,7 +36,7 @@ struct CaseFrame: Sendable {
         }
     }
 
-    /// Writes the verdict that `judge` gives for the ending, and the machines' last logs if it is no pass.
+    /// Writes the verdict that `judge` gives for the ending, and the logs that may explain it if it is no pass.
     func finish(
         after ending: (any Error)?, judge: ((any Error)?) async -> Verdict
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
@@ -41,15 +47,32 @@ struct CaseFrame: Sendable {
             ? CancellationError()
             : await Self.blamingHost(of: system.sandbox, asleep: sleep.duration, for: ending)
         var verdict = await judge(explained)
-        if verdict.result != .passed, !isCutOff, draft.refusal == nil {
-            // The verdict matters more than the logs, so it is written even if they cannot be.
-            for log in await system.lastLogs() { _ = try? evidence.journal.record(.logged(log)) }
-        }
+        learnSecrets()
+        if verdict.result != .passed, !isCutOff, draft.refusal == nil { await explain(&verdict) }
         // Plays and scripts are read from the checkout while the drill runs, so an edit since the run began may have
         // been part of what was tested.
         let commit = await Commit(of: draft.checkout)
         if commit.dirty || commit.id != verdict.commit { verdict.dirty = true }
         return (try evidence.finish(verdict), evidence)
+    }
+
+    /// Keeps the logs, and shortens the reason; the verdict is written even if the journal takes none of this.
+    ///
+    /// Texts are redacted before they are cut, since half a secret would not be recognised.
+    private func explain(_ verdict: inout Verdict) async {
+        let journal = evidence.journal
+        for var log in await system.lastLogs() {
+            let lines = journal.redact(log.text).split(separator: "\n").suffix(300)
+            log.text = lines.map { $0.prefix(600) }.joined(separator: "\n")
+            _ = try? journal.record(.logged(log))
+        }
+        guard system is any ProbedSystem else { return }
+        let reason = journal.redact(verdict.reason)
+        guard reason.brief != reason else { return }
+        var log = JournalEntry.Logged(machine: "the drill", text: reason)
+        log.of = "The reason in full"
+        _ = try? journal.record(.logged(log))
+        verdict.reason = reason.brief
     }
 
     /// What ended a drill, or an unproven ending if the host was to blame.

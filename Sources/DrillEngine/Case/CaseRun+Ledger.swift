@@ -3,20 +3,32 @@ import Ledger
 import Runbooks
 
 extension CaseRun {
-    /// Reads every write back from every store and compares it with what was sent.
+    /// Reads every write back from every store and compares it with what was sent; then checks that health has lasted.
     ///
     /// No acknowledged write may be missing, changed or there twice, and nothing may be there that was refused or never
     /// sent. If the fault destroyed the only copy of a store, the last seconds that its backups concede may be gone.
     public func checkLedger() async throws {
         try await clients.end()
-        let accounts = try await clients.settleAccounts(
-            since: injected ?? 0, conceding: verdict.ledger.concessions(from: injected, until: confirmed))
-        verdict.ledger.lost = 0
-        for account in accounts {
-            verdict.take(account)
-            try evidence.journal.record(.ledger(.init(account)))
-        }
-        if let note = noteOnLoss() { verdict.notes = [note] + (verdict.notes ?? []) }
+        let accounts = try await clients.settleAccounts(since: injected ?? 0, conceding: allowedLoss)
+        try verdict.take(accounts, recordingIn: evidence.journal)
+        if let note = noteOnLoss() ?? noteOnCalm(accounts) { verdict.notes = [note] + (verdict.notes ?? []) }
+        try judge(accounts)
+        try await staysHealthy()
+    }
+
+    /// Reads back the stores that still answer, for a case that has ended before its ledger was checked.
+    func readBackWhatAnswers() async {
+        guard system is any ProbedSystem, let injected, confirmed != nil, verdict.ledger.lost == nil,
+            let accounts = await clients.accountsOfBrokenLab(since: injected, conceding: allowedLoss)
+        else { return }
+        try? verdict.take(accounts, recordingIn: evidence.journal)
+    }
+
+    private var allowedLoss: [String: ClosedRange<Double>] {
+        verdict.ledger.concessions(from: injected, until: confirmed)
+    }
+
+    private func judge(_ accounts: [LedgerAccount]) throws {
         course.isLedgerSound = accounts.allSatisfy { $0.judgement.isSound == true }
         let complaints = accounts.compactMap(\.complaint).joined(separator: "; ")
         guard !accounts.contains(where: { $0.judgement.isSound == false }) else {
@@ -40,6 +52,15 @@ extension CaseRun {
         if !mayExceedBudget, let excess = plan.row.lossBudget.excess(of: verdict.ledger) {
             throw DrillEnding.failed(excess)
         }
+    }
+
+    /// Says that "nothing was lost" may mean little; nil if a store has noticed the fault.
+    private func noteOnCalm(_ accounts: [LedgerAccount]) -> String? {
+        guard accounts.allSatisfy({ $0.outage == 0 && $0.judgement.lost.isEmpty }) else { return nil }
+        let probes = (verdict.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }
+            .map { "\($0.key) for about \($0.value.asTime)" }
+        return "No store noticed the fault: every write was acknowledged."
+            + (probes.isEmpty ? "" : " These probes failed: \(probes.joined(separator: ", ")).")
     }
 
     /// What the loss since this case's backup would be at production's schedule; nil if there is nothing to say.

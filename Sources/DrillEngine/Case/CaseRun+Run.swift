@@ -5,17 +5,16 @@ extension CaseRun {
     ///
     /// `body` calls the drill's methods in their order. An unproven verdict is written before that, so that a case
     /// which is cut off has one too; the final verdict replaces it. If the draft was refused, `body` is not called and
-    /// the case is unproven. If it does not pass, its journal gets what the machines have logged last.
+    /// the case is unproven. If it does not pass, its journal gets the logs that may explain why.
     public static func run(
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft,
         _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let frame = try CaseFrame(plan.naming(draft.verdict), on: system, draft: draft)
-        let drill = try CaseRun(
-            system: system, plan: plan, evidence: frame.evidence, verdict: frame.begun,
-            secrets: frame.secrets,
-            baseline: draft.baseline)
+        let drill = try CaseRun(system: system, plan: plan, in: frame, baseline: draft.baseline)
         let ending = await frame.attempt { try await body(drill) }
+        await drill.stopProbing()
+        if ending != nil { await drill.readBackWhatAnswers() }
         await drill.clients.abandon()
         return try await frame.finish(after: ending) { await drill.course.verdict(drill.verdict, after: $0) }
     }

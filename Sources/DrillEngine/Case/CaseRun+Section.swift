@@ -61,12 +61,14 @@ extension CaseRun {
     private func follow(_ section: Section) async throws -> [String] {
         let survivors = fault?.survivors ?? []
         let player = SectionPlayer(
-            system: system, journal: evidence.journal, secrets: secrets, human: plan.human,
+            system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,
+            human: plan.human,
             stepDeadline: plan.stepDeadline, say: { self.say($0) }, bindings: plan.bindings,
             slips: plan.slips,
             beforeTouchingMachines: { try await self.keepWorking(survivors) })
         let (outcome, ending) = try await player.follow(section)
-        verdict.steps += outcome.steps.map(Verdict.Step.init)
+        verdict.take(outcome)
+        if outcome.steps.contains(where: \.succeeded) { course.hasSucceededStep = true }
         humanSeconds += outcome.humanMinutes * 60
         if let ending { throw ending }
         return outcome.steps.map(\.stdout)

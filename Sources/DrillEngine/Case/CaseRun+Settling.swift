@@ -4,22 +4,37 @@ import Evidence
 import Machines
 
 extension CaseRun {
-    /// Waits until the lab is healthy again, redundancy included, and every store acknowledges again.
+    /// Waits until the lab is healthy again, redundancy included, the fault is gone, and every store acknowledges again.
     public func settle() async throws {
-        let began = now
         do {
-            var (seen, served) = try await health()
-            // What was healthy before a wait may have broken meanwhile, above all while a person works on the lab.
-            while try await returnsToBaseline() { (seen, served) = try await health() }
-            if let silentLoss { throw silentLoss }
-            let healthy = try evidence.journal.record(.whole(.init(seen: seen, seconds: now - began)))
-            say("healthy again: \(seen.inOneLine)")
-            verdict.recoverySeconds = healthy.at - (injected ?? 0) + humanSeconds
+            var served = try await becomesHealthy()
+            let end = try await (fault as? any RecheckedFault)?.awaitEnd(
+                within: plan.isByHand ? plan.settling : nil)
+            switch end {
+            case .gone, nil: break
+            case .goneLate: served = try await becomesHealthy()
+            case .unproven(let reason): course.doubt = reason
+            case .noted(let note): verdict.note(note)
+            }
             // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
             try await clients.getThrough(since: served)
         } catch let error where error is WaitError || error is Unhealthy {
             throw DrillEnding.failed("\(complaint): \(error)")
         }
+    }
+
+    /// Waits until the lab is healthy, and takes that as the end of the recovery; returns when the probes held.
+    private func becomesHealthy() async throws -> Double {
+        let began = now
+        var (seen, served) = try await health()
+        // What was healthy before a wait may have broken meanwhile, above all while a person works on the lab.
+        while try await returnsToBaseline() { (seen, served) = try await health() }
+        if let silentLoss { throw silentLoss }
+        let healthy = try evidence.journal.record(.whole(.init(seen: seen, seconds: now - began)))
+        say("healthy again: \(seen.inOneLine)")
+        verdict.recoverySeconds = healthy.at - (injected ?? 0) + humanSeconds
+        await stopProbing()
+        return served
     }
 
     private var complaint: String {

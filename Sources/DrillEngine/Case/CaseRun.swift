@@ -13,7 +13,8 @@ public actor CaseRun {
     nonisolated let clients: LedgerClients
     /// The secrets that the simulated operator can type, by name.
     nonisolated let secrets: [String: String]
-    private nonisolated let redactor: Redactor
+    /// Has the journal redact the secrets that the sandbox has by now.
+    nonisolated let learnSecrets: @Sendable () -> Void
     /// What the recovery must leave as it was; nil if that could not be recorded.
     let baseline: (any Baseline)?
     private(set) var fault: (any FaultInjector)?
@@ -38,20 +39,22 @@ public actor CaseRun {
     var silentLoss: (any Error)?
     /// How many seconds before the fault the last surviving write was made, as the section reported it.
     var reportedLoss: Double?
+    /// The names of the services that kept dying before the fault.
+    private(set) var restless: Set<String> = []
+    /// What asks the probes now and then, from the fault until the lab is healthy.
+    var probing: Task<[ProbeFailure], Never>?
 
-    init(
-        system: any SystemUnderTest, plan: DrillPlan, evidence: EvidenceCase, verdict: Verdict,
-        secrets: [String: String], baseline: (any Baseline)?
-    ) throws {
+    init(system: any SystemUnderTest, plan: DrillPlan, in frame: CaseFrame, baseline: (any Baseline)?) throws
+    {
         self.system = system
         self.plan = plan
-        self.evidence = evidence
-        self.verdict = verdict
-        self.secrets = secrets
-        redactor = try Redactor(secrets)
+        evidence = frame.evidence
+        verdict = frame.begun
+        secrets = frame.secrets
+        learnSecrets = frame.learnSecrets
         self.baseline = baseline
         course = DrillCourse(isByHand: plan.isByHand)
-        clients = try LedgerClients(in: system.sandbox, of: evidence, stores: system.stores)
+        clients = try LedgerClients(in: system.sandbox, of: frame.evidence, stores: system.stores)
     }
 
     /// Goes the whole way of a case, from the steady state to the ledger.
@@ -71,6 +74,7 @@ public actor CaseRun {
         let began = now
         do {
             try await scenario.arrange?()
+            async let services = try? (system as? any ProbedSystem)?.services(since: [Service].memory)
             try await clients.begin()
             if scenario.history > .zero {
                 say("clients write for \(scenario.history.inWords) before anything happens")
@@ -86,6 +90,7 @@ public actor CaseRun {
                 try await backup.take()
                 try await clients.getThrough(since: now)
             }
+            restless = await services?.restless ?? []
             try evidence.journal.record(.steady(.init(seen: seen, seconds: now - began)))
         } catch let ending as DrillEnding {
             // The ledger's client ended: the lab has nothing to do with it.
@@ -136,6 +141,8 @@ public actor CaseRun {
         let (seen, moment) = try await see(fault)
         confirmed = moment
         verdict.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
+        await (fault as? any RecheckedFault)?.didConfirm()
+        startProbing()
     }
 
     /// How the reason begins if the fault did not show.
@@ -163,6 +170,6 @@ public actor CaseRun {
 
     /// Reports progress; what a probe saw may hold a secret.
     package nonisolated func say(_ line: String) {
-        plan.say("\(plan.caseName): \(redactor.redact(line))")
+        plan.say("\(plan.caseName): \(evidence.journal.redact(line))")
     }
 }

@@ -9,6 +9,10 @@ struct DrillCourse: Sendable {
     var healsItself = false
     /// Whether the section was followed to its end, or the recovery was left to a person.
     var isFollowed = false
+    /// Whether a step of the section has done something that succeeded.
+    var hasSucceededStep = false
+    /// Why nothing is shown even if all else goes well.
+    var doubt: String?
     /// Whether every write was read back, and only conceded ones are missing.
     var isLedgerSound = false
 
@@ -16,11 +20,19 @@ struct DrillCourse: Sendable {
     func verdict(_ draft: Verdict, after ending: (any Error)?) -> Verdict {
         var verdict = draft
         (verdict.result, verdict.reason) = result(draft, ending)
-        if verdict.result == .passed, let forgotten = forgotten(draft) {
-            verdict.result = .unproven
-            verdict.reason = "the drill ended without \(forgotten)"
-        }
+        let unshown = forgotten(draft).map { "the drill ended without \($0)" } ?? idleness(draft) ?? doubt
+        if verdict.result == .passed, let unshown { (verdict.result, verdict.reason) = (.unproven, unshown) }
+        // A time would read as if the lab had been recovered.
+        if ending != nil || unshown != nil { verdict.recoverySeconds = nil }
         return verdict
+    }
+
+    /// Says that it was not the section which brought the lab back; nil if it may have been, or need not be.
+    private func idleness(_ verdict: Verdict) -> String? {
+        guard !hasSucceededStep, !isByHand, !healsItself, verdict.mutation == nil else { return nil }
+        return
+            "no step of the section \(verdict.steps.isEmpty ? "ran" : "succeeded"), so the lab came back by "
+            + "itself; next: `drillctl runbook check` shows what is run"
     }
 
     private func result(_ verdict: Verdict, _ ending: (any Error)?) -> (Verdict.Result, String) {
@@ -43,7 +55,10 @@ struct DrillCourse: Sendable {
             : healsItself
                 ? "the lab is healthy again, which it also becomes by itself"
                 : "the section brought the lab back"
-        return who + (verdict.concession.map { "; \($0)" } ?? ", and nothing was lost")
+        let stores = verdict.outageSeconds.keys.sorted().joined(separator: ", ")
+        return who
+            + (verdict.concession.map { "; \($0)" }
+                ?? ", and nothing was lost" + (stores.isEmpty ? "" : " from \(stores)"))
     }
 
     /// The result of a recovery that took longer than its budget; nil for one in time.

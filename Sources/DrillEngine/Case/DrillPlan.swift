@@ -47,6 +47,9 @@ public struct DrillPlan: CasePlan, Sendable {
     /// What was changed to see whether the case notices, such as `without line 12`; such a verdict never counts.
     public var mutation: String?
 
+    /// What production would not achieve even if this case passes, one sentence each.
+    package var warnings: [String] = []
+
     package init(
         drill: String, caseName: String, section: Section, row: RecoveryMap.Row, bindings: [String: String],
         human: HumanTable, stepDeadline: Duration
@@ -68,6 +71,7 @@ public struct DrillPlan: CasePlan, Sendable {
         verdict.section = .init(title: section.title, line: section.line, sha256: section.sha256)
         verdict.mapRowSHA256 = row.sha256
         verdict.mutation = mutation
+        verdict.warnings = warnings.isEmpty ? nil : warnings
         let leftOut = section.findings.filter { $0.kind == .notRun && !$0.isNote }
         if !leftOut.isEmpty { verdict.notes = leftOut.map { "\(section.file):\($0.line): \($0.message)" } }
         verdict.drillSHA256 = drillSHA256

@@ -2,6 +2,8 @@
 public struct NotYet: Error, CustomStringConvertible {
     /// What was seen.
     public let description: String
+    /// Whether the probe got no answer in time, so that it saw nothing at all.
+    package var isTimeout = false
 
     /// Makes the error from what was seen.
     public init(_ seen: String) { description = seen }

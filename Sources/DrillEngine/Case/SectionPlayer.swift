@@ -12,6 +12,8 @@ struct SectionPlayer: Sendable {
     let journal: Journal
     /// The secrets that the simulated operator can type, by name.
     let secrets: [String: String]
+    /// Has the journal redact the secrets that the sandbox has by now.
+    let learnSecrets: @Sendable () -> Void
     let human: HumanTable
     let stepDeadline: Duration
     let say: @Sendable (String) -> Void
@@ -52,6 +54,8 @@ struct SectionPlayer: Sendable {
                     }
                 }
             ) { event in
+                // A step may rotate a secret, and print it.
+                if case .stepFinished = event { learnSecrets() }
                 do { try journal.record(JournalEntry(event)) } catch {
                     unwritten.withLock { $0 = $0 ?? error }
                 }
@@ -95,6 +99,16 @@ struct SectionPlayer: Sendable {
         }
     }
 }
+
+extension Verdict {
+    /// Adds the steps of a section, and names the commands that failed without ending it.
+    mutating func take(_ outcome: SectionOutcome) {
+        steps += outcome.steps.map(Step.init)
+        //FAILED
+    }
+}
+
+extension StepRecord { var succeeded: Bool { exit == 0 || role == .human } }  //TEMP
 
 extension Verdict.Step {
     init(_ record: StepRecord) {

@@ -12,6 +12,9 @@ package protocol AppliedChange: Sendable {
     /// How long a store may go without acknowledging a write while it is applied.
     var allowedOutage: Duration { get }
 
+    /// The files in which it adds or lowers a memory limit.
+    var filesWithLowerMemoryLimits: [String] { get }
+
     /// Checks what production would check before it applies anything.
     func review(in run: CheckRun) async throws
     /// Applies it the way production would.
@@ -66,6 +69,7 @@ extension CheckRun {
         } catch let error as WaitError {
             throw DrillEnding.unproven("the base's lab was not healthy to begin with: \(error)")
         }
+        let before = try await services(since: now - [Service].memory)
         let applied = try evidence.journal.record(
             .inject(
                 .init(
@@ -76,7 +80,6 @@ extension CheckRun {
             try await change.apply(in: system.sandbox, progress: progress)
             return change.summary
         }
-        guard holds else { return }
         try await check("healthy") {
             let began = now
             let seen = try await change.becomesHealthy(in: system.sandbox)
@@ -84,21 +87,76 @@ extension CheckRun {
             try evidence.journal.record(.whole(.init(seen: seen, seconds: now - began)))
             return seen.inOneLine
         }
-        guard holds else { return }
-        try await clients.end()
-        let accounts = try await clients.settleAccounts(since: applied, conceding: [:])
-        verdict.ledger.lost = 0
-        for account in accounts {
-            verdict.take(account)
-            try evidence.journal.record(.ledger(.init(account)))
+        try await check("stays healthy") { try await staysHealthy(after: change, at: applied, was: before) }
+        guard holds else {
+            guard let accounts = await clients.accountsOfBrokenLab(since: applied, conceding: [:]) else {
+                return
+            }
+            return try verdict.take(accounts, recordingIn: evidence.journal)
         }
+        try await clients.end()
+        try judge(
+            await clients.settleAccounts(since: applied, conceding: [:]), allowing: change.allowedOutage)
+        guard holds, !system.sandbox.provider.capabilities.contains(.ownKernel) else { return }
+        let limited =
+            try await MemoryLimits.lowered(from: before, to: services(since: applied))
+            + change.filesWithLowerMemoryLimits
+        guard limited.isEmpty else {
+            throw DrillEnding.unproven(
+                "the change adds or lowers a memory limit, and these machines enforce none: "
+                    + "\(limited.joined(separator: ", ")); next: drillctl apply --provider qemu")
+        }
+    }
+
+    private func services(since moment: Double) async throws -> [Service] {
+        try await (system as? any ProbedSystem)?.services(since: moment, in: evidence.journal) ?? []
+    }
+
+    /// Watches what the change has started or restarted, and asks the probes again afterwards.
+    private func staysHealthy(
+        after change: some AppliedChange, at applied: Double, was before: [Service]
+    ) async throws -> String {
+        let unrelated = before.restless
+        let finding = try await CrashWatch(
+            services: { try await self.services(since: applied).filter { !unrelated.contains($0.name) } },
+            isNew: { ($0.uptime ?? .infinity) < self.now - applied }, say: { self.say($0) }
+        ).run()
+        let dead = (finding.dying + finding.down).map(\.withLastDeath)
+        guard dead.isEmpty else { throw NotYet("these have died: \(dead.joined(separator: ", "))") }
+        guard finding.didWait else { return "nothing has been restarted in the last 30 s" }
+        _ = try await change.becomesHealthy(in: system.sandbox)
+        return "what was restarted keeps running"
+    }
+
+    private func judge(_ accounts: [LedgerAccount], allowing outage: Duration) throws {
+        try verdict.take(accounts, recordingIn: evidence.journal)
+        // On slower machines the clients pause longer between their writes, which is no outage.
+        let (stores, slowdown) = (system.stores, Double(system.sandbox.provider.slowdown))
+        let pauses = stores.clients.map { ($0.name, Double($0.interval) / 1000 * (1 - 1 / slowdown)) }
         let checks = try Self.checks(
-            of: accounts, stores: clients.stores.count, allowing: change.allowedOutage)
+            of: accounts, stores: stores.names.count, allowing: outage,
+            beyond: Dictionary(uniqueKeysWithValues: pauses))
         for check in checks { record(check.name, holds: check.holds, seen: check.seen) }
+        if let doubt = Self.doubt(about: checks, of: accounts, accelerator: verdict.sandbox.accelerator) {
+            throw DrillEnding.unproven(doubt)
+        }
+    }
+
+    /// Why an outage that is too long, and is all that is wrong, does not fail the change; nil if it does, or there is none.
+    static func doubt(about checks: [Verdict.Check], of accounts: [LedgerAccount], accelerator: String)
+        -> String?
+    {
+        let isOnlyLate =
+            checks.filter { !$0.holds }.map(\.name) == ["outage"] && accounts.allSatisfy { $0.outage != nil }
+        return isOnlyLate && accelerator == Accelerator.emulation.rawValue
+            ? "on emulated machines, which are slower than prod's, a long outage proves nothing" : nil
     }
 
     /// Records whether `body` succeeds, with what it returns or throws; the harness's own failures are passed on.
+    ///
+    /// After a check that does not hold, no further one is made.
     private func check(_ name: String, _ body: () async throws -> String) async throws {
+        guard holds else { return }
         do {
             record(name, holds: true, seen: try await body())
         } catch let error where !(error is DrillEnding || error is EvidenceError) {
@@ -112,17 +170,20 @@ extension CheckRun {
     /// The outage is the longest time between two acknowledgements, because a change may break nothing until its last
     /// step.
     ///
+    /// - Parameter pauses: By store, the seconds of each gap that do not count.
     /// - Throws: ``DrillEnding`` if a store could not be read back, and none has lost anything.
-    static func checks(of accounts: [LedgerAccount], stores: Int, allowing outage: Duration) throws
-        -> [Verdict.Check]
-    {
+    static func checks(
+        of accounts: [LedgerAccount], stores: Int, allowing outage: Duration,
+        beyond pauses: [String: Double] = [:]
+    ) throws -> [Verdict.Check] {
         let complaints = accounts.compactMap(\.complaint).joined(separator: "; ")
         let isHarmed = accounts.contains { $0.judgement.isSound == false }
         guard isHarmed || (accounts.count == stores && complaints.isEmpty) else {
             throw DrillEnding.unproven("the ledger cannot be judged: \(complaints)")
         }
-        let gaps = accounts.map {
-            (store: $0.store, seconds: $0.outage == nil ? .infinity : $0.longestGap ?? .infinity)
+        let gaps = accounts.map { account in
+            let gap = account.outage == nil ? .infinity : account.longestGap ?? .infinity
+            return (store: account.store, seconds: max(0, gap - pauses[account.store, default: 0]))
         }
         let longest = gaps.max { $0.seconds < $1.seconds } ?? (store: "no store", seconds: .infinity)
         let acknowledged = accounts.reduce(0) { $0 + $1.judgement.acknowledged }

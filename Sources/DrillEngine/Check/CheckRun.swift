@@ -28,10 +28,9 @@ package actor CheckRun {
     var verdict: Verdict
     private nonisolated let plan: CheckPlan
     private let secrets: [String: String]
-    private nonisolated let redactor: Redactor
+    private let learnSecrets: @Sendable () -> Void
 
     private init(_ plan: CheckPlan, on system: any SystemUnderTest, in frame: CaseFrame, of run: EvidenceRun)
-        throws
     {
         self.plan = plan
         self.system = system
@@ -39,7 +38,7 @@ package actor CheckRun {
         evidence = frame.evidence
         verdict = frame.begun
         secrets = frame.secrets
-        redactor = try Redactor(frame.secrets)
+        learnSecrets = frame.learnSecrets
     }
 
     /// Runs `body`, and writes the verdict whatever happens on the way.
@@ -48,7 +47,7 @@ package actor CheckRun {
         _ body: @Sendable (CheckRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let frame = try CaseFrame(plan.naming(draft.verdict), on: system, draft: draft)
-        let run = try CheckRun(plan, on: system, in: frame, of: draft.run)
+        let run = CheckRun(plan, on: system, in: frame, of: draft.run)
         let ending = await frame.attempt { try await body(run) }
         return try await frame.finish(after: ending) { await judged(run.verdict, after: $0) }
     }
@@ -79,27 +78,30 @@ package actor CheckRun {
     package func record(_ name: String, holds: Bool, seen: String) {
         verdict.checks?.append(.init(name: name, holds: holds, seen: seen))
         // A secret may have several lines, so it is taken out before they are split.
-        let lines = redactor.redact(seen).split(whereSeparator: \.isNewline)
+        let lines = evidence.journal.redact(seen).split(whereSeparator: \.isNewline)
         say("\(holds ? "ok" : "NOT OK"): \(name): \(lines.first ?? "")")
         for line in lines.dropFirst() { say("  \(line)") }
     }
 
     /// Adds what a reader of the verdict should know besides.
-    package func note(_ sentence: String) { verdict.notes = (verdict.notes ?? []) + [sentence] }
+    package func note(_ sentence: String) { verdict.note(sentence) }
 
     /// Follows a section of a runbook by its own text.
     ///
     /// - Throws: ``DrillEnding`` with the file and line of the step that failed.
     package func follow(_ section: Section, human: HumanTable, stepDeadline: Duration) async throws {
         let player = SectionPlayer(
-            system: system, journal: evidence.journal, secrets: secrets, human: human,
+            system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,
+            human: human,
             stepDeadline: stepDeadline,
             say: { self.say($0) })
         let (outcome, ending) = try await player.follow(section)
-        verdict.steps += outcome.steps.map(Verdict.Step.init)
+        verdict.take(outcome)
         if let ending { throw ending }
     }
 
     /// Reports progress; what was seen may hold a secret.
-    package nonisolated func say(_ line: String) { plan.say("\(plan.drill): \(redactor.redact(line))") }
+    package nonisolated func say(_ line: String) {
+        plan.say("\(plan.drill): \(evidence.journal.redact(line))")
+    }
 }

@@ -19,7 +19,9 @@ package final class LedgerClients: Sendable {
 
     private let environment: [String: String]
     private let timeout: Duration
-    private static let plan = "ledger-plan.json"
+    private let plan: LedgerPlan
+    private let planFile: String
+    private static let planName = "ledger-plan.json"
 
     /// Clients of a case; they count time as its own journal does.
     convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores) throws {
@@ -43,7 +45,8 @@ package final class LedgerClients: Sendable {
             credentials: stores.builtIn.credentials, burst: "/sandbox/\(WriteBurst.file)",
             stores: stores.builtIn.stores)
         plan.clients = stores.clients
-        try SharedPath("\(sandbox.shared)/\(Self.plan)").replace(with: plan.encoded())
+        (self.plan, planFile) = (plan, "\(sandbox.shared)/\(Self.planName)")
+        try SharedPath(planFile).replace(with: plan.encoded())
     }
 
     /// Begins to write, and waits until every store has acknowledged a write.
@@ -80,6 +83,32 @@ package final class LedgerClients: Sendable {
             throw DrillEnding.unproven("ledger-client exited with \(exit) before the drill stopped it")
         }
         await client.terminate(grace: .seconds(270))
+    }
+
+    /// Ends the writing in a lab that may still be broken, and reads back what can be; nil if that is nothing.
+    func accountsOfBrokenLab(
+        since injection: Double, conceding windows: [String: ClosedRange<Double>]
+    ) async -> [LedgerAccount]? {
+        guard !Task.isCancelled, !OpenSandboxes.areClosing else { return nil }
+        // Long enough for a store that works to answer the write in progress.
+        await process.withLock { $0.take() }?.terminate(grace: timeout / 15)
+        guard (try? shortenReadings()) != nil,
+            let accounts = try? await settleAccounts(since: injection, conceding: windows),
+            accounts.contains(where: { $0.judgement.unread == nil })
+        else { return nil }
+        return accounts
+    }
+
+    /// Gives a store that takes no writes little time to be read, since it will hardly answer.
+    private func shortenReadings() throws {
+        let stores = try LedgerJournal(contentsOf: journal.path).stores
+        var plan = plan
+        plan.clients = plan.clients?.map { client in
+            var client = client
+            if stores[client.name]?.history.writes.last?.outcome != .acknowledged { client.readTimeout /= 5 }
+            return client
+        }
+        try SharedPath(planFile).replace(with: plan.encoded())
     }
 
     /// Kills the clients at once, for a case whose writes will not be read back.
@@ -120,7 +149,7 @@ package final class LedgerClients: Sendable {
         // A cancelled task would still start the client, which might write to the journal after its digest was taken.
         try Task.checkCancellation()
         return try await namespace.start(
-            [LedgerProgram.inside, verb, "--plan", "/sandbox/\(Self.plan)"],
+            [LedgerProgram.inside, verb, "--plan", "/sandbox/\(Self.planName)"],
             environment: environment, log: journal.path)
     }
 

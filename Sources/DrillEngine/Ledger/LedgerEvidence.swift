@@ -3,10 +3,20 @@ import Ledger
 import Runbooks
 
 extension Verdict {
-    /// Adds the account of one store.
-    mutating func take(_ account: LedgerAccount) {
-        ledger.take(account)
-        outageSeconds.updateValue(account.outage, forKey: account.store)
+    /// Adds the accounts of the stores, to this verdict and to its journal.
+    mutating func take(_ accounts: [LedgerAccount], recordingIn journal: Journal) throws {
+        ledger.lost = 0
+        for account in accounts {
+            ledger.take(account)
+            outageSeconds.updateValue(account.outage, forKey: account.store)
+        }
+        let gaps = accounts.compactMap { one in
+            one.longestGap.map { (one.store, ($0 * 1000).rounded() / 1000) }
+        }
+        longestGapSeconds = gaps.isEmpty ? nil : Dictionary(uniqueKeysWithValues: gaps)
+        let unread = accounts.filter { $0.judgement.unread != nil }.map(\.store)
+        unreadStores = unread.isEmpty ? nil : unread
+        for account in accounts { try journal.record(.ledger(.init(account))) }
     }
 
     /// What was lost and what could have been, in words; nil when nothing was.

@@ -14,8 +14,10 @@ public struct Testbed: Sendable {
         public let stderr: String
 
         /// Its last line that is not blank, from standard error if it failed; nil if it printed nothing.
+        ///
+        /// For a playbook that failed it is the failed task.
         public var lastLine: String? {
-            (exit == 0 ? nil : LastWords.of(stderr)) ?? LastWords.of(stdout)
+            (exit == 0 ? nil : FailedTask.of(stdout) ?? LastWords.of(stderr)) ?? LastWords.of(stdout)
         }
     }
 
@@ -62,8 +64,10 @@ public struct Testbed: Sendable {
             return Output(exit: Int(result.exit), stdout: result.text, stderr: result.errorText)
         } catch BoundaryError.deadline(_, let after, let partial) {
             // The error would quote the way into the sandbox, not the command.
-            throw DrillError(
+            var error = DrillError(
                 "\(command[0]) did not end within \(after.inWords)", lastSeen: partial.lastWords)
+            error.isTimeout = true
+            throw error
         }
     }
 

@@ -32,7 +32,7 @@ public protocol SystemUnderTest: Sendable {
     func baseline() async throws -> any Baseline
     /// Does what a person does by hand, such as switching a machine on.
     func perform(_ step: HumanErrand) async throws -> ErrandReport
-    /// The end of each machine's log, for a case that did not pass.
+    /// The end of each machine's log, and any other log that may explain a case that did not pass.
     func lastLogs() async -> [JournalEntry.Logged]
 }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import DrillComponents
 import DrillKit
 import Foundation
 import Runbooks
@@ -62,7 +63,8 @@ struct MapCommand: ParsableCommand {
                 Names by line: a section that neither a drill plays nor a waiver excuses, a waiver that ended, a \
                 drill or a waiver without a section, a drill without a row, cases other than the drill declares, \
                 an unknown change class, anything that stands there twice. Stale sections are listed, and are no \
-                error: they passed with another text than they have now, or not at all.
+                error: they passed with another text than they have now, or not at all. A loss budget that is \
+                shorter than the time between production's backups gets a warning.
 
                 Exits 0 when all agree, 1 when something does not, 2 when a file cannot be read.
 
@@ -84,11 +86,25 @@ struct MapCommand: ParsableCommand {
             let problems = check.problems()
             let stale = check.standings().filter(\.isStale)
             for problem in problems { answer(try MapCommand.short(problem.description)) }
+            for warning in try warnings(about: check.map) { answer(try MapCommand.short(warning)) }
             if !stale.isEmpty { answer(try MapCommand.table(stale)) }
             answer(
                 "\(check.map.name): \(check.map.rows.count) drills, \(check.map.waivers.count) waivers; "
                     + "\(problems.count) wrong, \(stale.count) stale")
             if !problems.isEmpty { throw ExitStatus.no }
+        }
+
+        /// The rows whose loss budget production's backups cannot keep.
+        private func warnings(about map: RecoveryMap) throws -> [String] {
+            let checkout = try Checkout()
+            return try checkout.profileNames.flatMap { name -> [String] in
+                let profile = try checkout.profile(named: name, environment: [:]) as? ManifestProfile
+                return map.rows(profile: name).compactMap { row in
+                    profile?.backupWarning(for: row).map {
+                        "\(map.name):\(row.line): warning: \(row.drill): \($0)"
+                    }
+                }
+            }
         }
     }
 

@@ -1,0 +1,64 @@
+/// The parts of a pod that say why it is not ready.
+struct Pod: Decodable {
+    struct Status: Decodable {
+        let phase: String?
+        let conditions: [Condition]?
+        let initContainerStatuses: [Container]?
+        let containerStatuses: [Container]?
+    }
+
+    struct Container: Decodable {
+        struct State: Decodable {
+            struct Detail: Decodable {
+                let reason: String?
+                let exitCode: Int?
+            }
+            let waiting: Detail?
+            let terminated: Detail?
+        }
+        let ready: Bool?
+        let restartCount: Int?
+        let state: State?
+        let lastState: State?
+    }
+
+    struct Problem {
+        /// What the pod is, such as `in a crash loop`.
+        let state: String
+        /// What follows that, such as ` (CrashLoopBackOff, exit 1, 4 restarts)`.
+        var detail = ""
+        var restarts = 0
+    }
+
+    let metadata: ObjectMeta
+    let status: Status
+
+    var name: String { "\(metadata.namespace ?? "")/\(metadata.name)" }
+
+    /// Why it is not ready; nil if it is.
+    var problem: Problem? {
+        if metadata.deletionTimestamp != nil { return Problem(state: "Terminating") }
+        guard !status.conditions.isReady else { return nil }
+        let container = ((status.initContainerStatuses ?? []) + (status.containerStatuses ?? [])).first {
+            $0.ready != true
+        }
+        let reason = container?.state?.waiting?.reason ?? container?.state?.terminated?.reason
+        let restarts = container?.restartCount ?? 0
+        // Kubernetes says Unknown of a container that ended with its machine.
+        if let end = container?.state?.terminated ?? container?.lastState?.terminated,
+            let exit = end.exitCode,
+            end.reason?.contains("Unknown") != true
+        {
+            let words = [reason ?? end.reason, "exit \(exit)", "\(restarts) restarts"].compactMap(\.self)
+            let isLoop = reason == "CrashLoopBackOff" || (reason != nil && restarts > 1)
+            return Problem(
+                state: isLoop ? "in a crash loop" : "not Ready since it died",
+                detail: " (\(words.joined(separator: ", ")))", restarts: restarts)
+        }
+        let unscheduled = status.conditions?.first { $0.type == "PodScheduled" && $0.status == "False" }?
+            .message
+        return Problem(
+            state: "\(reason ?? status.phase ?? "Pending") and not Ready",
+            detail: unscheduled.map { " (\($0))" } ?? "")
+    }
+}

@@ -1,0 +1,93 @@
+import Boundary
+import DrillEngine
+import DrillManifest
+import Synchronization
+
+/// The fault of a manifest's case, in one sandbox.
+final class ManifestFault: RecheckedFault {
+    private let of: ManifestCase
+    private let health: HealthCheck
+    private let schema: ProfileManifest.Schema
+    private let testbed: Testbed
+    /// Why a `confirm` might have held before the fault too; only `schema: 1` goes on then.
+    private let earlyDoubt = Mutex<String?>(nil)
+    /// Whether a probe or an expectation failed while the fault was there; only `schema: 1` asks.
+    private let isSeenOtherwise = Atomic(false)
+
+    init(of one: ManifestCase, in profile: ManifestProfile, testbed: Testbed) {
+        (of, health, schema, self.testbed) = (one, profile.health, profile.manifest.schema, testbed)
+    }
+
+    var kind: String { of.inject.map(\.summary).joined(separator: ", ") }
+    var target: String {
+        Set(of.inject.flatMap { $0.target.split(separator: ", ") }).sorted().joined(separator: ", ")
+    }
+    var vantage: String { of.confirm.map(\.probe.summary).joined(separator: "; ") }
+    var bystanders: Set<String> { of.entry.keepsWorking }
+
+    /// Runs the case's preparations, and checks that nothing which is to confirm the fault holds without it.
+    func prepare() async throws {
+        try await of.prepare.run(in: testbed)
+        for one in of.confirm {
+            switch try await one.ask(in: testbed) {
+            case .doesNotHold: break
+            case .holds(let seen):
+                throw DrillError(
+                    "\(one.probe.summary) cannot confirm the fault, since it holds before it", lastSeen: seen)
+            case .none(let error):
+                let doubt =
+                    "\(one.probe.summary) gave no answer before the fault, so it may always hold (\(error))"
+                guard !schema.faultMustBeGone else { throw DrillError(doubt) }
+                earlyDoubt.withLock { $0 = doubt }
+            }
+        }
+        for action in of.inject { try await action.prepare(in: testbed) }
+    }
+
+    func inject() async throws {
+        for action in of.inject { try await action.perform(in: testbed) }
+    }
+
+    func confirm() async throws -> String {
+        var seen: [String] = []
+        for one in of.confirm {
+            seen.append(
+                try await eventually(
+                    "the fault shows in \(one.probe.summary)", within: one.within * testbed.slowdown,
+                    every: one.probe.interval * testbed.slowdown
+                ) { [testbed] in try await one.probe.check(in: testbed) })
+        }
+        for action in of.inject { seen += try await action.traces(in: testbed).map { [$0] } ?? [] }
+        return seen.joined(separator: "; ")
+    }
+
+    func didConfirm() async {
+        guard !schema.faultMustBeGone else { return }
+        let fails = await HealthCheck(probes: health.probes + of.expect.probes).anyFails(in: testbed)
+        isSeenOtherwise.store(fails, ordering: .relaxed)
+    }
+
+    func awaitEnd(within longer: Duration?) async throws -> FaultEnd {
+        var (doubt, isLate) = (earlyDoubt.withLock(\.self), false)
+        for one in of.confirm where !one.readsHistory {
+            let (answer, hasHeld) = try await ConfirmProbe.awaitEnd(
+                within: (schema.faultMustBeGone ? longer : nil) ?? one.within * testbed.slowdown,
+                every: one.probe.interval * testbed.slowdown
+            ) { try await one.ask(in: testbed) }
+            switch answer {
+            case .doesNotHold: isLate = isLate || hasHeld
+            case .none(let error):
+                doubt = "\(one.probe.summary) gives no answer, so the fault may still be there (\(error))"
+            case .holds(let seen):
+                let words =
+                    "the fault is still there: \(one.probe.summary) sees: \(seen); "
+                    + "next: if this `confirm` reads a log or a counter, give it `history: true`"
+                guard !schema.faultMustBeGone else { throw DrillEnding.failed(words) }
+                doubt = words
+            }
+        }
+        guard let doubt else { return isLate && schema.faultMustBeGone ? .goneLate : .gone }
+        return isSeenOtherwise.load(ordering: .relaxed)
+            ? .noted("With `schema: 2` this case would not pass: \(doubt).") : .unproven(doubt)
+    }
+}

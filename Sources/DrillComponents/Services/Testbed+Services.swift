@@ -1,0 +1,49 @@
+import DrillEngine
+import Evidence
+import Foundation
+import Machines
+
+extension Testbed {
+    /// The units, containers and pods of the lab, with what has happened to them in the last so many seconds.
+    func services(since seconds: Double) async throws -> [Service] {
+        var names: Set<String> = []
+        // Several places may see the same pods.
+        return try await askEverywhere { try await ask($0, for: Service.self, "states", "\(seconds)") }
+            .filter { names.insert($0.name).inserted }
+    }
+
+    /// The logs of failed units, of Docker's containers and of pods that are not ready or have died, and warning events.
+    ///
+    /// It takes half a minute at most.
+    func serviceLogs() async -> [JournalEntry.Logged] {
+        // That a machine gives no answer is said in the place of its own log.
+        let logs = try? await askEverywhere {
+            (try? await ask($0, for: JournalEntry.Logged.self, "logs")) ?? []
+        }
+        var seen: Set<[String?]> = []
+        return (logs ?? []).filter { seen.insert([$0.of, $0.text]).inserted }
+    }
+
+    /// The answers of the operator's side (nil) and of each machine that runs, in that order.
+    private func askEverywhere<Item: Sendable>(
+        _ ask: @escaping @Sendable (String?) async throws -> [Item]
+    ) async throws -> [Item] {
+        async let ofOperator = ask(nil)
+        let ofMachines = try await sandbox.askEveryMachine { machine in
+            guard await machine.isOn, try await !machine.isHanging else { return [Item]() }
+            return try await ask(machine.name)
+        }
+        return try await ofOperator + ofMachines.sorted { $0.key < $1.key }.flatMap(\.value)
+    }
+
+    private func ask<Item: Decodable>(_ machine: String?, for type: Item.Type, _ arguments: String...)
+        async throws
+        -> [Item]
+    {
+        let printed = try await output(
+            of: ["python3", "-IS", "-", machine ?? "the operator's side", "\(25 * slowdown)"] + arguments,
+            on: machine,
+            input: String(decoding: PackageResources.services_py, as: UTF8.self), timeout: .seconds(30))
+        return try JSONDecoder().decode([Item].self, from: Data(printed.utf8))
+    }
+}

@@ -1,0 +1,63 @@
+/// Finds memory limits that a change adds or lowers: a machine that enforces none cannot show what they do.
+///
+/// The running lab knows the limits of units and pods, however they were templated. Docker discards a limit that it
+/// cannot enforce, and a job may not run just now, so the changed files are read as well.
+package enum MemoryLimits {
+    /// The workloads that have a limit now, and had none or a higher one before.
+    static func lowered(from before: [Service], to after: [Service]) -> [String] {
+        func limits(_ services: [Service]) -> [String: [String]] {
+            Dictionary(grouping: services, by: \.workload).mapValues {
+                Set($0.compactMap(\.memoryLimit)).sorted()
+            }
+        }
+        let old = limits(before)
+        return limits(after).filter { lowers(old[$0.key] ?? [], to: $0.value) }.keys.sorted()
+    }
+
+    /// Whether a file's new text has a limit that its old text lacks, or has higher.
+    package static func areLowered(from before: String, to after: String) -> Bool {
+        lowers(limits(in: before), to: limits(in: after))
+    }
+
+    /// Each new limit must be an old one, or stand in the place of an old one that is no higher.
+    private static func lowers(_ before: [String], to after: [String]) -> Bool {
+        var (old, new) = (before, [String]())
+        for limit in after {
+            if let same = old.firstIndex(of: limit) { old.remove(at: same) } else { new.append(limit) }
+        }
+        // A variable may stand for anything.
+        let (had, has) = (old.compactMap(bytes).sorted(), new.compactMap(bytes).sorted())
+        return has.count < new.count || has.count > had.count || zip(has, had).contains { $0 < $1 }
+    }
+
+    /// The limits in a file for Kubernetes, Compose, Docker's command line, Ansible's container modules or systemd.
+    private static func limits(in text: String) -> [String] {
+        let limit =
+            /(?:\bmem_limit:|--memory[= ]|\bMemory(?:Max|Limit|High)=|limits(?:\.memory=|:\s*\{[^}]*\bmemory:))\s*["']?([^\s"',}]+)/
+            .wordBoundaryKind(.simple)
+        // The keys that lead to a line of YAML, with their indentation.
+        var parents: [(indentation: Int, key: Substring)] = []
+        return text.split(whereSeparator: \.isNewline).compactMap { line -> Substring? in
+            let words = line.drop { $0 == " " || $0 == "-" }
+            guard !words.hasPrefix("#") else { return nil }
+            let (indentation, key) = (line.count - words.count, words.prefix { $0 != ":" })
+            parents.removeAll { $0.indentation >= indentation }
+            defer { parents.append((indentation, key)) }
+            if key == "memory", let parent = parents.last?.key,
+                parent == "limits" || parent.hasSuffix("_container")
+            {
+                return words.firstMatch(of: /:\s*["']?([^\s"']+)/)?.1
+            }
+            return line.contains("emory") || line.contains("mem_") ? line.firstMatch(of: limit)?.1 : nil
+        }
+        .map(String.init).filter { $0 != "infinity" }
+    }
+
+    /// A size such as `512Mi` or `1g`, roughly: all units count as powers of 1024.
+    private static func bytes(_ size: String) -> Double? {
+        guard let match = size.lowercased().wholeMatch(of: /([0-9.]+)([kmgt]?)i?b?/),
+            let number = Double(match.1)
+        else { return nil }
+        return number * (["k": 0x1p10, "m": 0x1p20, "g": 0x1p30, "t": 0x1p40][match.2] ?? 1)
+    }
+}

@@ -1,0 +1,47 @@
+import Evidence
+
+/// Asks each probe now and then while a lab is broken, to show what its stores do not: for how long each one failed.
+///
+/// No verdict depends on it.
+struct ProbeMonitor: Sendable {
+    let probes: [(name: String, check: @Sendable () async throws -> Void)]
+    /// Seconds since the start of the case.
+    let now: @Sendable () -> Double
+    /// The shortest and the longest pause between two checks of a probe, in seconds.
+    var pauses = 1.0...20
+
+    /// Asks until it is cancelled; a probe that fails at once is taken to have done so since `fault`.
+    func failures(since fault: Double) async -> [ProbeFailure] {
+        await withTaskGroup { group in
+            for probe in probes {
+                group.addTask { await failures(of: probe.name, probe.check, since: fault) }
+            }
+            return await group.reduce([], +).sorted { ($0.from, $0.probe) < ($1.from, $1.probe) }
+        }
+    }
+
+    private func failures(
+        of name: String, _ check: () async throws -> Void, since fault: Double
+    ) async -> [ProbeFailure] {
+        var (ended, open, isFirst) = ([ProbeFailure](), ProbeFailure?.none, true)
+        while !Task.isCancelled {
+            let asked = now()
+            do {
+                try await check()
+                open?.to = asked
+                if let failure = open.take() { ended.append(failure) }
+            } catch {
+                guard !Task.isCancelled else { break }
+                open =
+                    open
+                    ?? .init(probe: name, from: isFirst ? fault : asked, to: asked, seen: "\(error)".brief)
+            }
+            isFirst = false
+            // Together the probes then run for a quarter of the time, and much of that they wait.
+            let pause = (now() - asked) * Double(4 * probes.count)
+            try? await Task.sleep(for: .seconds(min(max(pause, pauses.lowerBound), pauses.upperBound)))
+        }
+        open?.to = now()
+        return ended + [open].compactMap(\.self)
+    }
+}

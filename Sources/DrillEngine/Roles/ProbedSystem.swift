@@ -1,0 +1,63 @@
+/// A lab whose author may not have thought of every probe, so that the engine checks it beyond what he wrote.
+///
+/// Every lab of a manifest is one.
+package protocol ProbedSystem: SystemUnderTest {
+    /// Its probes, each of which throws unless it holds.
+    var probes: [(name: String, check: @Sendable () async throws -> Void)] { get }
+    /// Whether something that kept dying even before the fault makes a case unproven, and is not only noted.
+    var mustBeginCalm: Bool { get }
+
+    /// Its units and containers, with what has happened to them in the last so many seconds.
+    func services(since seconds: Double) async throws -> [Service]
+}
+
+/// A systemd unit, a container of Docker, or a container of a pod.
+package struct Service: Decodable, Sendable, Equatable {
+    /// An end that nobody asked for.
+    package struct Death: Decodable, Sendable, Equatable {
+        /// Its time as the service's manager writes it, which tells it from the next one.
+        package var id: String
+        /// How it ended, such as `exit 137`.
+        package var how: String
+        /// For how many seconds it had run, as far as they lie in the time that was asked about.
+        package var lived: Double
+        /// How often it has died.
+        package var count: Int
+    }
+
+    /// What it is and where, such as `unit nginx.service on web`.
+    package var name: String
+    /// The name that it keeps when it is replaced, as a pod is.
+    package var workload: String
+    /// For how many seconds it has run; nil if it does not.
+    package var uptime: Double?
+    /// Whether it does not run, and waits to be started again.
+    package var isRestarting = false
+    /// Its last death in the time that was asked about.
+    package var death: Death?
+    /// Its memory limit in bytes, or as Kubernetes writes a quantity.
+    package var memoryLimit: String?
+}
+
+/// A fault that is asked for again after the recovery.
+package protocol RecheckedFault: FaultInjector {
+    /// Finds out what else can see the fault, while it is certain to be there.
+    func didConfirm() async
+    /// Waits until the fault is gone.
+    ///
+    /// - Parameter timeout: A longer wait than the fault's own, for a person who is still at work.
+    /// - Throws: ``DrillEnding`` if it is still there.
+    func awaitEnd(within timeout: Duration?) async throws -> FaultEnd
+}
+
+/// What was found of a fault after the recovery, if that does not fail the case.
+package enum FaultEnd: Sendable, Equatable {
+    /// It was gone when the lab was healthy.
+    case gone
+    /// It went away only afterwards, so the recovery took until now.
+    case goneLate
+    /// It is not known to be gone, for this reason, and the case is unproven.
+    case unproven(String)
+    /// It is not known to be gone, but the case is judged without that, with this note.
+    case noted(String)
+}

@@ -1,0 +1,24 @@
+import Testing
+
+@testable import DrillEngine
+
+struct BriefTests {
+    @Test func `a short reason stays as it is, on one line`() {
+        #expect("pods: one\ntwo; erp: 502".brief == "pods: one two; erp: 502")
+    }
+
+    @Test func `a long error leaves room for the others, and keeps its end`() {
+        let noise = String(repeating: "rpc error ", count: 180)
+        let brief = "applications: \(noise)no such host; pods: coredns is in a crash loop; erp: \(noise)"
+            .brief
+        #expect(brief.count <= 360)
+        #expect(
+            brief.hasPrefix("applications: rpc error")
+                && brief.contains("no such host; pods: coredns is in a crash loop; erp: "))
+    }
+
+    @Test func `of many parts the first are kept`() {
+        let brief = (1...40).map { "probe \($0): no answer" }.joined(separator: "; ").brief
+        #expect(brief.hasPrefix("probe 1: no answer; ") && brief.hasSuffix("probe 5: no answer; …"))
+    }
+}

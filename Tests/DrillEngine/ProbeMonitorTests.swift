@@ -1,0 +1,35 @@
+import Evidence
+import Synchronization
+import Testing
+
+@testable import DrillEngine
+
+struct ProbeMonitorTests {
+    private final class Asked: Sendable {
+        let count = Atomic(0)
+    }
+
+    @Test func `a failure lasts until the probe holds again, or is asked no more`() async {
+        // The clock is the number of checks so far; the last one ends the monitor.
+        let (asked, holds) = (Asked(), [false, false, true, true, false])
+        let (ended, end) = AsyncStream<Void>.makeStream()
+        let check: @Sendable () async throws -> Void = {
+            let number = asked.count.add(1, ordering: .relaxed).oldValue
+            if number == holds.count {
+                end.finish()
+                try await Task.sleep(for: .seconds(600))
+            }
+            guard holds[number] else { throw NotYet("down \(number)") }
+        }
+        let monitor = ProbeMonitor(
+            probes: [("site", check)], now: { Double(asked.count.load(ordering: .relaxed)) }, pauses: 0...0)
+        let task = Task { await monitor.failures(since: -3) }
+        for await _ in ended {}
+        task.cancel()
+        #expect(
+            await task.value == [
+                ProbeFailure(probe: "site", from: -3, to: 2, seen: "down 0"),
+                ProbeFailure(probe: "site", from: 4, to: 6, seen: "down 4"),
+            ])
+    }
+}

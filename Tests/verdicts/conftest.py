@@ -1,0 +1,79 @@
+import json
+import os
+import shutil
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+
+
+@dataclass
+class Case:
+    """The evidence of one case."""
+
+    folder: Path
+
+    def __getitem__(self, key):
+        return json.loads((self.folder / "verdict.json").read_text()).get(key)
+
+    @property
+    def said(self):
+        return f"{self['result']}: {self['reason']}"
+
+    @property
+    def notes(self):
+        return " ".join(self["notes"] or [])
+
+    @property
+    def logs(self):
+        events = map(json.loads, (self.folder / "journal.jsonl").read_text().splitlines())
+        return {one.get("of", one["machine"]): one["text"] for one in events if one["kind"] == "logged"}
+
+
+class Project:
+    """A user's repository, as a copy of a folder."""
+
+    def __init__(self, source, folder):
+        self.folder = Path(shutil.copytree(source, folder / "project"))
+        self.git("init", "--quiet")
+        self.commit()
+
+    def git(self, *arguments):
+        identity = ["-c", "user.name=test", "-c", "user.email=test@example.org"]
+        subprocess.run(["git", *identity, *arguments], cwd=self.folder, check=True)
+
+    def commit(self):
+        self.git("add", "--all")
+        self.git("commit", "--quiet", "--message=Test")
+
+    def edit(self, path, old, new):
+        file = self.folder / path
+        assert file.read_text().count(old) == 1, f"{path}: {old}"
+        file.write_text(file.read_text().replace(old, new))
+
+    def drillctl(self, *arguments):
+        """Runs a command, and returns all that it has printed."""
+        own = ("DRILL_PROFILE", "DRILL_PROVIDER", "DRILL_ROOT", "DRILL_EVIDENCE", "CLUSTER_RECOVERY", "KEEP")
+        ended = subprocess.run(
+            [os.environ["DRILLCTL"], *arguments],
+            cwd=self.folder,
+            env={name: value for name, value in os.environ.items() if name not in own} | {"CI": "true"},
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        )
+        print(ended.stdout)
+        assert ended.returncode in (0, 1), ended.stdout
+        return ended.stdout
+
+    def cases(self):
+        """The cases of the latest run, by name."""
+        found = [Case(file.parent) for file in (self.folder / "evidence/latest").resolve().glob("*/*/verdict.json")]
+        return {case["case"]: case for case in found}
+
+
+@pytest.fixture(scope="session")
+def new_project(tmp_path_factory):
+    return lambda source: Project(source, tmp_path_factory.mktemp("verdicts"))

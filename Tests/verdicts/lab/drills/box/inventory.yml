@@ -1,0 +1,3 @@
+all:
+  hosts:
+    box: {ansible_host: 10.77.0.1}

@@ -1,0 +1,2 @@
+lifetime: 0
+most: infinity
