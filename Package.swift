@@ -77,7 +77,7 @@ let package = Package(
         module("StrictYAML", [yams]),
         module("Runbooks", ["CCMark", "StrictYAML", crypto]),
         module("Ledger", []),
-        module("Evidence", ["Ledger", crypto]),
+        module("Evidence", ["Ledger", "StrictYAML", crypto]),
         module("Gate", ["Runbooks", "Evidence", "StrictYAML", argumentParser]),
         .target(
             name: "Report", dependencies: ["Evidence", "Ledger", mustache],

@@ -64,6 +64,8 @@ public struct ProfileManifest: Sendable {
     public let provisioningKeys: String
     /// The values that begin with `TODO`: `drillctl init` has left them to be filled in.
     public let unfinished: [YAMLError]
+    /// All of it, as it was read.
+    package let document: YAMLNode
 
     /// Reads the manifest in a profile's folder; `name` is what errors call the file.
     public init(folder: String, name: String) throws {
@@ -80,7 +82,7 @@ public struct ProfileManifest: Sendable {
         self.schema = schema
         let keys = try document.mapping(keys: Self.keys)
         let files = try ProfileFiles(ofProfile: folder, root: keys["root"])
-        (self.folder, self.files) = (folder, files)
+        (self.folder, self.files, self.document) = (folder, files, document)
         needs = keys["needs"]?.oneOrMany() ?? []
         ansible = try keys["ansible"].map { try Ansible($0, files: files) } ?? Ansible()
         unfinished = document.leaves.compactMap { node in
@@ -131,19 +133,5 @@ extension YAMLNode {
             throw error("expected \(expected), found `\(text)`")
         }
         return text
-    }
-
-    /// The plain values at or below this node.
-    fileprivate var leaves: [YAMLNode] {
-        if isList { return oneOrMany().flatMap(\.leaves) }
-        return isMapping ? ((try? entries()) ?? []).flatMap(\.value.leaves) : [self]
-    }
-
-    /// The value on one line, the same however it was laid out.
-    fileprivate var canonicalText: String {
-        if let text = try? string() { return text.debugDescription }
-        if isList { return "[\(oneOrMany().map(\.canonicalText).joined(separator: ","))]" }
-        let pairs = ((try? entries()) ?? []).map { "\($0.key):\($0.value.canonicalText)" }
-        return "{\(pairs.joined(separator: ","))}"
     }
 }

@@ -33,7 +33,7 @@ public enum SourceDigest {
     public static func of(content: Data) -> String { SHA256Hex.of(content) }
 
     /// The regular files at a path, relative to the base folder.
-    private static func files(at path: String, in base: String) throws -> [String] {
+    package static func files(at path: String, in base: String) throws -> [String] {
         guard Files.isFolder(URL(filePath: "\(base)/\(path)")) else { return [path] }
         return try Files.regularFiles(below: "\(base)/\(path)")
             .map { String($0.dropFirst(base.count + 1)) }

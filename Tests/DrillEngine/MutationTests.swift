@@ -1,4 +1,5 @@
 import Evidence
+import Foundation
 import Runbooks
 import Testing
 
@@ -45,6 +46,39 @@ struct MutationTests {
     func aStepThatNoCaseNeedsEitherLooksOrIsNeedless(script: String, onlyLooks: Bool) throws {
         let result = MutationReport.StepResult(try step(script), without: [verdict(.passed)])
         #expect(result.finding == (onlyLooks ? .onlyLooks : .notNeeded))
+    }
+
+    @Test(arguments: ["nothing", "case", "budget", "plays", "runbook's files", "harness"])
+    func anEarlierVerdictIsReusedOnlyIfNothingHasChanged(changed: String) throws {
+        let store = EvidenceStore(
+            root: FileManager.default.temporaryDirectory.appending(path: UUID().uuidString))
+        defer { try? FileManager.default.removeItem(at: store.root) }
+        var (record, begun) = (RunRecord(), verdict(.failed))
+        begun.mutation = Mutation.emptySection.name
+        try store.openRun(record, signedBy: nil).beginCase(begun, redactor: .none).finish(begun)
+        switch changed {
+        case "case": begun.drillSHA256 = "other"
+        case "budget": begun.mapRowSHA256 = "other"
+        case "plays": record.digests.plays = "other"
+        case "runbook's files": record.digests.runbookFiles = "other"
+        case "harness": record.digests.harness = "other"
+        default: break
+        }
+        let earlier = EarlierMutations(in: store, madeWith: record.digests)
+        #expect(
+            earlier.verdict(of: .emptySection, like: begun)?.result == (changed == "nothing" ? .failed : nil))
+    }
+
+    @Test func anEmptySectionDoesNotFailForReportingNoLoss() {
+        struct Nothing: FaultInjector {
+            let kind = "nothing", target = "one", vantage = "two"
+            func inject() {}
+            func confirm() -> String { "seen" }
+        }
+        var scenario = Scenario(fault: Nothing()) { [:] }
+        scenario.lossNotice = .init(words: "LOST")
+        #expect(Mutation.emptySection.applied(to: scenario).lossNotice == nil)
+        #expect(Mutation.none.applied(to: scenario).lossNotice?.words == "LOST")
     }
 
     @Test func aControlMustComeOutForTheRightReason() {

@@ -170,6 +170,7 @@ package struct ManifestProfile: Profile {
             section: try runbook().section(titled: row.section, drill: drill.name, case: name), row: row,
             bindings: [:], human: try manualSteps(),
             stepDeadline: manifest.drills.first { $0.name == drill.name }?.stepTimeout ?? manifest.settle)
+        plan.drillSHA256 = try digest(drill: drill.name, case: name)
         plan.stepDeadline *= provider.slowdown
         plan.settling = manifest.settle * provider.slowdown
         return plan

@@ -1,3 +1,4 @@
+import Evidence
 public import Runbooks
 
 /// One change to a drill, made to see whether the drill notices it.
@@ -15,7 +16,7 @@ public enum Mutation: Sendable, Hashable {
     public var name: String {
         switch self {
         case .none: "as written"
-        case .emptySection: "empty section"
+        case .emptySection: Verdict.emptySection
         case .faultOff: "fault switched off"
         case .without(let step): "without line \(step.position)"
         }
@@ -33,6 +34,8 @@ public enum Mutation: Sendable, Hashable {
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
         if self == .faultOff { scenario.fault = scenario.fault.switchedOff }
+        // An empty section prints nothing, and would fail for that alone in a lab that has healed by itself.
+        if self == .emptySection { scenario.lossNotice = nil }
         return scenario
     }
 }

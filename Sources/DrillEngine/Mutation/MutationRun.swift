@@ -6,7 +6,7 @@ import Synchronization
 
 /// Mutation testing for a runbook: drills one section empty, without its fault, and without each of its steps.
 ///
-/// Its evidence lies apart and never counts for the gate. It is also what a stopped run goes on from.
+/// Its evidence lies apart. The gate may ask for the empty section's, and a stopped run goes on from it.
 public final class MutationRun: Sendable {
     /// The kinds of mutation.
     public enum Part: String, Sendable, CaseIterable {
@@ -22,8 +22,7 @@ public final class MutationRun: Sendable {
     private let cases: [DrillCase]
     private let parts: Set<Part>
     private let run: CurrentRun
-    /// The verdicts of earlier mutations of this lab.
-    private let earlier: [Verdict]
+    private let earlier: EarlierMutations
     private let progress = Mutex((done: 0, drilled: 0, most: 0))
     private let began = ContinuousClock.now
 
@@ -34,17 +33,7 @@ public final class MutationRun: Sendable {
         self.parts = parts
         let store = fixture.environment.evidence.mutations
         run = CurrentRun(.controls, in: store)
-        let digests = try fixture.digests()
-        let runs =
-            resumes
-            ? (try? FileManager.default.contentsOfDirectory(at: store.root, includingPropertiesForKeys: nil))
-            : nil
-        earlier = (runs ?? []).sorted { $0.path > $1.path }.flatMap { folder -> [Verdict] in
-            guard let theirs = try? RunRecord(run: folder).digests,
-                (theirs.plays, theirs.checkpoint) == (digests.plays, digests.checkpoint)
-            else { return [] }
-            return ((try? VerdictList(run: folder).verdicts) ?? []).filter { !$0.isCutOff }
-        }
+        earlier = resumes ? EarlierMutations(in: store, madeWith: try fixture.digests()) : EarlierMutations()
     }
 
     /// Drills all mutations, as many at once as the host admits.
@@ -88,13 +77,8 @@ public final class MutationRun: Sendable {
         var plan = try fixture.environment.plan(drill: one.drill, case: one.name)
         mutation.apply(to: &plan)
         plan.say = { _ in }
-        let known = earlier.first {
-            ($0.drill, $0.case, $0.mutation, $0.section?.sha256) == (
-                one.drill, one.name, plan.mutation, plan.section.sha256
-            )
-                && ($0.result != .unproven
-                    || $0.reason.hasPrefix(CaseRun.notConfirmed) && mutation == .faultOff)
-        }
+        let known = earlier.verdict(
+            of: mutation, like: plan.naming(Verdict(drill: one.drill, case: one.name)))
         let verdict: Verdict
         if let known {
             verdict = known

@@ -1,8 +1,9 @@
 package import DrillManifest
 package import Evidence
+import Runbooks
 
 extension Checkout {
-    /// The digests that bind a verdict to a profile's files and to the harness: `plays`, `parity` and `harness`.
+    /// The digests that bind a verdict to a profile's files, to those that its runbook calls, and to the harness.
     package func digests(of profile: any Profile) throws -> Digests {
         var digests: Digests
         if let folder = profile.profileFiles.tree?.folder {
@@ -14,8 +15,22 @@ extension Checkout {
         } else {
             digests = try ProfileMaterials.digests(ofProfile: relativePath(of: profile.folder), in: path)
         }
+        digests.runbookFiles = try (try? profile.runbook())?.sections.first?.context.digestOfFiles()
         digests.harness =
             kind == .sources ? try? SourceDigest.of(SourceDigest.harness, in: path) : PackageVersion.digest
         return digests
+    }
+}
+
+extension Section.Context {
+    /// The digest of the files that steps get; nil if there are none.
+    ///
+    /// They may differ from the repository's: CLUSTER_RECOVERY can name a runbook in any folder, and git may ignore some.
+    fileprivate func digestOfFiles() throws -> String? {
+        guard !files.isEmpty else { return nil }
+        let paths = try files.flatMap { try SourceDigest.files(at: $0, in: folder) }
+        // The gate compares submodules by git's ids.
+        let submodules = paths.filter { $0.hasSuffix("/.git") }.map { String($0.dropLast(".git".count)) }
+        return try SourceDigest.of(paths.filter { !submodules.contains(where: $0.hasPrefix) }, in: folder)
     }
 }

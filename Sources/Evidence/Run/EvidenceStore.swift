@@ -21,7 +21,7 @@ public struct EvidenceStore: Sendable {
         return EvidenceStore(root: URL(filePath: named.isEmpty ? own : named))
     }
 
-    /// The store for mutation runs, with a chain of its own, apart from everything that the gate and the map read.
+    /// The store for mutation runs, with a chain of its own, apart from the verdicts that the gate and the map count.
     public var mutations: EvidenceStore { EvidenceStore(root: root.appending(path: "mutations")) }
 
     /// The link to the run that was opened last.
@@ -42,8 +42,10 @@ public struct EvidenceStore: Sendable {
     public func openRun(_ record: RunRecord, signedBy key: SigningKey?) throws -> EvidenceRun {
         try Files.makeFolders(root)
         let moment = record.started.compact
+        let mutationsHead = try? ChainHead(of: mutations.root, signedBy: key)
         for _ in 0..<100 {
             var record = record
+            record.mutationsHead = mutationsHead
             let digits = String(UInt32.random(in: 0x10000...0x1ffff), radix: 16).dropFirst()
             record.id = "\(moment)Z-\(digits)"
             let folder = root.appending(path: record.id)

@@ -41,6 +41,10 @@ public struct RunRecord: Codable, Sendable, Equatable {
     public var wallLowered: Bool
     /// The game day that the run is part of; absent if it is part of none.
     public var gameDay: String?
+    /// The head of the mutations' trail when the run opened; absent if there was none.
+    ///
+    /// So a kept head of the verdicts also shows whether controls were removed.
+    package internal(set) var mutationsHead: ChainHead?
 
     /// The record at the start of a run, when only the host is known.
     public init(started: Timestamp = .now) {
@@ -80,6 +84,8 @@ public struct Digests: Codable, Sendable, Equatable {
     public var parity: String?
     /// The runbook, whole.
     public var runbook: String?
+    /// The files that the runbook's steps may call, by their paths beside it; absent if it names none.
+    package var runbookFiles: String?
     /// The checkpoint that was restored.
     public var checkpoint: String?
     /// The harness's sources: `Package.swift` and everything under `Sources/`.

@@ -12,6 +12,8 @@ public struct Verdict: Codable, Sendable, Equatable {
     public static let noVerdictYet = "no verdict yet: the case still runs, or its run was cut off"
     /// The beginning of the reason if a case was cut off on its way.
     public static let wasCutOff = "the run was cut off"
+    /// The ``mutation`` of the control that the gate may ask for.
+    package static let emptySection = "empty section"
 
     /// Whether the run was cut off, so that the verdict says nothing about the runbook.
     public var isCutOff: Bool { finished == nil || reason.hasPrefix(Self.wasCutOff) }
@@ -45,7 +47,7 @@ public struct Verdict: Codable, Sendable, Equatable {
     @ExplicitNull public var section: Section?
     /// SHA-256 of the columns that people edit in the drill's row of RECOVERY_MAP.md; null when it was not read.
     @ExplicitNull public var mapRowSHA256: String?
-    /// SHA-256 of the drill's own sources; null when they were not read.
+    /// SHA-256 of the drill's own sources, or of a manifest's case with its probes and stores; null when not read.
     @ExplicitNull public var drillSHA256: String?
     /// The result.
     public var result: Result

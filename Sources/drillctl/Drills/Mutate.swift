@@ -12,8 +12,8 @@ struct Mutate: AsyncParsableCommand {
             when its commands are known to change nothing, and is `not needed` otherwise.
 
             Ctrl-C loses nothing: the next start repeats no mutation that has a verdict, as long as the \
-            section and the profile's files are the same. The evidence lies under evidence/mutations, and \
-            never counts for the gate.
+            section, the profile's files and this program are the same. The evidence lies under \
+            evidence/mutations. The gate's policy can ask that each case has failed there with an empty section.
 
             Exits 0 when the drill passes as written, fails empty, is unproven without its fault, and has no \
             step that is not needed; 1 otherwise.

@@ -1,0 +1,25 @@
+import DrillManifest
+import Evidence
+import Foundation
+
+extension ManifestProfile {
+    /// SHA-256 of a case, the probes and the stores, with the files that they name as these are now.
+    func digest(drill: String, case name: String) throws -> String? {
+        let root = manifest.files.folder
+        // The same files that the gate finds at a commit.
+        let paths =
+            try manifest.files.tree.map { tree in
+                tree.paths.filter { !tree.isLink($0) && !tree.ofSubmodules.contains($0) }
+            }
+            ?? FileManager.default.contentsOfDirectory(atPath: root).filter { $0 != "mine" }
+            .flatMap { try SourceDigest.files(at: $0, in: root) }
+        let checks = try ManifestChecks(
+            manifest.document, in: String(manifest.folder.dropFirst(root.count + 1)), among: paths
+        ) { path in
+            FileManager.default.contents(atPath: "\(root)/\(path)").map {
+                String(decoding: $0, as: UTF8.self)
+            }
+        }
+        return checks.digest(drill: drill, case: name)
+    }
+}
