@@ -1,9 +1,11 @@
 # Which change classes a change touches. Every rule that matches a file counts; one that no rule matches is refused.
-#   paths    `*` and `?` within one name, `**` for any number of folders
-#   content  a regular expression that one of the changed lines must hold; without it the path is enough
-#   classes  ansible, vault, postgres, gitops, dns, storage, kubernetes, pki, recovery
-#   decided  a person decides on such a change, whatever the drills show (docs/gate.md)
-#   harmless no drill could show anything about it
+#   paths     `*` and `?` within one name, `**` for any number of folders
+#   content   a regular expression that one of the changed lines must match; without it the path is enough
+#   wholeFile any line of the file may match `content`, changed or not
+#   classes   ansible, vault, postgres, gitops, dns, storage, kubernetes, pki, recovery
+#   decided   a person approves such a change, whatever the drills show. A profile's manifest, its human.yml and the scripts of
+#             its probes and faults need that without a rule (docs/gate.md)
+#   harmless  no drill could show anything about it
 rules:
   # What the gate decides by, and what it is.
   - paths: [".gate/**", RECOVERY_MAP.md, "Fixtures/*/parity.yml"]
@@ -25,6 +27,18 @@ rules:
     classes: [recovery]
     decided: true
     why: the gate itself, what it is built from, and what runs it
+  - paths:
+      - "Drills/**"
+      - "Sources/DrillComponents/**"
+      - "Sources/DrillEngine/**"
+      - "Sources/DrillKit/**"
+      - "Sources/DrillManifest/**"
+      - "Sources/DrillTesting/**"
+      - "Sources/Operator/**"
+      - "Sources/ledger-client/**"
+    classes: [recovery]
+    decided: true
+    why: the faults and probes, and the engine that gives the verdicts
   - paths: ["Fixtures/*/gates/plan*", "Fixtures/*/gates/plan*/**"]
     classes: [dns]
     decided: true
@@ -203,6 +217,11 @@ rules:
     content: '(?i)\bmkfs\b|\bmount(\.|\s)|\bgluster\b|\blonghorn\b|\bStorageClass\b|PersistentVolume|\bfsync\b|\b(lv|vg|pv)create\b|\bglusterfs-'
     classes: [storage]
     why: a file system, a mount or a replicated volume
+  - paths: *configuration
+    content: '^kind:\s*["'']?(StorageClass|PersistentVolume)\b|^apiVersion:\s*["'']?longhorn\.io/'
+    wholeFile: true
+    classes: [storage]
+    why: a file that defines a storage class or a volume
   - paths: *configuration
     content: '^\s*apiVersion:|\bkubectl\b|\bk3s\b|\bhelm (install|upgrade)\b'
     classes: [kubernetes]

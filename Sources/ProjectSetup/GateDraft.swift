@@ -2,55 +2,81 @@ import Foundation
 
 /// The texts of the files that `drillctl init` writes into `.gate/`.
 enum GateDraft {
+    /// A class, the pattern that shows it, and the reason.
+    private typealias Sign = (changeClass: String, pattern: String, why: String)
+
+    /// What shows a class in a changed line.
+    private static let inChangedLines: [Sign] = [
+        (
+            "vault",
+            #"(?i)capabilities\s*=|\b(vault|bao) (policy|auth|secrets|write|operator)\b|sys/(policies|auth|mounts|seal)"#,
+            "a Vault policy, login, engine or seal"
+        ),
+        (
+            "postgres",
+            #"(?i)\bpg_hba\b|\b(alter|create|drop)\s+(table|database|role|schema)\b|\bpostgresql_(db|user|privs)\b"#,
+            "who may log in to the database, or its schema"
+        ),
+        (
+            "storage",
+            #"(?i)\bmkfs\b|\blonghorn\b|\bStorageClass\b|PersistentVolume|\b(lv|vg|pv)create\b"#,
+            "a file system or a volume"
+        ),
+        (
+            "kubernetes", #"^\s*apiVersion:|\bkubectl\b|\bk3s\b|\bhelm (install|upgrade)\b"#,
+            "the cluster, or what runs in it"
+        ),
+        ("gitops", #"(?i)argoproj\.io|\bargocd\b|kustomization|fluxcd"#, "what a reconciler applies"),
+        (
+            "dns",
+            #"(?i)\bnameserver\b|resolv\.conf|\bIN\s+(SOA|A|AAAA|CNAME|MX|NS|TXT)\b|cloudflare_(dns_)?(record|zone)"#,
+            "a name, a zone, or which server is asked"
+        ),
+        (
+            "pki", #"(?i)-----BEGIN [A-Z ]*(CERTIFICATE|PRIVATE KEY)|\bopenssl\b|subjectAltName"#,
+            "a certificate or a key"
+        ),
+    ]
+
+    /// What shows that all of a file is of a class.
+    ///
+    /// These begin a line, so that a play which only embeds one is not meant.
+    private static let inWholeFile: [Sign] = [
+        ("vault", #"^path\s+"[^"]*"\s*\{"#, "a file with a Vault policy"),
+        (
+            "storage", #"^kind:\W*(StorageClass|PersistentVolume)\b|^apiVersion:\W*longhorn\.io/"#,
+            "a file that defines a storage class or a volume"
+        ),
+        ("kubernetes", #"^apiVersion:"#, "a file of Kubernetes objects"),
+        (
+            "gitops", #"^apiVersion:.*(argoproj|fluxcd|kustomize\.config\.k8s)\.io/"#,
+            "a file that a reconciler follows"
+        ),
+        ("dns", #"^\$(ORIGIN|TTL)\b"#, "a zone file"),
+        ("pki", #"^-----BEGIN [A-Z ]*(CERTIFICATE|PRIVATE KEY)"#, "a file with a certificate or a key"),
+    ]
+
     /// The gate's rules for a repository that has these files.
     static func rules(for paths: [String], runbook: String) -> String {
         let harmless = [".gitignore", "LICENSE", "LICENSE.*", "**/*.md", "docs/**", "evidence/.gitignore"]
-        let aside = [".gate", ".gitignore", "docs", "drills", "evidence", "LICENSE"]
+        let aside = [".gate", ".gitea", ".github", ".gitignore", "docs", "drills", "evidence", "LICENSE"]
         let tops = Set(
             paths.filter { !$0.hasSuffix(".md") }.map { path in
                 path.contains("/") ? "\(path.prefix { $0 != "/" })/**" : path
             }
         )
         .filter { !aside.contains($0.replacing("/**", with: "")) }.sorted()
-        let byContent = [
-            (
-                "vault",
-                #"(?i)capabilities\s*=|\b(vault|bao) (policy|auth|secrets|write|operator)\b|sys/(policies|auth|mounts|seal)"#,
-                "a Vault policy, login, engine or seal"
-            ),
-            (
-                "postgres",
-                #"(?i)\bpg_hba\b|\b(alter|create|drop)\s+(table|database|role|schema)\b|\bpostgresql_(db|user|privs)\b"#,
-                "who may log in to the database, or its schema"
-            ),
-            (
-                "storage",
-                #"(?i)\bmkfs\b|\blonghorn\b|\bStorageClass\b|PersistentVolume|\b(lv|vg|pv)create\b"#,
-                "a file system or a volume"
-            ),
-            (
-                "kubernetes", #"^\s*apiVersion:|\bkubectl\b|\bk3s\b|\bhelm (install|upgrade)\b"#,
-                "the cluster, or what runs in it"
-            ),
-            ("gitops", #"(?i)argoproj\.io|\bargocd\b|kustomization|fluxcd"#, "what a reconciler applies"),
-            (
-                "dns",
-                #"(?i)\bnameserver\b|resolv\.conf|\bIN\s+(SOA|A|AAAA|CNAME|MX|NS|TXT)\b|cloudflare_(dns_)?(record|zone)"#,
-                "a name, a zone, or which server is asked"
-            ),
-            (
-                "pki", #"(?i)-----BEGIN [A-Z ]*(CERTIFICATE|PRIVATE KEY)|\bopenssl\b|subjectAltName"#,
-                "a certificate or a key"
-            ),
-        ].map { "  - paths: *lab\n    content: '\($1)'\n    classes: [\($0)]\n    why: \($2)\n" }
         let lab =
             "  - paths: &lab \(ProjectDraft.list(tops))\n    classes: [ansible]\n    why: what builds the lab\n"
-            + byContent.joined()
+            + inChangedLines.map { rule(for: $0) }.joined()
+            + inWholeFile.map { rule(for: $0, more: "    wholeFile: true\n") }.joined()
         return """
             # Which classes of change a file belongs to. Every rule that matches counts, and a file that none matches is refused.
             # A change needs the drills that RECOVERY_MAP.md lists for its classes; a class without a drill is refused.
+            # Whatever these rules say, a file that verdicts are bound to is not harmless, and a person approves each change of what
+            # judges changes: the CI's workflows, the manifest, human.yml, and the scripts of probes, stores and faults.
             rules:
-              - paths: [".gate/**", RECOVERY_MAP.md, "drills/*/profile.yml", "drills/*/parity.yml"]
+              - paths: [".gate/**", ".gitea/**", ".github/**", RECOVERY_MAP.md, "drills/*/profile.yml", "drills/*/parity.yml"]
                 classes: [recovery]
                 decided: true
                 why: what the gate decides by, and what a drill must show
@@ -64,9 +90,15 @@ enum GateDraft {
             """
     }
 
+    private static func rule(for sign: Sign, more: String = "") -> String {
+        "  - paths: *lab\n    content: '\(sign.pattern)'\n\(more)    classes: [\(sign.changeClass)]\n    why: \(sign.why)\n"
+    }
+
     static let policy = """
         # A verdict older than this does not count.
         maxAgeDays: 40
+        # Each case must once have failed with an empty section: drillctl mutate DRILL --only empty
+        emptySectionMustFail: true
         # Stand-ins of parity.yml that count for a class of changes all the same.
         grants: []
         # What must have passed beside the drills, by profile and class, such as {sandbox: {ansible: [Apply]}}.

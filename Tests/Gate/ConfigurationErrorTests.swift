@@ -54,6 +54,10 @@ import Testing
             "rules: a rule with `harmless: true` cannot have `classes`, `decided` or `content`"
         ),
         (
+            "{paths: [a], classes: [dns], wholeFile: true, why: w}",
+            "rules: a rule with `wholeFile` needs `content`"
+        ),
+        (
             "{paths: [a], classes: [dns], content: '(', why: w}",
             "rules.content: `(` is not a valid regular expression"
         ),

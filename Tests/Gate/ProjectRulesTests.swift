@@ -13,7 +13,7 @@ import Testing
     init() throws {
         let repository = try Repository(around: CorpusEntry.folder.path)
         self.repository = repository
-        law = try Law { path throws(GateError) in
+        law = try Law(among: repository.regularFiles(at: "HEAD").map(\.path)) { path throws(GateError) in
             guard let data = FileManager.default.contents(atPath: "\(repository.path)/\(path)") else {
                 throw GateError("there is no \(path)")
             }
@@ -29,6 +29,19 @@ import Testing
         let byPath = law.rules.rules.filter { $0.content == nil }
         let unknown = paths.filter { path in !byPath.contains { $0.isAbout(path) } }
         #expect(unknown == [], "give each a rule in .gate/rules.yml")
+    }
+
+    @Test(arguments: [
+        "profile.yml": true, "human.yml": true, "faults/push-value.sh": true,
+        "faults/webhook/webhook.py": true,
+        "gates/link.sh": true, "changes/push.sh": true, "CLUSTER_RECOVERY.md": false, "plays/site.yml": false,
+        "iac/vault.tf": false, "repositories/erp/schema.sql": false,
+        "repositories/erp/chart/values.yaml": false,
+    ])
+    func `in cluster, what judges a change needs approval, and what is judged does not`(
+        file: String, judges: Bool
+    ) {
+        #expect(law.judgesChanges("Fixtures/cluster/\(file)") == judges)
     }
 
     /// A grant under another name than `parity.yml` uses would silently grant nothing.

@@ -11,6 +11,7 @@ import Testing
         let reason: String
         var making = DrilledSite.Making()
         var afterwards: @Sendable (DrilledSite) throws -> Void = { _ in }
+        var isApproved = false
 
         init(_ name: String, _ reason: String, _ make: (inout DrilledSite.Making) -> Void) {
             (testDescription, self.reason) = (name, reason)
@@ -25,8 +26,9 @@ import Testing
             afterwards = { [later] in try $0.drill(later) }
         }
 
-        /// Adds a later commit that changes a file.
-        init(later path: String, _ reason: String) {
+        /// Adds a later commit that changes a file; `approved` if a person has approved that.
+        init(later path: String, _ reason: String, approved: Bool = false) {
+            isApproved = approved
             (testDescription, self.reason) = ("\(path) is edited later", reason)
             afterwards = { place in
                 let file = "\(place.site.repository)/\(path)"
@@ -57,8 +59,8 @@ import Testing
         Breakage(later: "Fixtures/lab/plays/vault.yml", "changed: plays"),
         Breakage(later: "Fixtures/lab/app/app.py", "changed: plays"),
         Breakage(later: "Fixtures/lab/image/build.sh", "changed: image"),
-        Breakage(later: "Drills/VaultSeal.swift", "changed: drill"),
-        Breakage(later: "Sources/DrillKit/Faults/Seal.swift", "changed: harness"),
+        Breakage(later: "Drills/VaultSeal.swift", "changed: drill", approved: true),
+        Breakage(later: "Sources/DrillKit/Faults/Seal.swift", "changed: harness", approved: true),
         Breakage("another section", "changed: the section's text") {
             $0.verdict = { $0.section?.sha256 = "0" }
         },
@@ -145,6 +147,7 @@ import Testing
         var decision: String
         var reasons: [String]
         var drills: [Drill]
+        var supply: [String]
         var all: [String] { reasons + drills.flatMap(\.cases).flatMap(\.missing) }
     }
 
@@ -169,7 +172,11 @@ import Testing
     func `refuses for this reason alone`(breakage: Breakage) async throws {
         let place = try DrilledSite(breakage.making)
         try breakage.afterwards(place)
-        let (exit, told) = try await told(place)
+        var (exit, told) = try await self.told(place)
+        if breakage.isApproved {
+            let digest = try #require(told.supply.last?.split(separator: " ").last)
+            (exit, told) = try await self.told(place, "--decided", String(digest))
+        }
         #expect(exit == 1 && told.decision == "refuse")
         #expect(!told.all.isEmpty && told.all.allSatisfy { $0.contains(breakage.reason) }, "\(told.all)")
     }

@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test(arguments: [
-        "Fixtures/cluster/profile.yml", "Fixtures/cluster/repositories/erp/values.yaml",
+        "Fixtures/cluster/repositories/erp/values.yaml",
         "Fixtures/cluster/hooks/unseal.sh", "Fixtures/cluster/iac/new.tf", "Ansible/guard/plugin.py",
     ])
     func `an edit outdates the verdicts of cluster, and needs only its drills`(path: String) async throws {
@@ -103,7 +103,10 @@ import Testing
             "Fixtures/cluster/OTHER.md": TwoProfileSite.runbook.replacing("Look.", with: "Look twice."),
         ])
         try place.drill("cluster")
-        #expect(try await ask().decision == "accept")
+        let unapproved = try await ask()
+        #expect(unapproved.missing.isEmpty && unapproved.reasons.count == 1)
+        let digest = try #require(unapproved.supply.last?.split(separator: " ").last)
+        #expect(try await ask("--decided", String(digest)).decision == "accept")
         try place.site.commit(["Fixtures/cluster/profile.yml": "runbook: {paht: OTHER.md}\n"])
         let broken = try await ask()
         #expect(broken.decision == "cannot tell")

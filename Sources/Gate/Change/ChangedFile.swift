@@ -12,6 +12,8 @@ struct ChangedFile: Sendable, Equatable {
     var removed: [String] = []
     /// The added lines, without the plus.
     var added: [String] = []
+    /// The lines that stay as they are, as far as the diff shows them.
+    var unchanged: [String] = []
     /// The line numbers of the removed lines in the old file, counted from 1.
     var removedAt: [Int] = []
     /// The line numbers of the added lines in the new file, counted from 1.

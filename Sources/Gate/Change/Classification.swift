@@ -37,12 +37,12 @@ struct Classification: Sendable, Equatable {
         let rules = law.rules.rules.map { (rule: $0, expression: $0.expression) }
         for file in change.files where !law.map.isWrittenByDrills(file) {
             owners[file.path] = law.owners(of: file.path)
-            classify(file, by: rules)
+            classify(file, by: rules, of: law)
         }
     }
 
     private mutating func classify(
-        _ file: ChangedFile, by rules: [(rule: Rules.Rule, expression: Regex<AnyRegexOutput>?)]
+        _ file: ChangedFile, by rules: [(rule: Rules.Rule, expression: Regex<AnyRegexOutput>?)], of law: Law
     ) {
         let path = file.path
         if let trouble = PathTrouble.of(path) {
@@ -50,15 +50,25 @@ struct Classification: Sendable, Equatable {
             return
         }
         let about = rules.filter { $0.rule.isAbout(path) }
-        var isKnown = false
-        for (rule, expression) in about where rule.content == nil || file.holds(expression) {
-            isKnown = true
+        let matching = about.filter {
+            $0.rule.content == nil || file.contains($0.expression, anywhere: $0.rule.readsWholeFile)
+        }.map(\.rule)
+        for rule in matching {
             for changeClass in rule.classes { touch(changeClass, path, rule.why) }
-            if rule.needsDecision, !toDecide.contains(path) { toDecide.append(path) }
+        }
+        let byPath = matching.filter { $0.content == nil }
+        if !byPath.isEmpty, byPath.allSatisfy(\.classes.isEmpty), law.bindsVerdicts(to: path) {
+            // Nothing says whether the plays or the runbook read it.
+            for changeClass in [ChangeClass.ansible, .recovery] {
+                touch(changeClass, path, "verdicts are bound to it, so it is not harmless")
+            }
+        }
+        if matching.contains(where: \.needsDecision) || law.judgesChanges(path), !toDecide.contains(path) {
+            toDecide.append(path)
         }
         if let trouble = file.modeTrouble {
             troubles.append("\(path) \(trouble)")
-        } else if !isKnown {
+        } else if matching.isEmpty {
             troubles.append("no rule of \(Law.rulesFile) knows \(path)")
         }
         if !file.isDeleted, file.isUnseen, about.contains(where: { $0.rule.content != nil }) {
@@ -74,10 +84,10 @@ struct Classification: Sendable, Equatable {
 }
 
 extension ChangedFile {
-    /// Whether an expression matches one of the changed lines.
-    fileprivate func holds(_ expression: Regex<AnyRegexOutput>?) -> Bool {
+    /// Whether an expression matches one of the changed lines, or with `anywhere` any line.
+    fileprivate func contains(_ expression: Regex<AnyRegexOutput>?, anywhere: Bool) -> Bool {
         guard let expression else { return false }
-        return (removed + added).contains { $0.contains(expression) }
+        return (removed + added + (anywhere ? unchanged : [])).contains { $0.contains(expression) }
     }
 }
 

@@ -96,6 +96,7 @@ struct DiffReader {
                 file.added.append(text)
                 file.addedAt.append(new.pass())
             case " " where old.left > 0 && new.left > 0, nil where old.left > 0 && new.left > 0:
+                file.unchanged.append(text)
                 _ = (old.pass(), new.pass())
             case "\\": break
             default: throw notUnderstood("a line that is no part of its hunk")

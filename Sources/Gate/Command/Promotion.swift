@@ -33,16 +33,15 @@ struct Promotion {
         if let evidence, !FileManager.default.fileExists(atPath: evidence) {
             throw GateError("there is no evidence folder \(evidence): name the one that holds chain.jsonl")
         }
-        let trail = try TrailReader(repository: repository).read(
-            evidence.map { URL(filePath: $0) } ?? EvidenceStore.standard(in: repository.path).root,
-            trusting: keys, against: kept)
+        let store = evidence.map { EvidenceStore(root: URL(filePath: $0)) } ?? .standard(in: repository.path)
+        let trail = try TrailReader(store, of: repository, trusting: keys, against: kept)
         let law = isDecided ? lawOfHead : lawOfBase
         let files: [String: [Material: String]] = try repository.profiles(at: head).reduce(into: [:]) {
             $0[$1] = try repository.materials(at: head, profile: $1)
                 .merging(repository.subjects(at: head, profile: $1)) { $1 }
         }
-        let gate = PromotionGate(
-            law: law, verdicts: trail.verdicts, evidenceTroubles: trail.troubles,
+        var gate = PromotionGate(
+            law: law, verdicts: trail.verdicts(), evidenceTroubles: trail.troubles,
             unplayed: try Self.unplayed(change, in: repository, at: head, by: law),
             requiresSignature: requiresSignature, reserved: toDecide,
             isDecided: isDecided, asked: asked, now: Date(),
@@ -51,6 +50,12 @@ struct Promotion {
                 $0[$1] = try ProfileDigests(
                     head: files[$1] ?? [:], base: repository.subjects(at: base, profile: $1)[.plays])
             })
+        if law.policy.emptySectionMustFail {
+            let (controls, troubles) = try trail.controls()
+            gate.controls = ControlJudge(
+                controls: controls, troubles: troubles, checks: lawOfHead.profiles.compactMapValues(\.checks),
+                requiresSignature: requiresSignature)
+        }
         (self.repository, self.base, self.head, self.isDecided) = (repository, base, head, isDecided)
         self.law = law
         decision = try gate.decide(change)
@@ -67,7 +72,8 @@ struct Promotion {
 
     private static func law(in repository: Repository, at commit: String) throws(GateError) -> Law {
         do throws(GateError) {
-            return try Law { path throws(GateError) in
+            let paths = try repository.regularFiles(at: commit).map(\.path)
+            return try Law(among: paths) { path throws(GateError) in
                 guard let text = try repository.text(path, at: commit) else {
                     throw GateError("there is no \(path)")
                 }

@@ -20,28 +20,53 @@ struct CaseJudge {
     let requiresSignature: Bool
     let now: Date
 
-    /// Why no verdict counts for a case of a drill; empty if one does.
-    func obstacles(_ row: RecoveryMap.Row, _ name: String, for classes: Set<ChangeClass>) -> [Obstacle] {
+    /// The state of a case of a drill.
+    func finding(_ row: RecoveryMap.Row, _ name: String, for classes: Set<ChangeClass>) -> DrillFinding.Case {
         let own = verdicts.filter {
             $0.kind == nil && $0.profile == row.profile && $0.drill == row.drill && $0.case == name
         }
-        guard !own.isEmpty else { return [.drill("there is no passed verdict: it was never drilled")] }
-        return obstacles(among: own.reversed(), of: row.profile, wanting: materials(row), for: classes)
+        guard !own.isEmpty else {
+            return .init(name: name, obstacles: [.drill("there is no passed verdict: it was never drilled")])
+        }
+        return finding(name, among: own, of: row.profile, wanting: materials(row), for: classes)
     }
 
-    /// Why no verdict counts for `Apply` or a fidelity gate; empty if one does.
+    /// The state of `Apply` or a fidelity gate.
     ///
     /// An applied change counts only if it was applied to the files that the base has.
-    func obstacles(
+    func finding(
         check name: String, of profile: String, with files: ProfileDigests, for classes: Set<ChangeClass>
-    ) -> [Obstacle] {
+    ) -> DrillFinding.Case {
+        let what = name == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate"
         let all = verdicts.filter { $0.kind != nil && $0.profile == profile && $0.drill == name }
         let own = all.filter { $0.kind != .apply || ($0.appliedTo != nil && $0.appliedTo == files.base) }
         guard !own.isEmpty else {
             let words = all.last.map { "run \($0.run) applied a change to another base" }
-            return [.drill(words ?? "there is no passed verdict: it was never run")]
+            return .init(
+                name: what, obstacles: [.drill(words ?? "there is no passed verdict: it was never run")])
         }
-        return obstacles(among: own.reversed(), of: profile, wanting: files.head, for: classes)
+        return finding(what, among: own, of: profile, wanting: files.head, for: classes)
+    }
+
+    /// Judges the verdicts of one case, which are given with the oldest first.
+    ///
+    /// A pass counts after failures with the same materials, since a host can fail a good runbook. But a runbook that
+    /// works one time in three passes too if it is drilled often enough, so the reader is told.
+    private func finding(
+        _ name: String, among own: [ProvenVerdict], of profile: String, wanting wanted: [Material: String],
+        for classes: Set<ChangeClass>
+    ) -> DrillFinding.Case {
+        var found = DrillFinding.Case(
+            name: name,
+            obstacles: obstacles(among: own.reversed(), of: profile, wanting: wanted, for: classes))
+        let judged = own.filter { $0.materials == wanted && $0.result != .unproven }
+        let failed = judged.filter { $0.result == .failed }
+        if found.obstacles.isEmpty, let last = failed.last {
+            found.warning =
+                "it failed \(failed.count) of \(judged.count) times with the same files, last in run \(last.run): "
+                + last.reason
+        }
+        return found
     }
 
     /// Why none of some verdicts counts, which are given with the newest first.

@@ -25,7 +25,9 @@ struct DrillFinding: Sendable {
     struct Case: Sendable {
         let name: String
         /// Why no verdict counts; empty if one does.
-        let obstacles: [Obstacle]
+        var obstacles: [Obstacle]
+        /// What speaks against a verdict that counts all the same.
+        var warning: String?
     }
 
     let profile: String

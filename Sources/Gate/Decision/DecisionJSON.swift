@@ -14,6 +14,7 @@ struct DecisionJSON: Encodable {
         struct Case: Encodable {
             var name: String
             var missing: [String]
+            var warning: String?
         }
 
         var profile: String
@@ -47,7 +48,9 @@ struct DecisionJSON: Encodable {
             Drill(
                 profile: drill.profile, drill: drill.drill, section: drill.section,
                 classes: drill.classes.map(\.rawValue),
-                cases: drill.cases.map { .init(name: $0.name, missing: $0.obstacles.map(\.words)) })
+                cases: drill.cases.map {
+                    .init(name: $0.name, missing: $0.obstacles.map(\.words), warning: $0.warning)
+                })
         }
         self.supply = supply
     }

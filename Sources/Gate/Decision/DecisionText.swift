@@ -8,7 +8,11 @@ enum DecisionText {
         let what =
             "\(decision.files) \(decision.files == 1 ? "file" : "files")"
             + (classes.isEmpty ? ", of no class that needs a drill" : " of class \(classes)")
-        var lines = ["\(decision.isAccepted ? "accepted" : "refused"): \(what)"]
+        let flaky = decision.drills.flatMap(\.cases).count { $0.warning != nil }
+        let caveat =
+            flaky == 0
+            ? "" : "; \(flaky) \(flaky == 1 ? "case has" : "cases have") also failed with these files"
+        var lines = ["\(decision.isAccepted ? "accepted" : "refused"): \(what)\(caveat)"]
         if !decision.touches.isEmpty { lines.append("") }
         for touch in decision.touches { lines.append("  \(touch.changeClass): \(touch.path) (\(touch.why))") }
         for asked in decision.asked { lines.append("  \(asked): asked for with --class") }
@@ -21,6 +25,7 @@ enum DecisionText {
             for one in drill.cases {
                 lines.append("  \(one.obstacles.isEmpty ? "passed " : "missing") \(one.name)")
                 lines += one.obstacles.map { "            \($0.words)" }
+                if let warning = one.warning { lines.append("            warning: \(warning)") }
             }
         }
         if !supply.isEmpty { lines += ["", "what to do next:"] + supply.map { "  \($0)" } }

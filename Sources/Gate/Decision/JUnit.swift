@@ -9,7 +9,9 @@ enum JUnit {
         for drill in decision.drills {
             for one in drill.cases {
                 tests.append(
-                    test("gate.\(drill.profile).\(drill.drill)", one.name, one.missing, as: "failure"))
+                    test(
+                        "gate.\(drill.profile).\(drill.drill)", one.name, one.missing, as: "failure",
+                        warning: one.warning))
                 failures += one.missing.isEmpty ? 0 : 1
             }
         }
@@ -22,12 +24,15 @@ enum JUnit {
             """
     }
 
-    private static func test(_ suite: String, _ name: String, _ troubles: [String], as kind: String) -> String
-    {
+    private static func test(
+        _ suite: String, _ name: String, _ troubles: [String], as kind: String, warning: String? = nil
+    ) -> String {
         let head = "  <testcase classname=\"\(escaped(suite))\" name=\"\(escaped(name))\""
-        guard let first = troubles.first else { return head + "/>" }
         let all = escaped(troubles.joined(separator: "\n"))
-        return head + "><\(kind) message=\"\(escaped(first))\">\(all)</\(kind)></testcase>"
+        let body =
+            (troubles.first.map { "<\(kind) message=\"\(escaped($0))\">\(all)</\(kind)>" } ?? "")
+            + (warning.map { "<system-out>\(escaped($0))</system-out>" } ?? "")
+        return head + (body.isEmpty ? "/>" : ">\(body)</testcase>")
     }
 
     private static func escaped(_ text: String) -> String {

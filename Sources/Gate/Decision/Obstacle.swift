@@ -10,10 +10,17 @@ struct Obstacle: Sendable, Hashable {
         case faithfulness
         /// To fetch the missing commits.
         case fetch
+        /// To drill the case with an empty section.
+        case control
+        /// The same, with a trusted key to sign it.
+        case signControl
+        /// To put the controls' evidence back as it was, or to begin it again.
+        case restoreControls
     }
 
     let words: String
     let remedy: Remedy
 
     static func drill(_ words: String) -> Obstacle { Obstacle(words: words, remedy: .drill) }
+    static func control(_ words: String) -> Obstacle { Obstacle(words: words, remedy: .control) }
 }

@@ -26,6 +26,8 @@ struct PromotionGate: Sendable {
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
     /// The digests for the checks that the policy asks for, by profile.
     var profiles: [String: ProfileDigests] = [:]
+    /// What looks for each case's control; nil unless the policy asks for them.
+    var controls: ControlJudge?
 
     /// Judges a change.
     ///
@@ -99,13 +101,10 @@ struct PromotionGate: Sendable {
                         || (isShared && !hasDrill && name != Verdict.applySuite)
                 }
                 guard !wanted.isEmpty else { return nil }
-                let obstacles = judge.obstacles(
+                let found = judge.finding(
                     check: name, of: profile, with: profiles[profile] ?? ProfileDigests(), for: Set(wanted))
-                let what =
-                    name == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate"
                 return DrillFinding(
-                    profile: profile, drill: name, section: nil, classes: wanted,
-                    cases: [.init(name: what, obstacles: obstacles)])
+                    profile: profile, drill: name, section: nil, classes: wanted, cases: [found])
             }
         }
     }
@@ -121,8 +120,10 @@ struct PromotionGate: Sendable {
         func finding(_ row: RecoveryMap.Row, _ classes: [ChangeClass]) -> DrillFinding {
             DrillFinding(
                 profile: row.profile, drill: row.drill, section: row.section, classes: classes,
-                cases: row.cases.map {
-                    .init(name: $0, obstacles: judge.obstacles(row, $0, for: Set(classes)))
+                cases: row.cases.map { name in
+                    var found = judge.finding(row, name, for: Set(classes))
+                    if let obstacle = controls?.obstacle(row, name) { found.obstacles.append(obstacle) }
+                    return found
                 })
         }
         var chosen: [(row: RecoveryMap.Row, classes: [ChangeClass])] = []

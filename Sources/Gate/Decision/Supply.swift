@@ -9,8 +9,10 @@ enum Supply {
         var lines: [String] = []
         let missing = decision.drills.filter { !$0.missing.isEmpty }
         func drills(_ remedies: Set<Obstacle.Remedy>) -> [DrillFinding] {
-            missing.filter { $0.missing.contains { $0.obstacles.contains { remedies.contains($0.remedy) } } }
+            missing.filter { !$0.cases(needing: remedies).isEmpty }
         }
+        // These come first, so that the drills' evidence vouches for theirs.
+        lines += drills([.control, .signControl]).map(control)
         for profile in Set(drills([.drill, .sign]).map(\.profile)).sorted() {
             let all = drills([.drill, .sign]).filter { $0.profile == profile }
             let own = all.filter { $0.section != nil || $0.drill != Verdict.applySuite }
@@ -21,18 +23,21 @@ enum Supply {
             let names = own.map(\.drill).joined(separator: "|")
             // Where there is a choice, `drillctl use` may have made another profile the default.
             let other = Set(law.standIns.keys) == ["lab"] ? "" : " PROFILE=\(profile)"
-            let signed = own.contains { $0.missing.contains { $0.obstacles.contains { $0.remedy == .sign } } }
+            let signed = own.contains { !$0.cases(needing: [.sign]).isEmpty }
             let command =
                 law.usersProfiles[profile] == nil
                 ? "make drill FILTER='\(names)'\(other)"
                 : "drillctl run \(own.map(\.drill).joined(separator: " ")) --profile \(profile)"
-            lines.append(
-                "commit everything, then: \(command)"
-                    + (signed ? ", with a key of \(Law.keysFolder) (docs/evidence.md)" : ""))
+            lines.append("commit everything, then: \(command)\(signed ? withKey : "")")
             if law.manifestProfiles.contains(profile), own.contains(where: { $0.section != nil }) {
                 lines.append(
                     "if that lists a case as not run, also run the command that it names for the case")
             }
+        }
+        if !drills([.restoreControls]).isEmpty {
+            lines.append(
+                "put evidence/mutations back as it was; or move it away, and run the controls and the drills again"
+            )
         }
         if !drills([.fetch]).isEmpty {
             lines.append(
@@ -48,5 +53,25 @@ enum Supply {
             lines.append("once a person has approved these files, run again with --decided \(digest)")
         }
         return lines
+    }
+
+    private static let withKey = ", with a key of \(Law.keysFolder) (docs/evidence.md)"
+
+    /// The line that supplies a drill's missing controls; without `--new`, one that does not count might be reused.
+    private static func control(for drill: DrillFinding) -> String {
+        let names = drill.cases(needing: [.control, .signControl]).map(\.name)
+        let cases =
+            names.count == drill.cases.count
+            ? [] : names.map { " --case '\($0.replacing("'", with: #"'\''"#))'" }
+        return
+            "commit everything, then: drillctl mutate \(drill.drill) --only empty --new --profile \(drill.profile)"
+            + cases.joined() + (drill.cases(needing: [.signControl]).isEmpty ? "" : withKey)
+    }
+}
+
+extension DrillFinding {
+    /// The cases that one of some remedies would help.
+    fileprivate func cases(needing remedies: Set<Obstacle.Remedy>) -> [Case] {
+        cases.filter { $0.obstacles.contains { remedies.contains($0.remedy) } }
     }
 }

@@ -5,6 +5,8 @@ import StrictYAML
 enum Material: CaseIterable {
     /// The text of the runbook's section.
     case section
+    /// The files that the runbook's steps may call.
+    case runbookFiles
     /// The row's columns in the map that people edit.
     case mapRow
     /// The plays, and what else configures the guests; of a profile with a manifest, all its files.
@@ -20,19 +22,21 @@ enum Material: CaseIterable {
     /// The harness, which runs the drills.
     case harness
 
-    /// The statement's subject whose digest is compared with the change; nil for materials that are compared by git's
-    /// ids.
+    /// Those that are compared by git's ids.
     ///
-    /// Those ids are taken at the statement's commit, because the statement's own digests cover other files. The
+    /// The ids are taken at the statement's commit, because the statement's own digests cover other files. The
     /// harness's digest includes the ``bystanders``. The drill's covers one drill, while the gate compares all. The
     /// image's includes tools that are not in the repository.
+    static let comparedByID: [Material] = [.modes, .image, .drill, .harness]
+
+    /// The statement's subject whose digest is compared with the change; nil if there is none.
     var subject: Statement.Subject? {
         switch self {
         case .section: .section
         case .mapRow: .mapRow
         case .plays: .plays
         case .parity: .parity
-        case .modes, .image, .drill, .harness: nil
+        case .runbookFiles, .modes, .image, .drill, .harness: nil
         }
     }
 
@@ -42,24 +46,23 @@ enum Material: CaseIterable {
     /// Folders of `Sources/` that no verdict depends on; a change in any other one outdates the verdicts.
     static let bystanders = ["GameDay", "Gate", "ProjectSetup", "Report", "drill-gate", "drillctl"]
 
-    /// Whether a file is part of it; false for materials that are only a part of a file.
+    /// Whether a file is part of it; false for materials that are a part of a file, or that only the manifest knows.
     func holds(_ path: String, profile: ProfileMaterials) -> Bool {
-        func lies(_ folders: [String]) -> Bool { folders.contains { path == $0 || path.hasPrefix($0 + "/") } }
         // Where `plays` covers the whole folder, it covers these as well.
         func own(_ names: String...) -> [String] {
             profile.coversWholeFolder ? [] : names.map { "\(profile.folder)/\($0)" }
         }
         if profile.isUsers, [.drill, .harness].contains(self) { return false }
         return switch self {
-        case .section, .mapRow: false
+        case .section, .runbookFiles, .mapRow: false
         case .plays: profile.contains(path)
         case .modes: profile.coversWholeFolder && profile.contains(path)
-        case .image: lies(own("image", "tools"))
+        case .image: path.lies(in: own("image", "tools"))
         case .parity: path == "\(profile.folder)/parity.yml"
-        case .drill: lies(Self.drills)
+        case .drill: path.lies(in: Self.drills)
         case .harness:
-            lies(SourceDigest.harness + own("human.yml", "offsite", ProfileMaterials.manifest))
-                && !lies(Self.bystanders.map { "Sources/\($0)" } + Self.drills)
+            path.lies(in: SourceDigest.harness + own("human.yml", "offsite", ProfileMaterials.manifest))
+                && !path.lies(in: Self.bystanders.map { "Sources/\($0)" } + Self.drills)
         }
     }
 
@@ -67,6 +70,7 @@ enum Material: CaseIterable {
     func inWords(hasManifest: Bool) -> String {
         switch self {
         case .section: "the section's text"
+        case .runbookFiles: "the runbook's `files` (those that git ignores count too)"
         case .mapRow: "the map's row"
         case .plays: hasManifest ? "the profile's files or the Ansible collection" : "plays"
         case .modes: "which of the profile's files are executable"

@@ -31,6 +31,8 @@ struct ProvenVerdict: Sendable, Equatable {
     var dirty = true
     /// The digests of what it was made with; nil if its commit is not in this repository.
     var materials: [Material: String]?
+    /// The digest of its case, with the probes and the stores; nil if it has none.
+    var caseDigest: String?
     /// Whether a trusted key signed it.
     var isTrusted = false
     /// The id of the key that signed it, for messages; nil if it is unsigned.

@@ -43,13 +43,12 @@ struct Repository {
     /// What differs between two commits.
     ///
     /// Whatever git's settings are, a rename counts as a deletion and an addition, so that the diff has the whole file.
+    /// Of an edited file it has all other lines as context, for the rules that look at them.
     func change(from base: String, to head: String) throws(GateError) -> Change {
         let diff = try git(
-            "diff", "--no-ext-diff", "--no-textconv", "--no-color",
-            "--no-renames",
-            "--full-index", "--src-prefix=a/", "--dst-prefix=b/", "--ignore-submodules=none", "-U0", base,
-            head,
-            "--")
+            "diff", "--no-ext-diff", "--no-textconv", "--no-color", "--no-renames", "--full-index",
+            "--src-prefix=a/", "--dst-prefix=b/", "--ignore-submodules=none", "--unified=100000000", base,
+            head, "--")
         return try Change(diff: String(decoding: diff, as: UTF8.self))
     }
 
@@ -72,6 +71,8 @@ struct Repository {
         process.arguments = ["git", "-c", "core.quotePath=true"] + arguments
         process.environment = ProcessInfo.processInfo.environment.merging(
             ["LC_ALL": "C", "GIT_OPTIONAL_LOCKS": "0", "GIT_NO_REPLACE_OBJECTS": "1"]) { $1 }
+        // It would override the number of lines of context.
+        process.environment?["GIT_DIFF_OPTS"] = nil
         let (output, errors) = (Pipe(), Pipe())
         (process.standardOutput, process.standardError, process.standardInput) = (
             output, errors, FileHandle.nullDevice

@@ -1,5 +1,6 @@
 import Evidence
 import Foundation
+import Runbooks
 
 /// Computes the digests of a commit's materials, to compare them with those of verdicts.
 extension Repository {
@@ -8,7 +9,7 @@ extension Repository {
         let files = try files(at: commit)
         let profile = self.profile(profile, at: commit)
         var materials: [Material: String] = [:]
-        for material in Material.allCases where material.subject == nil {
+        for material in Material.comparedByID {
             let own = files.filter { material.holds($0.path, profile: profile) }
             let ids =
                 material == .modes
@@ -22,24 +23,41 @@ extension Repository {
         return materials
     }
 
-    /// Digests of the plays and the parity manifest, computed as in the statements of verdicts.
+    /// Digests of the plays, the parity manifest and the runbook's files, computed as in the evidence of verdicts.
     ///
     /// A user's own repository does not hold the harness, so there this program's version stands for it.
-    func subjects(at commit: String, profile: String) throws(GateError) -> [Material: String] {
-        let files = try files(at: commit)
-        let profile = self.profile(profile, at: commit)
-        var digests: [String: String] = [:]
-        // Drills digest regular files only, so everything else is left out here too.
-        for file in files where profile.contains(file.path) && file.mode.hasPrefix("100") {
-            digests[file.path] = SourceDigest.of(content: try git("cat-file", "blob", file.id))
-        }
+    func subjects(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
+        let profile = self.profile(name, at: commit)
         let parity = try contents("\(profile.folder)/parity.yml", at: commit)
         var subjects: [Material: String] = [
-            .plays: profile.digest(of: digests),
+            .plays: profile.digest(of: try digests(at: commit, where: profile.contains)),
             .parity: parity.map { SourceDigest.of(content: $0) } ?? "none",
         ]
         if profile.isUsers { subjects[.harness] = PackageVersion.digest }
+        if let runbook = try? runbookSettings(of: name, at: commit), !runbook.files.isEmpty {
+            let places = runbook.filesFromManifest.map(profile.plainPath)
+            let files = try digests(at: commit) { $0.lies(in: places) && !$0.contains("/__pycache__/") }
+            let folder = places[0].dropLast(runbook.files[0].count)
+            let beside = files.map { (String($0.key.dropFirst(folder.count)), $0.value) }
+            subjects[.runbookFiles] = SourceDigest.of(Dictionary(uniqueKeysWithValues: beside))
+        }
         return subjects
+    }
+
+    /// The regular files of a commit; drills digest no others.
+    func regularFiles(at commit: String) throws(GateError) -> [(path: String, mode: Substring, id: String)] {
+        try files(at: commit).filter { $0.mode.hasPrefix("100") }
+    }
+
+    /// The SHA-256 of some regular files, by path.
+    private func digests(at commit: String, where isWanted: (String) -> Bool) throws(GateError) -> [String:
+        String]
+    {
+        var digests: [String: String] = [:]
+        for file in try regularFiles(at: commit) where isWanted(file.path) {
+            digests[file.path] = SourceDigest.of(content: try git("cat-file", "blob", file.id))
+        }
+        return digests
     }
 
     private func files(at commit: String) throws(GateError) -> [(path: String, mode: Substring, id: String)] {

@@ -3,26 +3,49 @@ import Foundation
 
 /// Reads the gate's verdicts from a trail of evidence, and checks the trail offline.
 struct TrailReader {
-    let repository: Repository
+    private let repository: Repository
+    private let store: EvidenceStore
+    private let keys: Set<PublicKey>
+    private let cases: [TrailCase]
+    /// What is wrong with the trail.
+    let troubles: [String]
 
-    /// The verdicts of drills in a trail, in its order, and what is wrong with it; both empty if there is no trail yet.
-    func read(
-        _ root: URL, trusting keys: Set<PublicKey>, against head: ChainHead?
-    ) throws(GateError) -> (verdicts: [ProvenVerdict], troubles: [String]) {
+    /// Checks the trail of a store; it has no verdicts if there is none yet.
+    init(
+        _ store: EvidenceStore, of repository: Repository, trusting keys: Set<PublicKey>,
+        against head: ChainHead?
+    ) throws(GateError) {
+        (self.repository, self.store, self.keys) = (repository, store, keys)
         let trail: EvidenceTrail
         do {
-            trail = try EvidenceTrail(verifying: root, against: head, trusting: keys)
+            trail = try EvidenceTrail(verifying: store.root, against: head, trusting: keys)
         } catch let error as EvidenceError where error.code == .noTrail {
-            return ([], head == nil ? [] : ["there is a trusted head, and no evidence"])
+            (cases, troubles) = ([], head == nil ? [] : ["there is a trusted head, and no evidence"])
+            return
         } catch {
             throw GateError("the evidence cannot be read: \(error)")
         }
+        (cases, troubles) = (trail.cases, trail.troubles.map(\.description))
+    }
+
+    /// The verdicts with an empty section in the trail of the mutations, in its order, and what is wrong with it.
+    ///
+    /// The newest run has noted that trail's head, so nothing that was there before it can be removed unnoticed.
+    func controls() throws(GateError) -> (verdicts: [ProvenVerdict], troubles: [String]) {
+        let head = cases.last { keys.isEmpty || $0.isTrusted }?.run?.mutationsHead
+        let mutations = try TrailReader(store.mutations, of: repository, trusting: keys, against: head)
+        let empty = mutations.cases.filter { $0.verdict.mutation == Verdict.emptySection }
+        return (empty.map(verdict), mutations.troubles)
+    }
+
+    /// The verdicts of drills and checks, in the trail's order.
+    func verdicts() -> [ProvenVerdict] {
         var materials: [String: [Material: String]?] = [:]
         // The commits and profiles whose harness was an installed one, and not part of the repository.
         var installed: Set<String> = []
         var bases: [String: String] = [:]
         var verdicts: [ProvenVerdict] = []
-        for one in trail.cases where one.entry.shelf == .verdicts {
+        for one in cases where one.entry.shelf == .verdicts {
             var proven = verdict(of: one)
             let key = "\(proven.commit) \(proven.profile)"
             if materials[key] == nil {
@@ -38,6 +61,7 @@ struct TrailReader {
                 for material in Material.allCases {
                     if let subject = material.subject { known[material] = one.statement.digest(of: subject) }
                 }
+                known[.runbookFiles] = one.run?.digests.runbookFiles
                 if installed.contains(key) { known[.harness] = one.statement.digest(of: .harness) }
                 proven.materials = known
             }
@@ -51,7 +75,7 @@ struct TrailReader {
             }
             verdicts.append(proven)
         }
-        return (verdicts, trail.troubles.map(\.description))
+        return verdicts
     }
 
     private func verdict(of one: TrailCase) -> ProvenVerdict {
@@ -65,6 +89,7 @@ struct TrailReader {
         proven.faultKind = verdict.fault?.kind
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
         proven.commit = one.statement.digest(of: .commit) ?? "unknown"
+        proven.caseDigest = one.statement.digest(of: .drill)
         proven.dirty = one.entry.dirty
         proven.isTrusted = one.isTrusted
         proven.signer = one.signer?.id

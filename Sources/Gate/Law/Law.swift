@@ -12,22 +12,33 @@ struct Law: Sendable {
     static let keysFolder = ".gate/keys"
     /// The path of the map.
     static let mapFile = "RECOVERY_MAP.md"
+    /// What judges a change in any repository: the gate's own files, and those of the CI that runs it.
+    private static let judging = [
+        ".gate", mapFile, ".github/workflows", ".github/actions", ".gitea/workflows", ".forgejo/workflows",
+        ".gitlab-ci.yml", ".woodpecker", ".woodpecker.yml", ".woodpecker.yaml", ".drone.yml", ".circleci",
+        "Jenkinsfile",
+    ]
 
     let rules: Rules
     let policy: Policy
     let map: RecoveryMap
     /// The stand-ins of each profile.
     let standIns: [String: StandIns]
-    /// The map's profiles whose verdicts are bound to their whole folder and to the Ansible collection.
-    let manifestProfiles: Set<String>
-    /// The map's profiles that are in a user's own repository, and not beside the harness.
-    let usersProfiles: [String: ProfileMaterials]
+    /// The map's profiles.
+    let profiles: [String: ProfileOutline]
+
+    /// Those whose verdicts are bound to their whole folder and to the Ansible collection.
+    var manifestProfiles: Set<String> { Set(profiles.filter(\.value.materials.coversWholeFolder).keys) }
+    /// Those that are in a user's own repository, and not beside the harness.
+    var usersProfiles: [String: ProfileMaterials] { profiles.mapValues(\.materials).filter(\.value.isUsers) }
 
     /// Reads the law from the texts of its files.
     ///
-    /// - Parameter read: returns the text of the file at a path; throws if there is none.
+    /// - Parameters:
+    ///   - paths: the revision's regular files, among which the scripts of probes and faults are looked for.
+    ///   - read: returns the text of the file at a path; throws if there is none.
     /// - Throws: ``GateError`` naming the file that cannot be read, and why.
-    init(reading read: (String) throws(GateError) -> String) throws(GateError) {
+    init(among paths: [String] = [], reading read: (String) throws(GateError) -> String) throws(GateError) {
         rules = try Law.decode(Law.rulesFile, read, as: Rules.init)
         policy = try Law.decode(Law.policyFile, read, as: Policy.init)
         let text = try read(Law.mapFile)
@@ -37,19 +48,25 @@ struct Law: Sendable {
             throw GateError("the map cannot be read: \(error.description)")
         }
         var standIns: [String: StandIns] = [:]
-        var profiles: [String: ProfileMaterials] = [:]
+        var profiles: [String: ProfileOutline] = [:]
         for name in Set(map.rows.map(\.profile)) {
-            let profile = ProfileMaterials(profile: name) { try? read($0) }
+            let profile = ProfileOutline(profile: name, among: paths) { try? read($0) }
             profiles[name] = profile
-            standIns[name] = try Law.decode("\(profile.folder)/parity.yml", read, as: StandIns.init)
+            standIns[name] = try Law.decode("\(profile.materials.folder)/parity.yml", read, as: StandIns.init)
         }
         for name in policy.checks.keys.sorted() where profiles[name] == nil {
             throw GateError(
                 "\(Law.policyFile) has checks for profile \(name), which \(Law.mapFile) does not know")
         }
-        self.standIns = standIns
-        manifestProfiles = Set(profiles.filter(\.value.coversWholeFolder).keys)
-        usersProfiles = profiles.filter { $0.value.isUsers }
+        (self.standIns, self.profiles) = (standIns, profiles)
+    }
+
+    /// Whether an edit of a file can outdate a verdict; no rule makes such a file harmless.
+    func bindsVerdicts(to path: String) -> Bool { profiles.values.contains { $0.isBound(to: path) } }
+
+    /// Whether a file takes part in judging changes; a person approves its own changes, whatever the rules say.
+    func judgesChanges(_ path: String) -> Bool {
+        path.lies(in: Self.judging) || profiles.values.contains { $0.isJudged(by: path) }
     }
 
     /// The profiles that a file belongs to; empty if it is shared by all, as the harness is.

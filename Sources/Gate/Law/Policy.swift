@@ -42,10 +42,13 @@ struct Policy: Sendable {
     let grants: [Grant]
     /// By profile and change class, what must have passed beside the drills: `Apply`, and fidelity gates.
     let checks: [String: [ChangeClass: [String]]]
+    /// Whether each case of a manifest must once have failed with an empty section.
+    let emptySectionMustFail: Bool
 
     init(_ node: YAMLNode) throws(YAMLError) {
-        let fields = try node.mapping(keys: ["maxAgeDays", "grants", "checks"])
+        let fields = try node.mapping(keys: ["maxAgeDays", "grants", "checks", "emptySectionMustFail"])
         maxAgeDays = try fields.require("maxAgeDays").int(in: 1...366)
+        emptySectionMustFail = try fields["emptySectionMustFail"]?.bool() ?? false
         grants = try (fields["grants"]?.list() ?? []).map(Grant.init)
         var checks: [String: [ChangeClass: [String]]] = [:]
         for profile in try fields["checks"]?.entries() ?? [] {

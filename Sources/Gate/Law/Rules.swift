@@ -13,16 +13,21 @@ struct Rules: Sendable {
         let paths: [String]
         /// A regular expression that one of the changed lines must match; nil if the path is enough.
         let content: String?
+        /// Whether any line of the file may match ``content``, before or after the change.
+        let readsWholeFile: Bool
         /// Why, in a few words.
         let why: String
 
         init(_ node: YAMLNode) throws(YAMLError) {
-            let fields = try node.mapping(keys: ["classes", "harmless", "decided", "paths", "content", "why"])
+            let fields = try node.mapping(keys: [
+                "classes", "harmless", "decided", "paths", "content", "wholeFile", "why",
+            ])
             let harmless = try fields["harmless"]?.bool() ?? false
             classes = try fields["classes"]?.changeClasses() ?? []
             needsDecision = try fields["decided"]?.bool() ?? false
             paths = try fields.require("paths").strings()
             content = try fields["content"]?.string()
+            readsWholeFile = try fields["wholeFile"]?.bool() ?? false
             // The key must be there, but may be left empty.
             let hasWhy = try node.entries().contains { $0.key == "why" }
             why = try (hasWhy ? fields["why"] : fields.require("why"))?.string() ?? ""
@@ -31,6 +36,7 @@ struct Rules: Sendable {
                 throw node.error("a rule with `harmless: true` cannot have `classes`, `decided` or `content`")
             }
             if !harmless, classes.isEmpty { throw node.error("a rule needs `classes`, or `harmless: true`") }
+            if readsWholeFile, content == nil { throw node.error("a rule with `wholeFile` needs `content`") }
             if let content, let place = fields["content"], expression == nil {
                 throw place.error("`\(content)` is not a valid regular expression")
             }

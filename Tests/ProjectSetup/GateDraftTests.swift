@@ -1,0 +1,51 @@
+import Runbooks
+import Testing
+
+@testable import Gate
+
+/// What the gate decides by the rules and the policy that `init` writes.
+struct GateDraftTests {
+    @Test func anEditIsOfTheClassOfItsWholeFile() async throws {
+        let files: [String: (text: String, classes: Set<ChangeClass>)] = [
+            "class.yml": (
+                "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nnumberOfReplicas: 3\n",
+                [.kubernetes, .storage]
+            ),
+            "app.yml": ("apiVersion: argoproj.io/v1alpha1\nrevision: 3\n", [.kubernetes, .gitops]),
+            "app.hcl": ("path \"kv/app\" {\n  max_ttl = 3\n}\n", [.vault]),
+            "zone": ("$ORIGIN example.org.\nwww A 198.51.100.3\n", [.dns]),
+            "ca.pem": ("-----BEGIN CERTIFICATE-----\nMII3\n", [.pki]),
+            "tasks.yml": ("- definition:\n    apiVersion: v1\n    kind: StorageClass\n- retries: 3\n", []),
+        ]
+        let repository = try UsersRepository()
+        for (name, file) in files { try repository.write(file.text, to: "files/\(name)") }
+        try await repository.initialize()
+        try repository.commit()
+        try repository.shell("sed -i s/3/1/ files/*")
+        try repository.commit()
+        let touches = try decision(in: repository).touches
+        for (name, file) in files {
+            let classes = Set(touches.filter { $0.path == "files/\(name)" }.map(\.changeClass))
+            #expect(classes == file.classes.union([.ansible]), "\(name)")
+        }
+    }
+
+    @Test func aFirstWorkflowNeedsApprovalAndEachCaseItsControl() async throws {
+        let repository = try UsersRepository()
+        try await repository.initialize()
+        try repository.commit()
+        try repository.write("on: push\n", to: ".github/workflows/gate.yml")
+        try repository.commit()
+        let decision = try decision(in: repository)
+        #expect(decision.toDecide == [".github/workflows/gate.yml"] && decision.reasons.count == 1)
+        #expect(decision.drills.flatMap(\.cases).flatMap(\.obstacles).map(\.remedy) == [.drill, .control])
+    }
+
+    private func decision(in repository: UsersRepository) throws -> Decision {
+        try Promotion(
+            repository: repository.path, base: "HEAD~", evidence: "\(repository.path)/evidence",
+            trustedHead: nil,
+            requiresSignature: false, decided: nil, asked: []
+        ).decision
+    }
+}

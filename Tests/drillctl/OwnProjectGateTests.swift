@@ -1,0 +1,117 @@
+import Evidence
+import Foundation
+import Testing
+
+/// The gate in a user's own repository, whose rules are older than the gate.
+@Suite struct OwnProjectGateTests {
+    private static let play = "roles/cache/tasks/main.yml"
+
+    /// A shop whose runbook may call what is in `docs/scripts`.
+    private static func shopWithScripts() throws -> ShopSite {
+        try ShopSite {
+            $0[ShopSite.manifest]?.replace("  reading: wide", with: "  files: [scripts]\n  reading: wide")
+            $0["docs/scripts/start.sh"] = "systemctl start redis-server\n"
+            $0["docs/scripts/steps.md"] = "start\n"
+            $0["docs/motd"] = "Welcome\n"
+            $0["docs/notes.md"] = "Words.\n"
+        }
+    }
+
+    @Test(arguments: ["docs/scripts/start.sh", "docs/scripts/steps.md", "docs/motd"])
+    func `a file that verdicts are bound to is not harmless`(path: String) async throws {
+        let shop = try Self.shopWithScripts()
+        try shop.drill()
+        try shop.edit(path)
+        try await shop.expectRefused("ansible: \(path) (verdicts are bound to it", "these changed")
+        try shop.drill()
+        try await shop.expectAccepted()
+    }
+
+    @Test func `words for people still are`() async throws {
+        let shop = try Self.shopWithScripts()
+        try shop.edit("docs/notes.md")
+        try await shop.expectAccepted()
+    }
+
+    @Test func `a runbook that the rules do not name is not harmless`() async throws {
+        let shop = try ShopSite {
+            $0["OTHER.md"] = $0["docs/RECOVERY.md"]
+            $0[ShopSite.manifest]?.replace("docs/RECOVERY.md", with: "OTHER.md")
+        }
+        try shop.edit("OTHER.md", "start redis-server", to: "start redis-cache")
+        try await shop.expectRefused("never drilled")
+    }
+
+    @Test(arguments: [
+        ".github/workflows/gate.yml", "drills/sandbox/people.yml", "drills/sandbox/page.sh",
+        "roles/checks/lib.sh",
+        "drills/sandbox/faults/values.yml", "roles/cache/files/stop.py",
+    ])
+    func `what judges a change needs approval`(path: String) async throws {
+        let shop = try ShopSite {
+            $0[".gate/rules.yml"]?.replace("&lab [", with: "&lab ['.github/**', ")
+            $0[ShopSite.manifest]?.replace(
+                "probes:\n",
+                with:
+                    "operator: {manualSteps: drills/sandbox/people.yml}\nprobes:\n  own: {script: drills/sandbox/page.sh}\n"
+            )
+            $0[ShopSite.manifest]?.replace("systemctl stop redis-server", with: "/usr/local/bin/stop.py now")
+            $0[path] = "# as it was\n"
+            $0["drills/sandbox/people.yml"] = "[]\n"
+            $0["drills/sandbox/page.sh"] = ". roles/checks/lib.sh\n"
+        }
+        try shop.edit(path)
+        try await shop.expectRefused("a person has to decide, because the gate relies on: \(path)\n")
+    }
+
+    @Test func `a pass after failures with the same files says so`() async throws {
+        let shop = try ShopSite()
+        try shop.drill(.failed)
+        try shop.edit(Self.play)
+        try shop.drill()
+        #expect(try await !shop.site.gate().out.contains("failed"))
+        try shop.drill(.failed)
+        let last = try shop.drill(.failed)
+        try shop.drill()
+        let warning = "it failed 2 of 4 times with the same files, last in run \(last): Redis does not answer"
+        let junit = "\(shop.site.program.scratch)/gate.xml"
+        let ended = try await shop.site.gate("--junit", junit)
+        #expect(ended.exit == 0 && ended.out.contains("warning: \(warning)\n"), "\(ended)")
+        #expect(
+            ended.out.hasPrefix(
+                "accepted: 1 file of class ansible; 1 case has also failed with these files\n"))
+        #expect(try await shop.site.gate("--json").out.contains(#""warning" : "\#(warning)""#))
+        #expect(try String(contentsOfFile: junit, encoding: .utf8).contains("<system-out>\(warning)<"))
+    }
+
+    @Test func `a runbook from elsewhere counts only with the repository's files`() async throws {
+        let shop = try Self.shopWithScripts()
+        let copy = "\(shop.site.program.scratch)/docs"
+        try FileManager.default.copyItem(atPath: "\(shop.site.repository)/docs", toPath: copy)
+        try shop.edit(Self.play)
+        try shop.drill(runbook: "\(copy)/RECOVERY.md")
+        try await shop.expectAccepted()
+        try shop.edit("docs/scripts/start.sh", "redis-server", to: "redis-cache")
+        try shop.drill(runbook: "\(copy)/RECOVERY.md")
+        try await shop.expectRefused("these changed: the runbook's `files`")
+    }
+
+    @Test func `a drill that had a script which git ignores does not count`() async throws {
+        let shop = try Self.shopWithScripts()
+        try shop.site.git("rm", "--quiet", "--cached", "docs/scripts/start.sh")
+        try shop.edit(".gitignore", to: "start.sh\n")
+        try shop.drill()
+        try await shop.expectRefused("these changed: the runbook's `files`")
+    }
+
+    @Test func `a rule can look at the whole file`() async throws {
+        let shop = try ShopSite {
+            $0[".gate/rules.yml"]? +=
+                "  - {paths: *lab, content: '^kind: Disk', wholeFile: true, classes: [storage], why: w}\n"
+            $0["roles/disk.yml"] =
+                "kind: Disk\n" + String(repeating: "# far away\n", count: 50) + "replicas: 3\n"
+        }
+        try shop.edit("roles/disk.yml", "3", to: "1")
+        try await shop.expectRefused("1 file of class ansible, storage\n")
+    }
+}
