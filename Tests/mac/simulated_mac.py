@@ -3,6 +3,7 @@
 import contextlib
 import os
 import shutil
+import signal
 import subprocess
 import time
 from pathlib import Path
@@ -107,7 +108,14 @@ class Mac:
         streams = streams or {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
         environment = self.environment | variables
         with subprocess.Popen(
-            command, cwd=cwd or self.checkout, env=environment, text=True, start_new_session=True, **streams
+            command,
+            cwd=cwd or self.checkout,
+            env=environment,
+            text=True,
+            start_new_session=True,
+            # Tests that were started in the background ignore SIGINT, which a command at a terminal does not.
+            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
+            **streams,
         ) as process:
             try:
                 yield process
