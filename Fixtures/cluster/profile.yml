@@ -60,10 +60,11 @@ tools:
   # Only for plans: nothing of dns/ is ever applied.
   - conda: terraform-provider-cloudflare=2.8.0
     for: [operator]
+    # Its makers have no download of 2.8.0, and the records of dns/ are the same in 2.9.0.
     arm64:
-      url: https://github.com/cloudflare/{program}/releases/download/v{version}/{program}_{version}_linux_arm64.zip
-      checksum: https://github.com/cloudflare/{program}/releases/download/v{version}/{program}_{version}_SHA256SUMS
-      file: plugins/registry.terraform.io/cloudflare/cloudflare/{version}/linux_arm64/{program}_v{version}
+      url: https://github.com/cloudflare/{program}/releases/download/v2.9.0/{program}_2.9.0_linux_arm64.zip
+      checksum: https://github.com/cloudflare/{program}/releases/download/v2.9.0/{program}_2.9.0_SHA256SUMS
+      file: plugins/registry.terraform.io/cloudflare/cloudflare/2.9.0/linux_arm64/{program}_v2.9.0
 
 provision:
   - ansible: {playbook: plays/site.yml, inventory: inventory/sandbox/hosts.yml}

@@ -21,7 +21,10 @@ image:
   packages: [cryptsetup-bin, curl, dmsetup, e2fsprogs, iptables, kmod, nfs-common, open-iscsi]
 
 tools:
-  - {conda: kubernetes-client=1.34.3, for: [operator], programs: [kubectl]}
+  - conda: kubernetes-client=1.34.3
+    for: [operator]
+    programs: [kubectl]
+    arm64: {url: "https://dl.k8s.io/release/v{version}/bin/linux/arm64/{program}", checksum: "{url}.sha256"}
   - {conda: kubernetes-helm=4.2.0, for: [operator]}
   - {conda: vault=1.21.4, for: [operator]}
 
