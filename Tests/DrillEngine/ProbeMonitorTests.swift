@@ -23,12 +23,12 @@ struct ProbeMonitorTests {
         }
         let monitor = ProbeMonitor(
             probes: [("site", check)], now: { Double(asked.count.load(ordering: .relaxed)) }, pauses: 0...0)
-        let task = Task { await monitor.failures(since: -3) }
+        let task = Task { await monitor.failures() }
         for await _ in ended {}
         task.cancel()
         #expect(
             await task.value == [
-                ProbeFailure(probe: "site", from: -3, to: 2, seen: "down 0"),
+                ProbeFailure(probe: "site", from: 0, to: 2, seen: "down 0"),
                 ProbeFailure(probe: "site", from: 4, to: 6, seen: "down 4"),
             ])
     }

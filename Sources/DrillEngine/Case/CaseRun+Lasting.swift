@@ -46,12 +46,12 @@ extension CaseRun {
 
     /// Begins to ask the probes now and then.
     func startProbing() {
-        guard let system = system as? any ProbedSystem, let injected, probing == nil else { return }
+        guard let system = system as? any ProbedSystem, probing == nil else { return }
         let slowdown = Double(system.sandbox.provider.slowdown)
         let monitor = ProbeMonitor(
             probes: system.probes, now: { [journal = evidence.journal] in journal.elapsed.seconds },
             pauses: slowdown...20 * slowdown)
-        probing = Task { await monitor.failures(since: injected) }
+        probing = Task { await monitor.failures() }
     }
 
     /// Stops that, and records for how long each probe failed.

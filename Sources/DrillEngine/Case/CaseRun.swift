@@ -108,6 +108,7 @@ public actor CaseRun {
         let moment = try await strike(fault, from: "steady state")
         injected = moment
         injectedAt = Date(timeIntervalSinceNow: moment - now)
+        startProbing()
         guard let backup else { return }
         for store in backup.of.stores { verdict.ledger.concededSeconds[store] = moment - backup.began }
     }
@@ -142,7 +143,6 @@ public actor CaseRun {
         confirmed = moment
         verdict.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
         await (fault as? any RecheckedFault)?.didConfirm()
-        startProbing()
     }
 
     /// How the reason begins if the fault did not show.

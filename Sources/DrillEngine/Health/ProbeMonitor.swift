@@ -10,20 +10,18 @@ struct ProbeMonitor: Sendable {
     /// The shortest and the longest pause between two checks of a probe, in seconds.
     var pauses = 1.0...20
 
-    /// Asks until it is cancelled; a probe that fails at once is taken to have done so since `fault`.
-    func failures(since fault: Double) async -> [ProbeFailure] {
+    /// Asks until it is cancelled.
+    func failures() async -> [ProbeFailure] {
         await withTaskGroup { group in
             for probe in probes {
-                group.addTask { await failures(of: probe.name, probe.check, since: fault) }
+                group.addTask { await failures(of: probe.name, probe.check) }
             }
             return await group.reduce([], +).sorted { ($0.from, $0.probe) < ($1.from, $1.probe) }
         }
     }
 
-    private func failures(
-        of name: String, _ check: () async throws -> Void, since fault: Double
-    ) async -> [ProbeFailure] {
-        var (ended, open, isFirst) = ([ProbeFailure](), ProbeFailure?.none, true)
+    private func failures(of name: String, _ check: () async throws -> Void) async -> [ProbeFailure] {
+        var (ended, open) = ([ProbeFailure](), ProbeFailure?.none)
         while !Task.isCancelled {
             let asked = now()
             do {
@@ -32,11 +30,8 @@ struct ProbeMonitor: Sendable {
                 if let failure = open.take() { ended.append(failure) }
             } catch {
                 guard !Task.isCancelled else { break }
-                open =
-                    open
-                    ?? .init(probe: name, from: isFirst ? fault : asked, to: asked, seen: "\(error)".brief)
+                open = open ?? .init(probe: name, from: asked, to: asked, seen: "\(error)")
             }
-            isFirst = false
             // Together the probes then run for a quarter of the time, and much of that they wait.
             let pause = (now() - asked) * Double(4 * probes.count)
             try? await Task.sleep(for: .seconds(min(max(pause, pauses.lowerBound), pauses.upperBound)))
