@@ -90,9 +90,9 @@ let package = Package(
         module("Machines", ["Boundary", crypto, subprocess]),
         .target(
             name: "ContainerProvider", dependencies: ["Boundary", "Machines"],
-            resources: ["machine.py", "enter.py", "archive.py", "image.sh", "customize.sh"].map {
-                .embedInCode("Scripts/\($0)")
-            },
+            resources: [
+                "machine.py", "enter.py", "archive.py", "image.sh", "customize.sh", "server.sh", "offers.sh",
+            ].map { .embedInCode("Scripts/\($0)") },
             swiftSettings: strict),
         .target(
             name: "QEMUProvider", dependencies: ["Boundary", "Machines", "ContainerProvider", nio, nioPosix],
@@ -122,7 +122,7 @@ let package = Package(
             dependencies: [
                 "Runbooks", "Evidence", "Gate", "Ledger", "Report", "Boundary", "Machines", "Operator",
                 "DrillKit", "DrillComponents", "GameDay", "ProjectSetup", "keyless", argumentParser,
-                subprocess, system,
+                "ContainerProvider", subprocess, system,
             ],
             swiftSettings: strict),
         .testTarget(

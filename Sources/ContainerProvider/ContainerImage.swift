@@ -2,9 +2,10 @@ import Boundary
 import Foundation
 package import Machines
 
-/// The read-only files below every machine of a lab: a Debian tree, and over it the lab's programs.
+/// The read-only files below every machine of a lab: a Debian tree, and over it a stock server's settings, the
+/// packages that are offered, and the lab's programs.
 ///
-/// Each is a cache entry of its own, so that a new program needs no new Debian.
+/// Each is a cache entry of its own, so that a new program or offer needs no new Debian.
 package struct ContainerImage: Sendable {
     /// The ids that own the files.
     let ids: SubordinateIDs
@@ -13,6 +14,11 @@ package struct ContainerImage: Sendable {
 
     /// The layer of a root file system that a cache entry holds, by the entry's folder.
     package static func layer(in entry: String) -> String { "\(entry)/root.tree" }
+
+    /// The host's folder with the packages that it offers and their index; nil if it has none.
+    package var offers: String? {
+        entries.first { $0.kind == "offers" }.map { Self.layer(in: $0.path) + DebianImage.offersFolder }
+    }
 
     /// Finds the builder's image in the cache, or builds it.
     package init(for builder: CheckpointBuilder) async throws {
@@ -29,7 +35,12 @@ package struct ContainerImage: Sendable {
         try image.check()
         let ids = try SubordinateIDs.current()
         let maker = LayerMaker(builder: builder, ids: ids)
-        var entries = [try await maker.debian(image)]
+        let debian = try await maker.debian(image)
+        var entries = [debian]
+        if image.isStockServer { entries.append(try await maker.server(over: debian)) }
+        if image.hasOwnIndex {
+            entries.append(try await maker.offers(of: image, over: debian))
+        }
         if let folder = image.programs { entries.append(try await maker.programs(in: folder)) }
         self.ids = ids
         self.entries = entries
@@ -40,11 +51,40 @@ package struct ContainerImage: Sendable {
         let ids: SubordinateIDs
 
         func debian(_ image: DebianImage) async throws -> CacheEntry {
-            let arguments = [image.suite, image.user] + Set(image.packages).sorted()
+            let packages = Set(image.packages).union(image.isStockServer ? DebianImage.stockPackages : [])
+            let arguments = [image.suite, image.user] + packages.sorted()
             return try await layer(
                 "image", of: "\(arguments) \(Scripts.recipe)", step: "build the machines' image"
             ) {
                 scripts, tree in ["bash", "\(scripts.folder)/image.sh", tree] + arguments
+            }
+        }
+
+        func server(over debian: CacheEntry) async throws -> CacheEntry {
+            try await changes(
+                "server", by: PackageResources.server_sh, [LabPlan.gateway], over: debian,
+                step: "give the image a server's settings")
+        }
+
+        func offers(of image: DebianImage, over debian: CacheEntry) async throws -> CacheEntry {
+            try await changes(
+                "offers", by: PackageResources.offers_sh,
+                [image.suite, DebianImage.offersFolder, DebianImage.mirrorList] + Set(image.offers).sorted(),
+                over: debian,
+                step: "make the sandbox's index of packages")
+        }
+
+        /// The layer with all that a script changes in a Debian tree, which it finds in `./root`.
+        private func changes(
+            _ kind: String, by script: [UInt8], _ arguments: [String], over debian: CacheEntry, step: String
+        ) async throws -> CacheEntry {
+            let command = ["bash", "-c", String(decoding: script, as: UTF8.self), kind] + arguments
+            let keep = #""$@"; mv "$0.disk/upper" "$0"; rm -rf "$0.disk" "$0.disk.stage""#
+            // The versions that are offered fit the tree as it was built, not its inputs.
+            let inputs = "\(command) \(try FileDigest.sha256(of: debian.manifest))"
+            return try await layer(kind, of: inputs, step: step) { scripts, tree in
+                try ["bash", "-ec", keep, tree]
+                    + scripts.withRoot(of: MachineFiles(layers: [debian], disk: "\(tree).disk"), command)
             }
         }
 
@@ -63,7 +103,8 @@ package struct ContainerImage: Sendable {
         }
 
         private func layer(
-            _ kind: String, of inputs: String, step: String, command: (Scripts, _ tree: String) -> [String]
+            _ kind: String, of inputs: String, step: String,
+            command: (Scripts, _ tree: String) throws -> [String]
         ) async throws -> CacheEntry {
             var key = CacheKey()
             key.add("inputs", string: inputs)
@@ -73,7 +114,7 @@ package struct ContainerImage: Sendable {
             return try await builder.cache.entry(kind: kind, key: key, progress: progress.note) { staging in
                 let scripts = Scripts(in: staging)
                 try scripts.write()
-                let command = command(scripts, ContainerImage.layer(in: staging))
+                let command = try command(scripts, ContainerImage.layer(in: staging))
                 try await progress.step(step) { [ids] in
                     try await ImageRecipe(name: "for containers", command: command, over: ids).run(
                         progress: progress)
@@ -94,7 +135,7 @@ extension DebianImage {
         guard user.wholeMatch(of: /[a-z_][a-z0-9_-]*/) != nil, user != "root" else {
             throw refuse(user, as: "an ordinary user")
         }
-        for package in packages where package.wholeMatch(of: /[a-z0-9][a-zA-Z0-9+.:~=\/-]*/) == nil {
+        for package in packages + offers where package.wholeMatch(of: /[a-z0-9][a-zA-Z0-9+.:~=\/-]*/) == nil {
             throw refuse(package, as: "a Debian package")
         }
     }

@@ -115,6 +115,9 @@ actor ContainerMachine: Machine {
         let layers: [String], disk: String, plain: [String]
         let name: String, address: String, hardwareAddress: String, isPluggedIn: Bool
         let hosts: String, cgroup: String
+        let hardware: Hardware?
+
+        struct Hardware: Encodable { let memoryMB: Int, cpus: Int }
     }
 
     private func launch() async throws {
@@ -127,7 +130,8 @@ actor ContainerMachine: Machine {
         let boot = Boot(
             layers: files.layers, disk: files.disk, plain: files.plain, name: name, address: spec.address,
             hardwareAddress: spec.hardwareAddress, isPluggedIn: isPluggedIn, hosts: site.plan.hostsFile,
-            cgroup: cgroup["system"].path)
+            cgroup: cgroup["system"].path,
+            hardware: site.plan.hasStockServers ? .init(memoryMB: spec.memoryMB, cpus: spec.cpus) : nil)
         process = try await site.namespace.startSupervisor(
             scripts.machine("boot", String(decoding: JSONEncoder().encode(boot), as: UTF8.self)), name: name,
             log: site.log("\(name)-boot"))

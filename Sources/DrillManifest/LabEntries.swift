@@ -87,6 +87,8 @@ extension ProfileManifest {
         public var user = "pi"
         /// Further users with the same key and rights, as whom an inventory logs in.
         package var furtherUsers: [String] = []
+        /// All who log in.
+        package var users: [String] { [user] + furtherUsers }
         /// Debian's packages, beyond those that every machine has.
         public var packages: [String] = []
         /// Debian's packages that apt finds in the sandbox, and that only a play or a runbook installs.

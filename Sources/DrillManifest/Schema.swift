@@ -12,6 +12,10 @@ extension ProfileManifest {
         /// Whether every finding of `runbook check` stops a run, and not only a step that would be typed in the wrong place.
         package var refusesEveryFinding: Bool { self != .one }
 
+        /// Whether a machine is a stock Debian server: with its packages, a default route, an index for apt, and the
+        /// manifest's memory and processors among its facts.
+        package var hasStockServers: Bool { self != .one }
+
         /// Whether a `confirm` that still holds after the recovery fails the case, whatever the probes could have seen.
         package var faultMustBeGone: Bool { self != .one }
     }

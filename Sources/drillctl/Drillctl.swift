@@ -88,6 +88,8 @@ struct Drillctl: AsyncParsableCommand {
         if trouble == nil, error is ExitCode || exitCode(for: error) != .failure { exit(withError: error) }
         if let mistakes = error as? RunbookError {
             for mistake in mistakes.problems { tell("\(mistake)") }
+        } else if let failure = error as? BringUpFailure {
+            failure.lines.forEach(tell)
         } else {
             tell(inWords(trouble ?? error))
         }

@@ -12,13 +12,14 @@ import ctypes
 import json
 import os
 import platform
+import re
 import signal
 import socket
 import subprocess
 import sys
 import uuid
 from collections.abc import Callable
-from typing import NoReturn, TypedDict
+from typing import NoReturn, NotRequired, TypedDict
 
 # sched.h and sys/mount.h
 NEW_MOUNT, NEW_CGROUP, NEW_UTS, NEW_IPC = 0x20000, 0x2000000, 0x4000000, 0x8000000
@@ -48,6 +49,13 @@ class Files(TypedDict):
     plain: list[str]  # folders that are no overlay, because they hold the upper layers of others
 
 
+class Hardware(TypedDict):
+    """What a machine is said to have; nothing limits it to that."""
+
+    memoryMB: int
+    cpus: int
+
+
 class Boot(Files):
     """What a machine is, beyond its files."""
 
@@ -57,6 +65,7 @@ class Boot(Files):
     isPluggedIn: bool
     hosts: str
     cgroup: str
+    hardware: NotRequired[Hardware]  # without it, the host's is shown
 
 
 def check(result: int, what: str) -> None:
@@ -90,6 +99,34 @@ def bind(source: str, target: str) -> None:
 def write(path: str, text: str) -> None:
     with open(path, "wb") as file:
         file.write(text.encode())
+
+
+def read(path: str) -> str:
+    with open(path, "rb") as file:
+        return file.read().decode()
+
+
+def describe(hardware: Hardware) -> dict[str, str]:
+    """Returns the kernel's files in which programs look for memory and processors, as this machine shows them."""
+    cpus, size = hardware["cpus"], hardware["memoryMB"] * 1024
+    # What the machine uses is not measured, so all of it is free.
+    memory = dict.fromkeys(("MemTotal", "MemFree", "MemAvailable", "CommitLimit"), size)
+
+    def amount(line: re.Match[str]) -> str:
+        return line[0] if line[1] == "Hugepagesize" else f"{line[1] + ':':<16}{memory.get(line[1], 0):>8}"
+
+    def processor(number: int) -> str:
+        own = {"processor": number, "core id": number, "physical id": 0, "siblings": cpus, "cpu cores": cpus}
+        first = read("/proc/cpuinfo").partition("\n\n")[0]
+        return re.sub(rf"(?m)^({'|'.join(own)})(\s*): .*", lambda line: f"{line[1]}{line[2]}: {own[line[1]]}", first)
+
+    return {
+        "/proc/meminfo": re.sub(r"(?m)^(\S+): +\d+", amount, read("/proc/meminfo")),
+        "/proc/swaps": "Filename\tType\tSize\tUsed\tPriority\n",
+        "/proc/cpuinfo": "".join(processor(number) + "\n\n" for number in range(cpus)),
+        # Programs look up each of these in /sys, so the host must have it.
+        "/sys/devices/system/cpu/online": f"0-{min(cpus, os.cpu_count() or 1) - 1}\n",
+    }
 
 
 def make_for_machine(folder: str) -> None:
@@ -201,6 +238,9 @@ def delegate(cgroup: str) -> int:
 
 def boot(spec: Boot) -> NoReturn:
     name = spec["name"]
+    shown = describe(spec["hardware"]) if "hardware" in spec else {}
+    # Programs tell by this that the machine has booted again.
+    shown["/proc/sys/kernel/random/boot_id"] = f"{uuid.uuid4()}\n"
 
     def lay_cable(machine: int) -> None:
         # The kernel removes the cable of the last boot in its own time.
@@ -216,7 +256,6 @@ def boot(spec: Boot) -> NoReturn:
             write("/etc/hostname", name + "\n")
         # A kubelet does not start without the kernel's log, which is the host's.
         bind("null", "/dev/kmsg")
-        write("/dev/.boot_id", f"{uuid.uuid4()}\n")
         mount_new("sysfs", "/sys", INERT)
         mount_new("cgroup2", "/sys/fs/cgroup", INERT)
 
@@ -230,8 +269,11 @@ def boot(spec: Boot) -> NoReturn:
         check(libc.syscall(SYS_PIVOT_ROOT[platform.machine()], b".", b"."), "pivot_root")
         check(libc.umount2(b".", DETACH), "unmount the host's files")
         os.chdir("/")
-        # Programs tell by this that the machine has booted again.
-        mount("/dev/.boot_id", "/proc/sys/kernel/random/boot_id", flags=BIND)
+        for path, text in shown.items():
+            if os.path.exists(path):
+                own = f"/dev/.{os.path.basename(path)}"
+                write(own, text)
+                mount(own, path, flags=BIND)
         mount("", "/", flags=RECURSIVE | SHARED)
         execute(["/lib/systemd/systemd"], {"container": "recovery-drills"})
 

@@ -15,7 +15,9 @@ struct AnsiblePlaybook: Provisioner {
     /// Further arguments of `ansible-playbook`.
     private let options: [String]
 
-    /// Ansible's output, in the operator's home.
+    /// The name of the sandbox's log with the output of all playbooks, without secrets.
+    static let fullLog = "plays"
+    /// The output of the one that runs, in the operator's home.
     private static let log = ".ansible.log"
 
     /// One for each playbook of an `ansible` step, in their order.
@@ -54,17 +56,35 @@ struct AnsiblePlaybook: Provisioner {
             reported.withLock { $0 = plays.count }
             if !ended.withLock({ $0 }) { throw NotYet("they still run") }
         }
-        let output = try await testbed.run(command, timeout: .seconds(3600))
+        let output = try await testbed.with { $0.environment.merge(PlaybookOutput.settings) { $1 } }.run(
+            command, timeout: .seconds(3600))
         ended.withLock { $0 = true }
         try await reporting
-        guard output.exit != 0 else { return }
-        var seen = Self.failure(in: (try? log.text()) ?? output.stderr)
-        if seen.contains("journalctl") { seen += await Self.failedUnits(in: testbed) }
         let secrets = (try? Redactor(SecretStore(folder: testbed.sandbox.safe).secrets())) ?? .none
+        let text = (try? log.text()) ?? output.stderr
+        let full = testbed.sandbox.log(Self.fullLog)
+        try HostFiles.write("\(HostFiles.text(full) ?? "")# \(summary)\n\(secrets.redact(text))\n", to: full)
+        let failures = PlaybookFailures(in: secrets.redact(text))
+        for failure in failures.ignored { progress.note("  ignored: \(failure.summary)") }
+        guard output.exit != 0 else { return }
+        var seen = failures.details
+        if seen.contains("journalctl") { seen += await secrets.redact(Self.failedUnits(in: testbed)) }
         throw DrillError(
-            "\(playbook) failed with status \(output.exit)",
-            lastSeen: secrets.redact(seen),
-            next: "fix the play and run again")
+            "\(failures.summary ?? "Ansible exited with \(output.exit)") (\(playbook))", lastSeen: seen,
+            next: Self.remedy(for: seen))
+    }
+
+    /// What to do about an error; some are no mistake of the play, but the sandbox's difference from a server.
+    static func remedy(for error: String) -> String {
+        if error.contains(/No package matching|Unable to locate package/) {
+            return "if Debian has the package, add it to `image.offers`"
+        }
+        if error.contains(/permission denied on key|\/proc\/modules|\/lib\/modules|adjtimex|swap(?:on|off):/)
+        {
+            return "a container has no kernel of its own: add the task to `ansible.leaveOut`, "
+                + "or use VMs with `needs: [own-kernel]`"
+        }
+        return "fix the play and run again"
     }
 
     /// Runs it with further options, and returns its status and all that it printed, as ``PlaybookOutput`` reads it.
@@ -75,7 +95,7 @@ struct AnsiblePlaybook: Provisioner {
         return (output.exit, output.stdout + output.stderr)
     }
 
-    /// What systemd's failed units have logged last, since their machines are gone when the error is read.
+    /// What systemd's failed units have logged last, since their machines may be gone when the error is read.
     private static func failedUnits(in testbed: Testbed) async -> String {
         let script = """
             for unit in $(systemctl list-units --state=failed,auto-restart --plain --no-legend | cut -d' ' -f1); do
@@ -92,18 +112,5 @@ struct AnsiblePlaybook: Provisioner {
 
     static func plays(in log: String) -> [Substring] {
         log.split(separator: "\n").compactMap { $0.prefixMatch(of: /PLAY \[(.*)\]/)?.1 }
-    }
-
-    /// The last task that failed with its message, or else the end of the log.
-    static func failure(in log: String) -> String {
-        let lines = log.split(separator: "\n")
-        guard let fatal = lines.lastIndex(where: { $0.hasPrefix("fatal:") || $0.hasPrefix("failed:") }) else {
-            return String(log.suffix(1500))
-        }
-        let task = lines[..<fatal].last { $0.hasPrefix("TASK [") }?.prefix { $0 != "*" } ?? ""
-        let message = lines[fatal...].prefix { !$0.hasPrefix("PLAY") && !$0.hasPrefix("TASK") }
-            .joined(separator: "\n")
-        return
-            "\(task)\(message.count > 3000 ? "\(message.prefix(1000)) … \(message.suffix(2000))" : message)"
     }
 }

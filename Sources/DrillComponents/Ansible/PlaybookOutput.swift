@@ -69,7 +69,7 @@ struct PlaybookOutput {
         }
     }
 
-    private static func banner(_ line: Substring) -> (kind: Substring, name: String)? {
+    static func banner(_ line: Substring) -> (kind: Substring, name: String)? {
         guard line.hasSuffix("***"),
             let match = line.wholeMatch(of: /(PLAY RECAP|PLAY|TASK|RUNNING HANDLER)(?: \[(.*)\])? \*+/)
         else { return nil }

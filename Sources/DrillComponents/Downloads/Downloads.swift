@@ -1,6 +1,7 @@
 import Boundary
 import DrillEngine
 import DrillManifest
+import Foundation
 import Machines
 import StrictYAML
 import Synchronization
@@ -32,8 +33,13 @@ struct Downloads {
         async throws
     {
         guard let configuration else { return try await provision(testbed) }
-        let (sandbox, settings) = (testbed.sandbox, ProxySettings(plan: testbed.sandbox.plan))
+        let sandbox = testbed.sandbox
+        let settings = ProxySettings(
+            plan: sandbox.plan, sources: configuration.downloads.hosts + configuration.downloads.mirrors)
         let folder = "\(sandbox.folder)/downloads"
+        // An earlier proxy of this sandbox has left its logs, which would pass for this one's.
+        try? FileManager.default.removeItem(atPath: folder)
+        try SharedPath("\(sandbox.shared)/downloads.sock").remove()
         let proxy = try await DownloadProxy(
             configuration: configuration.text, for: sandbox.namespace, shared: sandbox.shared,
             folder: "\(folder)/proxy")
@@ -51,7 +57,11 @@ struct Downloads {
             throw DrillError("the download proxy ended too early", lastSeen: earlyEnd, next: "run again")
         }
         let log = proxy.log
-        if let failure { throw Self.explaining(failure, by: log.refusals) }
+        if let failure {
+            // The machines may be kept. The failure says more than why they could not be reached.
+            _ = try? await settings.remove(from: testbed)
+            throw Self.explaining(failure, by: log.refusals)
+        }
         for file in try await settings.remove(from: testbed) {
             progress.note("  \(file) still names the download proxy, which is gone from now on")
         }

@@ -13,7 +13,14 @@ struct ProxySettings {
     private static let units = ["containerd", "docker", "k3s", "k3s-agent"].map { "\($0).service" }
     private static let variablesFile = "/etc/drill-downloads.env"
 
-    init(plan: LabPlan) {
+    /// Those of Debian's sources that the proxy lets through, for a machine that has an index of its own.
+    private static let sourcesFile = "/etc/apt/sources.list.d/drill-downloads.list"
+    /// The hosts that may be reached, as one regular expression.
+    private let allowed: String
+
+    init(plan: LabPlan, sources: [ProfileManifest.DownloadsEntry.Source] = []) {
+        allowed = sources.map { ProfileManifest.DownloadsEntry.expression(for: $0.host) }.joined(
+            separator: "|")
         // Addresses are also named one by one, because Python reads no networks here.
         let lab = Set(plan.hosts.keys).union(plan.hosts.values).sorted() + ["\(LabPlan.subnet).0/24"]
         let kubernetes = [".svc", ".cluster.local", "10.42.0.0/16", "10.43.0.0/16"]
@@ -52,10 +59,17 @@ struct ProxySettings {
             for unit in ssh.service \#(Self.units.joined(separator: " ")); do
                 [ "$(systemctl show --value --property LoadState "$unit")" != loaded ] || systemctl try-restart "$unit"
             done
+            [ -f \#(DebianImage.mirrorList) ] || exit 0
+            while read -r source; do
+                host=${source#*://}
+                ! echo "${host%%[:/ ]*}" | grep -qxE "$0" || echo "$source"
+            done <\#(DebianImage.mirrorList) >\#(Self.sourcesFile)
+            # A server has its mirror's lists before the first play. If they cannot be had, that play will say why.
+            [ ! -s \#(Self.sourcesFile) ] || timeout 100 apt-get update || true
             """#
         let arguments = files.flatMap { [$0, $1] }
         try await testbed.sandbox.everyMachine { machine in
-            try await Self.run(script, arguments, on: machine.name, in: testbed)
+            try await run(script, arguments, on: machine.name, in: testbed)
         }
         try await Self.collectAuthorities(in: folder)
         var root = testbed.root
@@ -83,20 +97,21 @@ struct ProxySettings {
             systemctl daemon-reload
             grep -rlsF \#(DownloadProxy.address) /etc || true
             """#
-        let paths = Array(files.keys)
+        let paths = files.keys + [Self.sourcesFile]
         let left = try await testbed.sandbox.askEveryMachine { machine in
-            try await Self.run(script, paths, on: machine.name, in: testbed)
+            try await run(script, paths, on: machine.name, in: testbed)
         }
         return left.flatMap { machine, paths in paths.split(separator: "\n").map { "\(machine):\($0)" } }
             .sorted()
     }
 
+    /// Runs a script, whose `$0` is ``allowed``.
     @discardableResult
-    private static func run(_ script: String, _ arguments: [String], on machine: String, in testbed: Testbed)
+    private func run(_ script: String, _ arguments: [String], on machine: String, in testbed: Testbed)
         async throws -> String
     {
         let output = try await testbed.run(
-            ["sh", "-ec", script, "sh"] + arguments, on: machine, timeout: .seconds(120))
+            ["sh", "-ec", script, allowed] + arguments, on: machine, timeout: .seconds(120))
         guard output.exit == 0 else {
             throw DrillError(
                 "the proxy settings of \(machine) could not be changed", lastSeen: output.lastLine)

@@ -67,7 +67,7 @@ struct Idempotence: GateComponent {
         }
         guard exit == 0, output.unfinished.isEmpty else {
             let why = output.unfinished.isEmpty ? ["exit status \(exit)"] : output.unfinished
-            let seen = "\(why.joined(separator: ", ")): \(AnsiblePlaybook.failure(in: log))"
+            let seen = "\(why.joined(separator: ", ")): \(PlaybookFailures(in: log).details)"
             return [Verdict.Check(name: name, holds: false, seen: seen)] + tasks
         }
         guard !output.recap.isEmpty else {

@@ -29,6 +29,7 @@ struct ManifestLab: LabProfile {
             architecture: .host, machines: machines,
             diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0), forwards: [])
         plan.playsNeedVMs = !profile.needs.isEmpty
+        plan.hasStockServers = profile.manifest.schema.hasStockServers
         for (entry, machine) in zip(entries, machines) {
             for alias in entry.aliases { plan.names[alias] = machine.address }
         }
@@ -45,21 +46,53 @@ struct ManifestLab: LabProfile {
         let testbed = try profile.testbed(in: sandbox)
         try await OperatorHome.fill(in: testbed)
         try await profile.operatorSide.introduceAll(in: testbed)
+        try WayIn.leave(to: profile.system(in: sandbox))
         // The wait for a healthy lab is included, because images are still being pulled when the plays end.
         try await Downloads(of: manifest).offer(in: testbed, progress: progress) { testbed in
-            try await configure(sandbox, from: testbed, progress: progress)
+            try await runSteps(after: ProvisioningRecord(), in: testbed, progress: progress)
+            try await ProgramList(of: manifest).record(in: testbed)
+            try await OperatorHome.keep(in: testbed)
+            try await testbed.output(of: ["chmod", "-R", "u=rwX,go=", "/safe"])
+            try await waitUntilHealthy(sandbox, within: .seconds(300) * testbed.slowdown, progress: progress)
         }
     }
 
-    private func configure(_ sandbox: Sandbox, from testbed: Testbed, progress: BringUp) async throws {
-        for step in profile.provisioners {
+    /// Goes on with machines on which an earlier attempt has failed; with `afterBoot`, it failed after a cold boot.
+    func resume(_ sandbox: Sandbox, afterBoot: Bool, progress: BringUp) async throws {
+        try WayIn.leave(to: profile.system(in: sandbox))
+        try await Downloads(of: manifest).offer(in: profile.testbed(in: sandbox), progress: progress) {
+            testbed in
+            try await runSteps(
+                after: .read(in: sandbox) ?? ProvisioningRecord(), in: testbed, progress: progress)
+            if afterBoot { try await awaken(sandbox, progress: progress) }
+            // Somebody is waiting, and the lab has had its minutes already: `settle` is enough.
+            try await waitUntilHealthy(sandbox, within: .zero, progress: progress)
+        }
+    }
+
+    /// Runs the steps of `provision` that are left, and records how far they get.
+    private func runSteps(after earlier: ProvisioningRecord, in testbed: Testbed, progress: BringUp)
+        async throws
+    {
+        let complete = try ProvisioningRecord.complete(for: profile)
+        let skipped = earlier.stepsToSkip(of: complete)
+        for (index, step) in profile.provisioners.enumerated() {
+            guard index >= skipped else {
+                progress.note("\(step.summary): done before")
+                continue
+            }
+            try ProvisioningRecord(done: Array(complete.done.prefix(index))).write(in: testbed.sandbox)
             try await progress.step(step.summary) { try await step.provision(testbed, progress: progress) }
         }
-        try await ProgramList(of: manifest).record(in: testbed)
-        try await OperatorHome.keep(in: testbed)
-        try await testbed.output(of: ["chmod", "-R", "u=rwX,go=", "/safe"])
+        try complete.write(in: testbed.sandbox)
+        try LeaveOut(of: manifest).keep(in: testbed, progress: progress)
+    }
+
+    private func waitUntilHealthy(_ sandbox: Sandbox, within deadline: Duration, progress: BringUp)
+        async throws
+    {
         try await progress.step("wait until the lab is healthy") {
-            try await verifyHealthy(sandbox, deadline: .seconds(300) * testbed.slowdown)
+            try await verifyHealthy(sandbox, deadline: deadline)
         }
     }
 

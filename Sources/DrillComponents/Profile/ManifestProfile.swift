@@ -200,9 +200,10 @@ package struct ManifestProfile: Profile {
             in: cache, replacing: manifest.replacedAddresses)
         // An image always has an ordinary user, also where the operator logs in as root.
         let user = manifest.image.user == "root" ? "admin" : manifest.image.user
-        let image = DebianImage(
+        var image = DebianImage(
             suite: manifest.image.debian, packages: manifest.image.packages, user: user,
             programs: tools.machines)
+        (image.isStockServer, image.offers) = (manifest.schema.hasStockServers, manifest.image.offers)
         return CheckpointBuilder(
             profile: ManifestLab(self, snapshot: snapshot), provider: provider, image: image, cache: cache,
             runs: runs,

@@ -20,6 +20,7 @@ struct OperatorSide: Sendable {
     /// The variables of every command.
     var environment: [String: String] {
         var values = ansible.environment(lab: "\(Self.home)/lab")
+        values.merge(LeaveOut(of: manifest).environment(home: Self.home)) { $1 }
         // The configuration's own inventory is production's.
         let first = manifest.provision.lazy.compactMap {
             try? $0.anyMapping()["ansible"]?.anyMapping()["inventory"]
@@ -76,19 +77,28 @@ struct OperatorSide: Sendable {
         try await testbed.sandbox.everyMachine { try await introduce($0, in: testbed) }
     }
 
-    /// Gives a machine the operator's key, and notes its host key.
+    /// Gives the manifest's users on a machine the operator's key, and notes its host key.
     ///
     /// Both go through the provider's own channel and not the network, so that no key is trusted on first use.
     func introduce(_ machine: any Machine, in testbed: Testbed) async throws {
         let folder = "\(testbed.sandbox.safe)/\(Self.ssh)"
         let script = #"""
-            home=$(getent passwd "$0" | cut -d: -f6)
-            install -d -m 0700 -o "$0" -g "$0" "$home/.ssh"
-            install -m 0600 -o "$0" -g "$0" /dev/stdin "$home/.ssh/authorized_keys"
-            if [ "$0" = root ]; then
-                echo PermitRootLogin prohibit-password >/etc/ssh/sshd_config.d/00-root.conf
-                systemctl try-restart ssh
-            fi
+            key=$(cat)
+            for user; do
+                if ! id "$user" >/dev/null 2>&1; then
+                    getent group "$user" >/dev/null || groupadd "$user"
+                    useradd --create-home --shell /bin/bash --password '*' --gid "$user" "$user"
+                    printf '%s\n' "Defaults:$user !use_pty, !syslog, !pam_session, !pam_acct_mgmt, !fqdn" \
+                        "$user ALL=(ALL) NOPASSWD: ALL" | install -m 0440 /dev/stdin "/etc/sudoers.d/operator-$user"
+                fi
+                home=$(getent passwd "$user" | cut -d: -f6) group=$(id -g "$user")
+                install -d -m 0700 -o "$user" -g "$group" "$home/.ssh"
+                echo "$key" | install -m 0600 -o "$user" -g "$group" /dev/stdin "$home/.ssh/authorized_keys"
+                if [ "$user" = root ]; then
+                    echo PermitRootLogin prohibit-password >/etc/ssh/sshd_config.d/00-root.conf
+                    systemctl try-restart ssh
+                fi
+            done
             systemctl start ssh
             cut -d' ' -f1,2 /etc/ssh/ssh_host_ed25519_key.pub
             """#
@@ -99,7 +109,8 @@ struct OperatorSide: Sendable {
             every: .milliseconds(200)
         ) {
             try await testbed.output(
-                of: ["sh", "-ec", script, manifest.image.user], on: machine.name, input: key,
+                of: ["sh", "-ec", script, "sh"] + manifest.image.users,
+                on: machine.name, input: key,
                 timeout: .seconds(60))
         }
         let aliases = manifest.machines.first { $0.name == machine.name }?.aliases ?? []

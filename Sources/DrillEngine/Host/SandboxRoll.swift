@@ -31,7 +31,7 @@ public struct SandboxRoll: Sendable {
         /// The file that holds the sandbox; removing it ends the hold.
         public var holdFile: String { "\(folder)/hold" }
 
-        /// Whether KEEP=1 holds it, because its drill did not pass.
+        /// Whether it is held: by KEEP=1, because its drill did not pass, or because its bring-up has failed.
         public var isKept: Bool { FileManager.default.fileExists(atPath: holdFile) }
 
         /// Whether it is the one of `drillctl up`.
@@ -82,7 +82,9 @@ public struct SandboxRoll: Sendable {
             }
             return (entry, way)
         }
-        let open = entries.compactMap { entry in entry.wayIn.map { (entry, $0) } }
+        var open = entries.compactMap { entry in entry.wayIn.map { (entry, $0) } }
+        // A lab that is up is meant rather than one that is being built beside it.
+        if !open.allSatisfy(\.0.isBeingBuilt) { open.removeAll(where: \.0.isBeingBuilt) }
         guard let only = open.first else {
             throw DrillError("no lab is up", next: "run `drillctl up`")
         }

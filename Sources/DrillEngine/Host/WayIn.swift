@@ -4,8 +4,8 @@ import Machines
 
 /// How a person gets into a sandbox that another process owns: the operator's side, as noted in its folder.
 ///
-/// The owner notes it when people may come in. The lab is then healthy (`drillctl up`), held after a drill that did not
-/// pass (`KEEP=1`), or about to be broken for a person to recover (`drillctl break`).
+/// The owner notes it when people may come in. The lab is then being built, healthy (`drillctl up`), held after a
+/// failure, or about to be broken for a person to recover (`drillctl break`).
 public struct WayIn: Sendable, Codable {
     /// The sandbox's machines by name, each with its address.
     public let machines: [String: String]

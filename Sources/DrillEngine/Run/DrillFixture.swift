@@ -106,7 +106,8 @@ public struct DrillFixture: Sendable {
         let variables = ProcessInfo.processInfo.environment
         var record = RunRecord()
         record.provider = checkpoint.description.provider
-        record.providerLimits = checkpoint.limits.isEmpty ? nil : checkpoint.limits
+        let limits = try checkpoint.limits + [LeftOutTasks(of: checkpoint)?.sentence].compactMap(\.self)
+        record.providerLimits = limits.isEmpty ? nil : limits
         record.profile = environment.profile.name
         record.wallLowered = try IsolationPolicy().isLowered
         record.shelf = shelf

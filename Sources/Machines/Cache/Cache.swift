@@ -26,6 +26,12 @@ public struct Cache: Sendable {
                 "DRILL_CACHE", in: environment, otherwise: "\(home)/.cache/recovery-drills"))
     }
 
+    /// Whether ``entry(kind:key:deadline:progress:build:)`` throws ``Missing`` where it would build.
+    @TaskLocal static var onlyFinds = false
+
+    /// An entry is not in the cache, and was not to be built.
+    struct Missing: Error {}
+
     /// The entry for a key: the one that is there, or a new one.
     ///
     /// A damaged entry is set aside and built anew. If another process builds it, this one waits.
@@ -48,6 +54,7 @@ public struct Cache: Sendable {
             case .found(let use): return CacheEntry(place: place, use: use)
             case .mine(let lock):
                 defer { lock.release() }
+                guard !Self.onlyFinds else { throw Missing() }
                 try await construct(at: place, progress: progress, build: build)
                 // Clears the builder's record. The next pass finds the entry and takes the shared lock, as every other
                 // user does.

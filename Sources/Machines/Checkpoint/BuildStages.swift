@@ -17,8 +17,17 @@ extension CheckpointBuilder {
 
     /// Boots blank machines, has the profile configure them, and freezes their disks and the safe into a folder.
     package func provision(with runtime: any Runtime, into folder: String) async throws {
-        try await boot(runtime, from: .image, freezeInto: folder).closing { sandbox in
+        let sandbox = try await boot(runtime, from: .image, freezeInto: folder)
+        try await attempt(on: sandbox, isProvisioned: false) {
             try await profile.provision(sandbox, progress: progress)
+        }
+        guard BuildVisit(in: sandbox.folder).exclude() else {
+            progress.note(
+                "\(sandbox.id) was entered while it was built, so the checkpoint gets a build of its own")
+            await sandbox.close()
+            return try await provision(with: runtime, into: folder)
+        }
+        try await sandbox.closing { sandbox in
             try await progress.step("shut the machines down") {
                 try await runtime.freeze(
                     Array(sandbox.machines.values), as: .disks, into: folder, at: sandbox.site)
@@ -31,13 +40,16 @@ extension CheckpointBuilder {
     package func freezeRunning(
         _ provisioned: CacheEntry, with runtime: any Runtime, into folder: String, healthyWithin: Duration
     ) async throws {
-        try await boot(runtime, from: .provisioned(provisioned), freezeInto: folder).closing { sandbox in
+        let sandbox = try await boot(runtime, from: .provisioned(provisioned), freezeInto: folder)
+        try await attempt(on: sandbox, isProvisioned: true) {
             try await progress.step("awaken the services") {
                 try await profile.awaken(sandbox, progress: progress)
             }
             try await progress.step("every service healthy") {
                 try await profile.verifyHealthy(sandbox, deadline: healthyWithin)
             }
+        }
+        try await sandbox.closing { sandbox in
             try await progress.step("freeze the lab") {
                 try await sandbox.everyMachine {
                     _ = try await $0.run(["sync"], input: nil, deadline: .seconds(120))

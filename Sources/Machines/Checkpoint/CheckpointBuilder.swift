@@ -42,7 +42,16 @@ public struct CheckpointBuilder: Sendable {
     ///
     /// Building takes minutes and reports its progress. Finding the checkpoint in the cache takes a fraction of
     /// a second.
-    public func checkpoint() async throws -> Checkpoint { try await provider.checkpoint(for: self) }
+    public func checkpoint() async throws -> Checkpoint {
+        if let buildElsewhere = BuildKeeper.elsewhere {
+            do {
+                return try await Cache.$onlyFinds.withValue(true) { try await provider.checkpoint(for: self) }
+            } catch is Cache.Missing {
+                try await buildElsewhere(self)
+            }
+        }
+        return try await provider.checkpoint(for: self)
+    }
 
     /// A new sandbox of blank machines, which have the profile's image and nothing else.
     ///

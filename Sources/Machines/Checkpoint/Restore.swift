@@ -34,17 +34,13 @@ extension CheckpointBuilder {
         }
         defer { turn?.release() }
         let sandbox = try await start(request, claim: claim)
-        do {
+        try await attempt(on: sandbox, isProvisioned: true) {
             if strength == .disks { try await profile.awaken(sandbox, progress: progress) }
             if hasClocks { try await setClocks(of: sandbox, offset: clockOffset) }
             try await Stages.measure(.health) {
                 try await profile.verifyHealthy(sandbox, deadline: .seconds(120))
             }
             try await Stages.measure(.leases) { try await profile.handOver(sandbox) }
-        } catch {
-            let explained = Disk.explaining(error, at: sandbox.folder)
-            await sandbox.close()
-            throw explained
         }
         return sandbox
     }
@@ -62,7 +58,7 @@ extension CheckpointBuilder {
 
     /// A cold boot of all machines, side by side; with `freezeInto`, they can be frozen into that folder later.
     package func boot(
-        _ runtime: any Runtime, from source: BootSource, purpose: String = "bring-up",
+        _ runtime: any Runtime, from source: BootSource, purpose: String = BuildVisit.purpose,
         freezeInto: String? = nil
     ) async throws -> Sandbox {
         var request = request(runtime, source, purpose: purpose)

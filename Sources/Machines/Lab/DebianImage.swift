@@ -2,7 +2,7 @@
 public struct DebianImage: Sendable, Hashable {
     /// Debian's release, such as `bookworm`.
     public var suite: String
-    /// Further packages; machines never reach a mirror, so they cannot install any later.
+    /// Further packages, which are installed on every machine.
     public var packages: [String]
     /// The user who logs in by SSH and has sudo.
     public var user: String
@@ -10,6 +10,24 @@ public struct DebianImage: Sendable, Hashable {
     ///
     /// Its path stands for its content: other programs must come in another folder.
     public var programs: String?
+    /// Whether it also has ``stockPackages``, a default route, and an index for apt in place of Debian's.
+    package var isStockServer = false
+    /// The packages in that index, which nothing has installed yet.
+    package var offers: [String] = []
+
+    /// Whether apt reads ``offersFolder`` in place of Debian's mirror.
+    package var hasOwnIndex: Bool { isStockServer || !offers.isEmpty }
+
+    /// Where a machine has the offered packages and their index.
+    package static let offersFolder = "/var/local/offers"
+    /// What a Debian server has from its installer, and what Ansible's common modules need.
+    package static let stockPackages = [
+        "acl", "apt-utils", "cron", "curl", "dbus", "gnupg", "iptables", "iputils-ping", "kmod", "less",
+        "locales",
+        "logrotate", "lsb-release", "netbase", "python3-apt", "rsync", "tzdata", "unzip", "wget", "xz-utils",
+    ]
+    /// The file in which a machine with an index of its own keeps Debian's sources, where apt does not read them.
+    package static let mirrorList = "/etc/apt/debian.list.off"
 
     /// Describes an image; see the properties.
     public init(suite: String, packages: [String], user: String, programs: String? = nil) {

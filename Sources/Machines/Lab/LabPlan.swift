@@ -20,6 +20,8 @@ public struct LabPlan: Sendable {
     public var guestTools: String?
     /// Whether the plays need machines with a kernel of their own, and so cannot run on containers first.
     public var playsNeedVMs = false
+    /// Whether its machines have a default route, and show their own memory and processors also as containers.
+    package var hasStockServers = false
     /// The ports of machines that the harness reaches through a Unix socket.
     public var forwards: [Forward]
 
@@ -38,6 +40,9 @@ public struct LabPlan: Sendable {
 
     /// The first three parts of every address on a sandbox's segment.
     public static let subnet = "10.77.0"
+
+    /// Where the default route of a stock server leads: nothing has this address.
+    package static let gateway = "\(subnet).253"
 
     /// The memory that is kept for the host itself and the harness, and never given to sandboxes, in mebibytes.
     public static let hostReserveMB = 1024
@@ -68,7 +73,7 @@ public struct MachineSpec: Sendable, Hashable {
     public let hardwareAddress: String
     /// Its memory in mebibytes.
     public let memoryMB: Int
-    /// Its processors, if it is a virtual machine; a container shares all of the host's.
+    /// Its processors; a container runs on all of the host's, whatever it shows.
     public var cpus = 1
 
     /// Makes a machine's description; see the properties.

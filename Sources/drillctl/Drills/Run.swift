@@ -50,7 +50,7 @@ struct Run: AsyncParsableCommand {
         for one in runnable { _ = try environment.plan(drill: one.drill, case: one.name) }
 
         let (folder, errors) = try await Interrupt.guarding("the run") { [chosen, gates] in
-            let fixture = try await environment.prepare()
+            let fixture = try await Supervisor.prepare(environment)
             let errors = await Self.drill(chosen, and: gates, on: fixture)
             return (try await CurrentRun.on(.verdicts).evidence(of: fixture).folder, errors)
         }

@@ -37,7 +37,7 @@ struct ForwardCommand: AsyncParsableCommand {
 
     func run() async throws {
         let runs = try RunFolders.open()
-        let (entry, way) = try SandboxRoll(runs: runs).open(choice.sandbox)
+        let (entry, way) = try SandboxRoll(runs: runs).enter(choice.sandbox)
         let lab = ForwardedLab(entry, in: runs)
         let targets = try (targets.isEmpty ? lab.listedTargets() : targets).map(ForwardTarget.init(parsing:))
         for target in targets { _ = try target.address(among: way.machines) }

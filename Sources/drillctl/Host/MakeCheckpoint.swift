@@ -21,7 +21,7 @@ struct MakeCheckpoint: AsyncParsableCommand {
     func run() async throws {
         let environment = try choice.environment()
         let description = try await Interrupt.guarding("the checkpoint being built") {
-            try await environment.prepare().checkpoint.description
+            try await Supervisor.prepare(environment).checkpoint.description
         }
         let facts = [
             ["taken", description.taken.formatted(.iso8601)],

@@ -8,7 +8,8 @@ struct Down: AsyncParsableCommand {
         abstract: "End the lab that is up.",
         discussion: """
             Tells the supervisor of `drillctl up`, or `drillctl watch`, to end, and waits until its sandbox is \
-            gone: machines, namespace and folder. The checkpoint stays.
+            gone: machines, namespace and folder. The checkpoint stays. The machines of a failed build are ended \
+            in the same way.
 
             Example:
               $ drillctl down

@@ -36,7 +36,7 @@ struct List: ParsableCommand {
     private static func state(_ entry: SandboxRoll.Entry) -> String {
         if !entry.isOwned { return "dead" }
         if entry.isKept { return "held" }
-        return entry.wayIn == nil ? "at work" : "up"
+        return entry.wayIn == nil || entry.isBeingBuilt ? "at work" : "up"
     }
 
     private struct Row: Encodable {

@@ -31,6 +31,6 @@ struct Release: ParsableCommand {
                 next: entry.isLab ? "end it with `drillctl down`" : "see `drillctl list`")
         }
         try FileManager.default.removeItem(atPath: entry.holdFile)
-        print("\(id) is let go; its run goes on")
+        print("\(id) is let go" + (entry.keptLab == nil ? "; its run goes on" : ", and ends"))
     }
 }

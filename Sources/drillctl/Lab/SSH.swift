@@ -25,7 +25,7 @@ struct SSH: ParsableCommand {
     var command: [String] = []
 
     func run() throws {
-        let (entry, way) = try SandboxRoll(runs: try RunFolders.open()).open(choice.sandbox)
+        let (entry, way) = try SandboxRoll(runs: try RunFolders.open()).enter(choice.sandbox)
         guard way.machines[machine] != nil else {
             throw DrillError(
                 "no machine of \(entry.id) is called \(machine)",
@@ -43,21 +43,28 @@ struct Shell: ParsableCommand {
         abstract: "Open the operator's shell in the lab.",
         discussion: """
             A shell in the place where runbooks are followed: `ssh` and the profile's tools at hand, the lab's \
-            machines by name, nothing of this host, and no way out of the sandbox.
+            machines by name, nothing of this host, and no way out of the sandbox. What follows `--` \
+            is run in place of the shell, in ~/lab.
 
-            Example:
+            Examples:
               $ drillctl shell
               operator:~$ vault status -address=https://pi1:8200
+              $ drillctl shell -- ansible all -m ping
             """)
 
     @OptionGroup var choice: SandboxChoice
+    @Argument(
+        parsing: .postTerminator, help: "A program to run there instead of a shell, with its arguments.")
+    var command: [String] = []
 
     func run() throws {
-        let (_, way) = try SandboxRoll(runs: try RunFolders.open()).open(choice.sandbox)
+        let (_, way) = try SandboxRoll(runs: try RunFolders.open()).enter(choice.sandbox)
         // The prompt is set on the command line, since the operator's home holds only what a runbook needs.
         let prompt = #"PS1='operator:\w\$ ' exec bash --norc --noprofile -i"#
+        let once = #"[ ! -d lab ] || cd lab; exec "$@""#
         try Exec.become(
             way.command(
-                ["bash", "-c", prompt], terminal: ProcessInfo.processInfo.environment["TERM"]))
+                ["bash", "-c"] + (command.isEmpty ? [prompt] : [once, "drillctl shell"] + command),
+                terminal: ProcessInfo.processInfo.environment["TERM"]))
     }
 }

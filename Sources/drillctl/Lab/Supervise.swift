@@ -1,5 +1,6 @@
 import ArgumentParser
 import Boundary
+import DrillComponents
 import DrillKit
 import Evidence
 import Foundation
@@ -11,11 +12,14 @@ struct Supervise: AsyncParsableCommand {
         abstract: "Own one sandbox until SIGTERM. Started by `drillctl up`.", shouldDisplay: false)
 
     @OptionGroup var choice: ProfileChoice
+    @Flag(help: "Build the checkpoint, and own a sandbox only if that fails.") var onlyBuild = false
 
     func run() async throws {
-        let (profile, provider) = (choice.profile, choice.provider)
+        let (profile, provider, onlyBuild) = (choice.profile, choice.provider, onlyBuild)
         do {
-            try await Interrupt.guarding("the lab") { try await Self.own(profile, on: provider) }
+            try await Interrupt.guarding("the lab") {
+                try await Self.own(profile, on: provider, onlyBuild: onlyBuild)
+            }
         } catch let code as ExitCode {
             throw code
         } catch {
@@ -24,12 +28,49 @@ struct Supervise: AsyncParsableCommand {
         }
     }
 
-    /// Restores a sandbox and keeps it until this task is cancelled or its namespace ends.
-    private static func own(_ profile: String?, on provider: String?) async throws {
+    /// Brings a sandbox up, and keeps it until this task is cancelled or its namespace ends.
+    private static func own(_ profile: String?, on provider: String?, onlyBuild: Bool) async throws {
         let environment = try DrillEnvironment(profile: profile, provider: provider) { report(.says($0)) }
+        let keeper = Keeping.isWanted(for: environment) ? BuildKeeper() : nil
+        let sandbox: Sandbox?
+        do {
+            sandbox = try await BuildKeeper.$current.withValue(keeper) {
+                try await bringUp(environment, onlyBuild: onlyBuild)
+            }
+        } catch let failure {
+            guard let kept = keeper?.kept else { throw failure }
+            return try await kept.sandbox.closing { _ in
+                guard let lab = UnfinishedLab(kept) else { throw failure }
+                let keeping = try Keeping(lab, of: environment)
+                report(keeping.report(of: failure))
+                leaveCaller()
+                await keeping.serve()
+            }
+        }
+        guard let sandbox else { return }
+        leaveCaller()
+        await sandbox.namespace.waitUntilClosed()
+        if !Task.isCancelled { tell("the namespace of \(sandbox.id) ended by itself") }
+        await sandbox.close()
+        tell("\(sandbox.id) is gone")
+    }
+
+    /// Builds the checkpoint, or restores a sandbox from it, and reports that.
+    private static func bringUp(_ environment: DrillEnvironment, onlyBuild: Bool) async throws -> Sandbox? {
+        if onlyBuild {
+            // A build must not outlive a command that was killed.
+            let caller = ProcessIdentity(of: getppid())
+            let orphaned = Task {
+                await caller?.waitUntilEnded()
+                if caller?.isAlive == false, !Task.isCancelled { kill(getpid(), SIGTERM) }
+            }
+            defer { orphaned.cancel() }
+            _ = try await environment.builder().checkpoint()
+            report(.built)
+            return nil
+        }
         let fixture = try await environment.prepare()
-        let clock = ContinuousClock()
-        let start = clock.now
+        let start = ContinuousClock.now
         let sandbox = try await fixture.builder.restore(
             fixture.checkpoint, purpose: SandboxRoll.supervised, use: .visit)
         do {
@@ -38,29 +79,17 @@ struct Supervise: AsyncParsableCommand {
             await sandbox.close()
             throw error
         }
-        let seconds = start.duration(to: clock.now) / .seconds(1)
-        let machines = sandbox.plan.machines.map { ($0.name, $0.address) }
-        report(
-            .ready(
-                LabUp(
-                    id: sandbox.id, profile: environment.profile.name,
-                    machines: Dictionary(uniqueKeysWithValues: machines),
-                    seconds: seconds)))
-        tell("\(sandbox.id) is healthy after \(seconds.asTime)")
-        leaveCaller()
-        await sandbox.namespace.waitUntilClosed()
-        if !Task.isCancelled { tell("the namespace of \(sandbox.id) ended by itself") }
-        await sandbox.close()
-        tell("\(sandbox.id) is gone")
+        let lab = LabUp(sandbox, profile: environment.profile.name, since: start)
+        report(.ready(lab))
+        tell("\(sandbox.id) is healthy after \(lab.seconds.asTime)")
+        return sandbox
     }
 
     /// Reports to the process that started this one; it is no error if that process has stopped reading.
     private static func report(_ report: SupervisorReport) {
         if case .says(let words) = report { tell(words) }
-        guard var line = try? JSONEncoder().encode(report) else { return }
-        line.append(UInt8(ascii: "\n"))
         signal(SIGPIPE, SIG_IGN)
-        try? FileHandle.standardOutput.write(contentsOf: line)
+        report.write(to: .standardOutput)
     }
 
     /// Closes the pipe to the caller, which has its answer by now.

@@ -11,6 +11,26 @@ enum SupervisorReport: Codable, Sendable {
     case ready(LabUp)
     /// The lab did not come up, and why.
     case failed(String)
+    /// The checkpoint is in the cache, which is all that was asked for.
+    case built
+    /// The lab did not come up, and its machines are kept: the lines that say why, and what can be done now.
+    case kept([String])
+    /// Kept machines cannot go on, because this part of the profile has changed.
+    case outdated(String)
+
+    /// Writes it as a line; it is no error if nobody reads any more.
+    func write(to handle: FileHandle) {
+        guard let line = try? JSONEncoder().encode(self) else { return }
+        try? handle.write(contentsOf: line + Data("\n".utf8))
+    }
+}
+
+/// A bring-up has failed, and its machines are kept.
+struct BringUpFailure: Error, CustomStringConvertible {
+    /// Why, and what can be done now.
+    let lines: [String]
+
+    var description: String { lines.joined(separator: "\n") }
 }
 
 /// A healthy sandbox, as its supervisor reports it.
@@ -21,9 +41,15 @@ struct LabUp: Codable, Sendable {
     var machines: [String: String]
     /// Seconds from the start of the restore until the lab was verified healthy.
     var seconds: Double
+
+    /// A sandbox that is healthy now.
+    init(_ sandbox: Sandbox, profile: String, since start: ContinuousClock.Instant) {
+        (id, self.profile, seconds) = (sandbox.id, profile, (.now - start) / .seconds(1))
+        machines = Dictionary(uniqueKeysWithValues: sandbox.plan.machines.map { ($0.name, $0.address) })
+    }
 }
 
-/// Starts and ends the process that owns the sandbox of `drillctl up`.
+/// Starts and ends the process that owns the sandbox of `drillctl up`, or of a build that is kept if it fails.
 enum Supervisor {
     /// What to say after a teardown: what this process has left, or how to see what another one has.
     static var leftovers: String {
@@ -43,6 +69,24 @@ enum Supervisor {
         }
     }
 
+    /// As `DrillEnvironment.prepare()`, but a supervisor builds, so that the machines outlive this command if that fails.
+    ///
+    /// - Throws: ``BringUpFailure`` if they are kept.
+    static func prepare(_ environment: DrillEnvironment) async throws -> DrillFixture {
+        guard Keeping.isWanted(for: environment) else { return try await environment.prepare() }
+        let build: @Sendable (CheckpointBuilder) async throws -> Void = { builder in
+            if let old = SandboxRoll(runs: environment.runs).keptLab(of: environment.profile) {
+                try await end(old)
+                builder.progress.note("\(old.id) is ended: a checkpoint comes from blank machines")
+            }
+            let log = "\(environment.runs.root)/build.log"
+            let report = try await run(
+                ["--only-build"], for: environment, log: log, say: builder.progress.note)
+            if case .failed(let why) = report { throw DrillError(why) }
+        }
+        return try await BuildKeeper.$elsewhere.withValue(build) { try await environment.prepare() }
+    }
+
     /// Starts a supervisor and waits until its sandbox is healthy, printing the supervisor's messages meanwhile.
     ///
     /// If the wait is cancelled, the supervisor ends, and with it the sandbox.
@@ -50,11 +94,24 @@ enum Supervisor {
     /// - Throws: ``DrillError`` with the supervisor's last message and the path of its log.
     static func start(_ environment: DrillEnvironment) async throws -> LabUp {
         let log = "\(environment.runs.root)/up.log"
+        switch try await run([], for: environment, log: log, say: tell) {
+        case .ready(let lab): return lab
+        case .failed(let why): throw DrillError("the lab did not come up", lastSeen: why, next: "see \(log)")
+        case let other: throw DrillError("the lab did not come up", lastSeen: "\(other)", next: "see \(log)")
+        }
+    }
+
+    /// Starts a supervisor, and returns the report that follows its messages.
+    private static func run(
+        _ options: [String], for environment: DrillEnvironment, log: String,
+        say: @escaping @Sendable (String) -> Void
+    ) async throws -> SupervisorReport {
         let process = try DetachedProcess.start(
-            ["supervise", "--profile", environment.profile.name, "--provider", environment.provider.name],
+            ["supervise", "--profile", environment.profile.name, "--provider", environment.provider.name]
+                + options,
             log: log)
         // A separate task, which still sees the supervisor end if this one is cancelled.
-        let waiting = Task { try await outcome(of: process, log: log) }
+        let waiting = Task { try await outcome(of: process, log: log, say: say) }
         return try await withTaskCancellationHandler {
             try await waiting.value
         } onCancel: {
@@ -62,17 +119,19 @@ enum Supervisor {
         }
     }
 
-    private static func outcome(of process: DetachedProcess, log: String) async throws -> LabUp {
+    private static func outcome(of process: DetachedProcess, log: String, say: (String) -> Void) async throws
+        -> SupervisorReport
+    {
         var last: String?
         for await line in process.lines {
             switch try? JSONDecoder().decode(SupervisorReport.self, from: Data(line.utf8)) {
             case .says(let words):
-                tell(words)
+                say(words)
                 last = words
-            case .ready(let lab):
-                return lab
-            case .failed(let why):
-                throw DrillError("the lab did not come up", lastSeen: why, next: "see \(log)")
+            case .kept(let lines):
+                throw BringUpFailure(lines: lines)
+            case let report?:
+                return report
             case nil:
                 last = line
             }

@@ -12,6 +12,9 @@ struct Up: AsyncParsableCommand {
             `drillctl down`. The first time on a host it builds the checkpoint, which takes minutes and \
             says how far it is. While a lab is up, another `up` only says so.
 
+            If a play fails or the lab does not become healthy, its machines are kept. After an edit, `up` \
+            goes on with them from the step that failed.
+
             Example:
               $ drillctl up
               $ drillctl ssh pi1
@@ -25,15 +28,38 @@ struct Up: AsyncParsableCommand {
     }
 
     private func bringUp(in runs: RunFolders) async throws {
-        if let lab = SandboxRoll(runs: runs).labs.first { return Self.alreadyUp(lab) }
+        let roll = SandboxRoll(runs: runs)
+        let hasKept = roll.labs.contains { $0.keptLab != nil }
+        if hasKept, try await resume(in: roll, choice.environment()) { return }
+        if let lab = roll.labs.first(where: { $0.keptLab == nil }) { return Self.alreadyUp(lab) }
         let environment = try choice.environment()
         let lab = try await Interrupt.guarding("the bring-up", leftovers: Supervisor.leftovers) {
-            // Builds the checkpoint here and not in the supervisor, so that the build has the terminal and Ctrl-C to
-            // itself.
-            _ = try await environment.prepare()
+            _ = try await Supervisor.prepare(environment)
             return try await Supervisor.start(environment)
         }
         Self.introduce(lab, safe: "\(runs.folder(of: lab.id))/safe")
+    }
+
+    /// Goes on with the profile's kept machines; false if there are none, or none that can.
+    private func resume(in roll: SandboxRoll, _ environment: DrillEnvironment) async throws -> Bool {
+        guard let kept = roll.keptLab(of: environment.profile) else { return false }
+        tell("going on with the machines of \(kept.id)")
+        switch try await ResumeRequest.send(to: kept, provider: environment.provider.name) {
+        case .ready(let lab):
+            Self.introduce(lab, safe: "\(kept.folder)/safe")
+            print(
+                "This lab is for writing the profile. `drillctl run` ends it, and builds once more from blank machines."
+            )
+            return true
+        case .kept(let lines):
+            throw BringUpFailure(lines: lines)
+        case .outdated(let part):
+            tell("\(part) has changed, which takes new machines")
+            try await Supervisor.end(kept)
+            return false
+        case let other:
+            throw DrillError("\(kept.id) did not go on", lastSeen: "\(other)", next: "run `drillctl down`")
+        }
     }
 
     private static func alreadyUp(_ lab: SandboxRoll.Entry) {

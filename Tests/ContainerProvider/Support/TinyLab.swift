@@ -28,7 +28,7 @@ final class TinyLab: LabProfile {
         head -c 2M /dev/zero | tr '\\0' d >/var/lib/containerd/meta.db
         """
 
-    init(folder: String) {
+    init(folder: String, hasStockServers: Bool = false) {
         var plan = LabPlan(
             profile: "tiny", folder: folder, architecture: .host,
             machines: ["one", "two"].enumerated().map { number, name in
@@ -41,6 +41,7 @@ final class TinyLab: LabProfile {
             }, diskMB: 2048, forwards: [])
         plan.names = ["two.home": "10.77.0.2"]
         plan.production = []
+        plan.hasStockServers = hasStockServers
         self.plan = plan
     }
 
@@ -79,6 +80,18 @@ final class TinyLab: LabProfile {
             runs: try runs ?? RunFolders.open(), tools: programs,
             progress: BringUp(timings: cache.timings) { if $0.contains("done in") { print($0) } })
         return (builder, lab)
+    }
+
+    /// Two blank stock servers, of the image that the tutorial has too.
+    static func stockServers() async throws -> Sandbox {
+        let usual = try builder().builder
+        var image = DebianImage(suite: "bookworm", packages: [], user: "deploy")
+        image.isStockServer = true
+        return try await CheckpointBuilder(
+            profile: TinyLab(folder: usual.tools, hasStockServers: true), provider: usual.provider,
+            image: image,
+            cache: usual.cache, runs: .open(), tools: usual.tools, progress: usual.progress
+        ).bootBlank(purpose: "a test")
     }
 
     /// Calls `body` with a restored sandbox and its two machines.

@@ -1,0 +1,29 @@
+#!/bin/bash
+# server.sh GATEWAY: makes the files in ./root those of a stock server, whose packages they have already.
+# `machine.py with-root` runs it.
+set -euo pipefail
+
+cd root/etc/systemd/system
+# shutdown(8), and so Ansible's `reboot`, asks logind.
+rm systemd-logind.service
+
+cat >default-gateway.service <<END
+[Unit]
+Description=A default route that leads nowhere: no machine has the gateway's address
+DefaultDependencies=no
+After=machine-network.service
+Before=sysinit.target network-pre.target
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/sbin/ip route replace default via $1 dev eth0
+END
+mkdir -p sysinit.target.wants machine-network.service.d
+ln -s ../default-gateway.service sysinit.target.wants/
+
+# Only a virtual machine has this unit. It gets its name from the kernel's command line, which outranks what a play sets.
+cat >machine-network.service.d/hostname.conf <<'END'
+[Service]
+ExecStart=/bin/sh -c '[ ! -s /etc/hostname ] || hostname --file /etc/hostname'
+END

@@ -1,0 +1,35 @@
+import Boundary
+import Foundation
+package import Machines
+
+/// What `ansible.leaveOut` kept from running when a lab was provisioned, which every verdict of that lab names.
+package struct LeftOutTasks: Codable, Sendable {
+    /// The manifest's names of tasks and modules.
+    private let entries: [String]
+    /// The tasks that they matched, in their order.
+    private let tasks: [String]
+
+    private static let fileName = ".left-out.json"
+
+    /// Describes what was left out; see the properties.
+    package init(entries: [String], tasks: [String]) { (self.entries, self.tasks) = (entries, tasks) }
+
+    /// Reads a checkpoint's record; nil if its manifest leaves nothing out.
+    init?(of checkpoint: Checkpoint) throws {
+        let saved = SharedPath("\(checkpoint.safe)/\(Self.fileName)")
+        guard try saved.exists() else { return nil }
+        self = try JSONDecoder().decode(Self.self, from: saved.data())
+    }
+
+    /// Leaves it in the secret store, the one folder that every checkpoint has as plain files.
+    package func save(in sandbox: Sandbox) throws {
+        try SharedPath("\(sandbox.safe)/\(Self.fileName)").replace(with: JSONEncoder().encode(self))
+    }
+
+    /// The entries are named too, because they also apply to plays that a runbook runs.
+    package var sentence: String {
+        let named =
+            tasks.isEmpty ? "none while the lab was built" : tasks.map { "\"\($0)\"" }.joined(separator: ", ")
+        return "Tasks left out by `ansible.leaveOut` (\(entries.joined(separator: ", "))): \(named)."
+    }
+}
