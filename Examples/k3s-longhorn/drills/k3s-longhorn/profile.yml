@@ -1,6 +1,6 @@
 # THIS PROFILE HAS NEVER RUN: it needs a host with the internet. README.md says what was checked.
 # k3s on three VMs, Longhorn on their second disks, Vault on a Longhorn volume, and the Vault Secrets Operator.
-schema: 1
+schema: 2
 provider: qemu
 # Longhorn attaches volumes by iSCSI, so even the plays must run on VMs.
 needs: [own-kernel]
@@ -18,7 +18,7 @@ image:
   debian: bookworm
   user: pi
   disk: 16GiB
-  packages: [cryptsetup-bin, curl, dmsetup, e2fsprogs, iptables, kmod, nfs-common, open-iscsi]
+  packages: [cryptsetup-bin, dmsetup, e2fsprogs, nfs-common, open-iscsi]
 
 tools:
   - {conda: kubernetes-client=1.34.3, for: [operator], programs: [kubectl]}

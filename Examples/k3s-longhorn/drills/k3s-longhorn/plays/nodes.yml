@@ -23,22 +23,16 @@
         dest: /etc/modules-load.d/longhorn.conf
         mode: "0644"
       notify: Load the modules
-    - name: Install the unit for the default route
-      ansible.builtin.copy:
-        src: default-route.service
-        dest: /etc/systemd/system/
-        mode: "0644"
     - name: Mount the disk
       ansible.builtin.systemd:
         name: mnt-longhorn.mount
         state: started
         daemon_reload: true
-    - name: Start iscsid and set the route
+    - name: Start iscsid
       ansible.builtin.systemd:
-        name: "{{ item }}"
+        name: iscsid
         enabled: true
         state: started
-      loop: [iscsid, default-route]
   handlers:
     - name: Load the modules
       ansible.builtin.systemd:

@@ -1,6 +1,6 @@
 ---
 # These plays have never run.
-- name: Disks, iSCSI and a default route
+- name: Disks and iSCSI
   ansible.builtin.import_playbook: nodes.yml
 - name: Kubernetes
   ansible.builtin.import_playbook: k3s.yml
