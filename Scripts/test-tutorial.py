@@ -28,14 +28,14 @@ def apply(diff: str, file: Path) -> None:
 
 
 def follow(prefix: str) -> None:
-    script = ["set -euo pipefail", "trap 'kill $(jobs -p) 2>/dev/null || true' EXIT"]
+    script = ["set -euo pipefail", "trap 'kill $(jobs -p) 2>/dev/null || true; drillctl down --all' EXIT"]
     expected: list[str] = []
     for kind, file, body in BLOCK.findall(TUTORIAL.read_text()):
         if kind == "text":
             expected += body.splitlines()
         else:
             script.append(body if kind == "sh" else shlex.join([sys.executable, os.path.abspath(__file__), file, body]))
-    # In CI the gate wants signed evidence, which the reader does not have yet.
+    # In CI the gate wants signed evidence, which the reader does not have yet, and no failed build is kept.
     environment = {
         name: value for name, value in os.environ.items() if name not in ("CI", "DRILL_PROFILE", "DRILL_ROOT")
     }
@@ -44,10 +44,12 @@ def follow(prefix: str) -> None:
         environment |= {f"GIT_{role}_NAME": "tutorial", f"GIT_{role}_EMAIL": "tutorial@example.org"}
     with (
         tempfile.TemporaryDirectory() as folder,
+        # The reader has no other lab, and those of this host must not be ended.
+        tempfile.TemporaryDirectory(dir="/var/tmp") as runs,
         subprocess.Popen(
             ["bash", "-c", "\n".join(script)],
             cwd=folder,
-            env=environment,
+            env=environment | {"DRILL_RUNS": runs},
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,

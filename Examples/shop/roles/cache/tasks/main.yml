@@ -1,9 +1,14 @@
 ---
+- name: Install Redis
+  ansible.builtin.package:
+    name: redis-server
+    update_cache: true
+
 - name: Listen on the network, and write each change to disk
   ansible.builtin.blockinfile:
     path: /etc/redis/redis.conf
     block: |
-      bind {{ cache_address }}
+      bind {{ ansible_default_ipv4.address }}
       protected-mode no
       appendonly yes
       appendfsync always
