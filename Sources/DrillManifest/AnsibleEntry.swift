@@ -9,11 +9,13 @@ extension ProfileManifest {
         public var requirements: String?
         /// Its `ansible.cfg`, likewise.
         public var configuration: String?
+        /// The tasks that are not run, each by its name or by its module's, with or without the collection.
+        package var leaveOut: [String] = []
 
         init() {}
 
         init(_ node: YAMLNode, files: ProfileFiles) throws {
-            let keys = try node.mapping(keys: ["version", "pip", "requirements", "config"])
+            let keys = try node.mapping(keys: ["version", "pip", "requirements", "config", "leaveOut"])
             let version = try keys["version"]?.string(
                 matching: /2\.[0-9]+\.[0-9]+/, "a version of ansible-core such as 2.17.14")
             packages = try (keys["pip"]?.oneOrMany() ?? []).map {
@@ -23,6 +25,7 @@ extension ProfileManifest {
             packages += version.map { ["ansible-core==\($0)"] } ?? []
             requirements = try keys["requirements"].map(files.path)
             configuration = try keys["config"].map(files.path)
+            leaveOut = try (keys["leaveOut"]?.oneOrMany() ?? []).map { try $0.string() }
         }
     }
 }

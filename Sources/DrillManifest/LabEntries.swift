@@ -83,23 +83,38 @@ extension ProfileManifest {
     public struct Image: Sendable {
         /// The Debian release.
         public var debian = "bookworm"
-        /// The user who logs in by SSH and has sudo.
+        /// The user as whom the operator logs in by SSH, and who has sudo.
         public var user = "pi"
+        /// Further users with the same key and rights, as whom an inventory logs in.
+        package var furtherUsers: [String] = []
         /// Debian's packages, beyond those that every machine has.
         public var packages: [String] = []
+        /// Debian's packages that apt finds in the sandbox, and that only a play or a runbook installs.
+        package var offers: [String] = []
         /// The size of a VM's disk in mebibytes.
         public var diskMB = 8192
 
         init() {}
 
         init(_ node: YAMLNode) throws {
-            let keys = try node.mapping(keys: ["debian", "user", "packages", "disk"])
+            let keys = try node.mapping(keys: ["debian", "user", "packages", "offers", "disk"])
             debian = try keys["debian"]?.string(matching: /[a-z]+/, "a release such as bookworm") ?? debian
-            user = try keys["user"]?.string(matching: /[a-z_][a-z0-9_-]*/, "a user name") ?? user
-            packages = try (keys["packages"]?.list() ?? []).map {
+            if let node = keys["user"] {
+                let users = try node.oneOrMany().map {
+                    try $0.string(matching: /[a-z_][a-z0-9_-]*/, "a user name")
+                }
+                guard let first = users.first else { throw node.error("name at least one user") }
+                (user, furtherUsers) = (first, Set(users).subtracting([first]).sorted())
+            }
+            packages = try Self.packages(in: keys["packages"])
+            offers = try Self.packages(in: keys["offers"])
+            diskMB = try keys["disk"]?.mebibytes() ?? diskMB
+        }
+
+        private static func packages(in node: YAMLNode?) throws -> [String] {
+            try (node?.list() ?? []).map {
                 try $0.string(matching: /[a-z0-9][a-z0-9+.-]+/, "the name of a Debian package")
             }
-            diskMB = try keys["disk"]?.mebibytes() ?? diskMB
         }
     }
 
