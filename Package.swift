@@ -103,7 +103,9 @@ let package = Package(
         .target(
             name: "DrillComponents", dependencies: engineParts + ["DrillEngine", subprocess],
             resources: [.embedInCode("Tools/install.py")], swiftSettings: strict),
-        module("ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams]),
+        .target(
+            name: "ProjectSetup", dependencies: engineParts + ["DrillEngine", "DrillComponents", yams],
+            resources: [.embedInCode("Plays/read_plays.py")], swiftSettings: strict),
         module(
             "DrillKit",
             engineParts + ["DrillEngine", "DrillComponents", "ContainerProvider", "QEMUProvider", subprocess]),

@@ -33,16 +33,23 @@ public struct ProfileFiles: Sendable {
     /// The path that a node names, relative to the folder.
     ///
     /// - Throws: `YAMLError` if it leaves the folder or does not exist, with the nearest name that does.
-    public func path(_ node: YAMLNode) throws -> String { try path(node.string(), at: node) }
+    public func path(_ node: YAMLNode) throws -> String {
+        let written = try node.string()
+        // It is listed among the manifest's other TODOs, and stops a run as they do.
+        return written.hasPrefix("TODO:") ? written : try path(written, at: node, followsLinks: tree != nil)
+    }
 
     /// Decodes the `runbook` key, and checks that the files that it names exist.
     public func runbook(_ node: YAMLNode?, near document: YAMLNode) throws -> RunbookSettings {
         let settings = try node.map(RunbookSettings.init) ?? RunbookSettings()
-        for file in [settings.path] + settings.filesFromManifest { _ = try path(file, at: node ?? document) }
+        // The gate reads these from a commit, where a link is only the name of its target.
+        for file in [settings.path] + settings.filesFromManifest {
+            _ = try path(file, at: node ?? document, followsLinks: false)
+        }
         return settings
     }
 
-    private func path(_ written: String, at node: YAMLNode) throws -> String {
+    private func path(_ written: String, at node: YAMLNode, followsLinks: Bool) throws -> String {
         let parts = written.split(separator: "/").filter { $0 != "." }.map(String.init)
         guard !written.hasPrefix("/"), !parts.isEmpty, !parts.contains("..") else {
             throw node.error("`\(written)` is not inside the profile's folder; name it relative to that")
@@ -58,13 +65,20 @@ public struct ProfileFiles: Sendable {
                 throw node.error("`\(written)` does not exist\(nearest ?? "")")
             }
             place += "/" + part
-            guard (try? FileManager.default.destinationOfSymbolicLink(atPath: place)) == nil else {
+            guard (try? FileManager.default.destinationOfSymbolicLink(atPath: place)) != nil else { continue }
+            guard followsLinks else {
                 throw node.error("`\(written)` leads through a link, which a verdict cannot be bound to")
+            }
+            guard tree?.leadsOutside(parts.joined(separator: "/")) == false else {
+                throw node.error(
+                    "`\(written)` leads through a link out of the repository, which is never followed")
             }
         }
         let path = parts.joined(separator: "/")
-        guard tree?.paths(at: path).isEmpty != true else {
-            throw node.error("git ignores `\(written)`, so no sandbox sees it")
+        guard tree?.paths(following: path).isEmpty != true else {
+            throw node.error(
+                "git ignores `\(written)`, so no sandbox sees it; if it holds no secret, `git add --force` it"
+            )
         }
         return path
     }

@@ -12,6 +12,15 @@ extension ProfileManifest {
         /// Whether every finding of `runbook check` stops a run, and not only a step that would be typed in the wrong place.
         package var refusesEveryFinding: Bool { self != .one }
 
+        /// Whether a folder with a `galaxy.yml` is that collection to the plays, in place of a release of it.
+        package var findsOwnCollections: Bool { self != .one }
+
+        /// Whether a single address of `production.networks` that no machine replaces is replaced in the plays' files too.
+        package var replacesSpareAddresses: Bool { self != .one }
+
+        /// Whether `validate` counts a task that needs a kernel, or a user whom no machine has, as a mistake.
+        package var refusesWhatMachinesLack: Bool { self != .one }
+
         /// Whether a `confirm` that still holds after the recovery fails the case, whatever the probes could have seen.
         package var faultMustBeGone: Bool { self != .one }
     }

@@ -17,14 +17,24 @@ package struct WorkingTree: Sendable {
         let all = own.union(try Self.list(["--cached", "--recurse-submodules"], in: folder))
         self.folder = folder
         // The index still lists a file that was deleted, and it lists a submodule as a folder.
-        paths = all.filter { [.typeRegular, .typeSymbolicLink].contains(Self.type(of: "\(folder)/\($0)")) }
-            .sorted()
+        let types = all.map { (path: $0, type: Self.type(of: "\(folder)/\($0)")) }
+        let links = types.filter { $0.type == .typeSymbolicLink }.map(\.path)
+        // It also lists the files of a folder that has become a link since.
+        paths = (types.filter { $0.type == .typeRegular }.map(\.path) + links)
+            .filter { path in !links.contains { path.hasPrefix($0 + "/") } }.sorted()
         ofSubmodules = all.subtracting(own)
     }
 
     /// The files at or below a path.
     package func paths(at path: String) -> [String] {
         paths.filter { $0 == path || $0.hasPrefix(path + "/") }
+    }
+
+    /// The files that git ignores and whose paths match one of some patterns, in which `*` stands for anything.
+    package func ignored(matching patterns: [String]) throws -> [String] {
+        guard !patterns.isEmpty else { return [] }
+        return try Self.list(["--others", "--ignored", "--exclude-standard", "--"] + patterns, in: folder)
+            .filter { Self.type(of: "\(folder)/\($0)") == .typeRegular }
     }
 
     /// The same tree with only those of its files that are named.
@@ -46,19 +56,21 @@ package struct WorkingTree: Sendable {
         return (try? file.read(upToCount: mark.count)) == mark
     }
 
-    /// Copies the files into a folder, with links as links.
+    /// Copies the files into a folder, with links as links, and without those that lead outside.
     ///
     /// The password of Ansible Vault never enters a sandbox, so an encrypted file arrives without variables.
     ///
     /// - Parameters:
     ///   - more: Further files to copy, which git ignores.
-    ///   - addresses: IPv4 addresses to replace in text files, with what stands for each.
-    package func copy(to target: String, and more: [String] = [], replacing addresses: [String: String] = [:])
-        throws
-    {
+    ///   - addresses: IPv4 addresses and `/24` networks to replace in text files, with what stands for each.
+    ///   - everyLink: Whether links that lead outside are copied too, as a commit would have them.
+    package func copy(
+        to target: String, and more: [String] = [], replacing addresses: [String: String] = [:],
+        everyLink: Bool = false
+    ) throws {
         let files = FileManager.default
         try files.createDirectory(atPath: target, withIntermediateDirectories: true)
-        for path in Set(paths).union(more) {
+        for path in Set(paths).union(more) where everyLink || !isLink(path) || !leadsOutside(path) {
             let copy = URL(filePath: "\(target)/\(path)")
             try files.createDirectory(at: copy.deletingLastPathComponent(), withIntermediateDirectories: true)
             if isEncrypted(path) {
@@ -75,8 +87,16 @@ package struct WorkingTree: Sendable {
         guard addresses.keys.contains(where: { data.range(of: Data($0.utf8)) != nil }), !data.contains(0),
             let text = String(validating: data, as: UTF8.self)
         else { return }
-        let replaced = text.replacing(/[0-9]+(?:\.[0-9]+)+/) { addresses[String($0.0)] ?? String($0.0) }
+        let replaced = text.replacing(/([0-9]+(?:\.[0-9]+)+)(\/24)?/) {
+            addresses[String($0.0)] ?? (addresses[String($0.1)] ?? String($0.1)) + ($0.2 ?? "")
+        }
         try Data(replaced.utf8).write(to: file)
+    }
+
+    /// The host's path of a file that belongs to this clone alone, in git's own folder.
+    package func privateFile(_ name: String) throws -> String {
+        let folder = try Self.git(["rev-parse", "--absolute-git-dir"], in: folder)
+        return "\(folder.trimmingCharacters(in: .newlines))/\(name)"
     }
 
     /// The top folder of the repository around a folder.

@@ -1,4 +1,5 @@
 import Boundary
+import DrillComponents
 import DrillManifest
 import Foundation
 import Machines
@@ -9,13 +10,15 @@ import Machines
 struct IsolatedAnsible {
     private let namespace: Namespace
     private let root: OperatorRoot
-
-    /// Where it finds the copy.
-    static let lab = "/home/operator/lab"
+    /// The one that a sandbox's Ansible runs with.
+    private static let python = "/usr/bin/python3"
 
     /// Runs `body` with such an Ansible; `copy` fills the folder that it is given with the repository's files.
+    ///
+    /// `collections` are the repository's own, unless `mounts` has an installation, which holds them already.
     static func with<Value>(
-        mounts: [Mount] = [], environment: [String: String], copy: (String) throws -> Void,
+        mounts: [Mount] = [], collections: [OwnCollection] = [], environment: [String: String],
+        copy: (String) throws -> Void,
         _ body: (IsolatedAnsible) async throws -> Value
     ) async throws -> Value {
         let folder = FileManager.default.temporaryDirectory.appending(path: "drillctl-\(UUID().uuidString)")
@@ -23,11 +26,16 @@ struct IsolatedAnsible {
         try HostFiles.makePrivateFolder("\(folder)/home")
         defer { try? FileManager.default.removeItem(atPath: folder) }
         try copy("\(folder)/files")
+        var mounts = mounts + [Mount(source: "\(folder)/files", target: AnsibleSetup.lab, writable: true)]
+        if !collections.isEmpty, !mounts.contains(where: { $0.target == AnsibleSetup.inside }) {
+            for own in collections { try own.link(into: "\(folder)/ansible", lab: AnsibleSetup.lab) }
+            mounts.append(Mount(source: "\(folder)/ansible", target: AnsibleSetup.inside))
+        }
+        try Data(PackageResources.read_plays_py).write(to: URL(filePath: "\(folder)/home/read_plays.py"))
         let namespace = try await Namespace.open(
             NamespaceLayout(id: "reading", statusFolder: "\(folder)/status"))
         let root = OperatorRoot(
-            home: "\(folder)/home",
-            mounts: mounts + [Mount(source: "\(folder)/files", target: lab, writable: true)],
+            home: "\(folder)/home", mounts: mounts,
             environment: environment.merging(["ANSIBLE_INVENTORY_UNPARSED_FAILED": "yes"]) { $1 })
         do {
             let value = try await body(IsolatedAnsible(namespace: namespace, root: root))
@@ -44,13 +52,19 @@ struct IsolatedAnsible {
     /// - Throws: `DrillError` with `failure` and Ansible's own words if it fails.
     func output(of command: [String], or failure: String) async throws -> String {
         let result = try await HostCommand.run(
-            namespace.operatorCommand(root, ["sh", "-c", #"cd "$0" && exec "$@""#, Self.lab] + command),
+            namespace.operatorCommand(
+                root, ["sh", "-c", #"cd "$0" && exec "$@""#, AnsibleSetup.lab] + command),
             deadline: .seconds(120),
             outputLimit: 32 << 20)
         guard !result.succeeded else { return result.text }
-        let words = result.errorText.replacing(Self.lab + "/", with: "").split(whereSeparator: \.isWhitespace)
-            .joined(separator: " ")
-        // Warnings come first, and for an inventory they hold the reason.
+        let words = result.errorText.replacing(AnsibleSetup.lab + "/", with: "").split(
+            whereSeparator: \.isWhitespace
+        )
+        .joined(separator: " ")
+        // Python ends with the reason. Ansible begins with warnings, and for an inventory they hold the reason.
+        guard command[0] != Self.python else {
+            throw DrillError(failure, lastSeen: String(words.suffix(300)))
+        }
         let error = command[0] == "ansible-inventory" ? nil : words.firstRange(of: "ERROR")
         throw DrillError(
             failure, lastSeen: String(words[(error?.lowerBound ?? words.startIndex)...].prefix(600)))
@@ -61,5 +75,13 @@ struct IsolatedAnsible {
         try await output(
             of: ["ansible-inventory", "--inventory", path, "--list", "--yaml", "--export"],
             or: "Ansible cannot read \(path) without a network and without your home folder")
+    }
+
+    /// What playbooks would do; `arguments` are those of `ansible-playbook`.
+    func plays(_ arguments: [String]) async throws -> PlayReading {
+        let json = try await output(
+            of: [Self.python, "../read_plays.py"] + arguments,
+            or: "the tasks of the plays could not be listed")
+        return try JSONDecoder().decode(PlayReading.self, from: Data(json.utf8))
     }
 }

@@ -5,18 +5,22 @@ import Foundation
 import Runbooks
 import StrictYAML
 
-/// Makes a user's repository a project: writes a profile, a map and the gate's files, and overwrites nothing.
+/// Makes a user's repository a project: writes a profile, a map and the gate's files, and overwrites no edit.
 package struct NewProject: Sendable {
     /// What was done.
     package struct Result: Sendable {
         /// The files that were written, relative to the repository.
         package var written: [String] = []
+        /// What was chosen, each followed by what else it could have been.
+        package var choices: [String] = []
         /// What the user has to know or do.
         package var notes: [String] = []
     }
 
     private let tree: WorkingTree
     private let name: String
+    /// The current folder, relative to the repository.
+    private let place: String
     private var folder: String { "drills/\(name)" }
 
     /// Prepares a profile of a name in the repository around a folder.
@@ -27,6 +31,8 @@ package struct NewProject: Sendable {
         }
         tree = try WorkingTree(of: WorkingTree.top(around: place))
         self.name = name
+        self.place = String(
+            URL(filePath: place).resolvingSymlinksInPath().path.dropFirst(tree.folder.count + 1))
     }
 
     /// Describes the lab that the repository's own inventory and playbooks build.
@@ -34,40 +40,44 @@ package struct NewProject: Sendable {
     /// - Parameters:
     ///   - inventory: The host's path of the inventory, if it is not to be searched for.
     ///   - runbook: That of the runbook, likewise.
-    package func describe(inventory: String?, runbook: String?) async throws -> Result {
+    ///   - playbooks: Those of the playbooks, likewise.
+    package func describe(inventory: String?, runbook: String?, playbooks: [String] = []) async throws
+        -> Result
+    {
         try refuseToOverwrite()
-        let survey = Survey(of: tree)
-        guard let source = try inventory.map(relative) ?? survey.inventories.first else {
-            throw DrillError(
-                "no Ansible inventory was found in \(tree.folder)", next: "name it with --inventory")
-        }
-        var (production, notes) = try await read(source, configuration: survey.configurations.first)
-        let inventoryText = try text(of: production, from: source, notes: &notes)
-        let others = survey.inventories.filter { $0 != source && !$0.hasPrefix(source + "/") }
-        if inventory == nil, !others.isEmpty {
-            notes.append(
-                "\(source) was taken as the inventory; --inventory names another: \(others.prefix(5).joined(separator: ", "))"
-            )
-        }
-
-        let found =
-            try runbook.map(relative) ?? survey.runbooks.first { (try? sections(of: $0).isEmpty) == false }
+        let lab = try await SurveyedLab(
+            in: tree, from: place, inventory: inventory.map(relative), playbooks: playbooks.map(relative))
+        let runbooks =
+            try runbook.map { [try relative($0)] }
+            ?? lab.project.runbooks.filter { (try? sections(of: $0).isEmpty) == false }
+        // One in the profile's folder is an earlier draft's, and is written again.
+        let found = runbooks.first { !$0.isInside(folder) }
         let page = found ?? "\(folder)/RECOVERY.md"
         let titles = try sections(of: found)
         guard !titles.isEmpty else { throw DrillError("\(page) has no section with a command") }
-        let draft = ProjectDraft(
-            name: name, survey: survey, source: source, inventory: production, runbook: page, sections: titles
-        )
+        let draft = ProjectDraft(name: name, lab: lab, runbook: page, sections: titles)
+        let hosts = lab.inventory.production.hosts
+        let copy = try lab.inventory.rewritten(
+            machines: hosts.map(\.machine), users: lab.users, networks: draft.networks,
+            spares: SpareAddresses.of(
+                draft.networks, besides: hosts.compactMap(\.address), machines: hosts.count))
+        var result = Result(choices: lab.choices, notes: lab.notes + copy.notes)
         var files = [
-            ("\(folder)/profile.yml", draft.manifest), (draft.inventoryFile, inventoryText),
+            ("\(folder)/profile.yml", draft.manifest), (draft.inventoryFile, copy.text),
             ("\(folder)/parity.yml", draft.parity),
         ]
         if found == nil {
             files.append((page, ProjectDraft.emptyRunbook))
-            notes.append("no runbook was found; write yours in \(page), or name it in the manifest")
+            result.notes.append("no runbook was found; write yours in \(page), or name it with --runbook")
+        } else {
+            result.choices.append("runbook: \(page)")
+            if runbooks.count > 1 {
+                result.choices.append("  or, with --runbook: \(Array(runbooks[1...]).inWords)")
+            }
         }
         let map = draft.map(waivedUntil: Day(Date(timeIntervalSinceNow: 90 * 86_400)))
-        return try write(files, map: map, runbook: page, notes: notes)
+        try removeDraft()
+        return try write(files, map: map, runbook: page, adding: result)
     }
 
     /// Copies a built-in profile, with its rows of the map, to be changed into the user's own.
@@ -84,11 +94,12 @@ package struct NewProject: Sendable {
         let rows = try RecoveryMap(contentsOf: builtIn.recoveryMap).rows(profile: other).map { row in
             "| \(name) |\(lines[row.line - 1].split(separator: "|")[1..<7].joined(separator: "|"))| - | - | - | - |"
         }
+        try removeDraft()
         try FileManager.default.createDirectory(
             atPath: "\(tree.folder)/drills", withIntermediateDirectories: true)
         try FileManager.default.copyItem(atPath: source, toPath: "\(tree.folder)/\(folder)")
         var result = try write(
-            [], map: ProjectDraft.map(rows: rows), runbook: "\(folder)/\(manifest.runbook.path)", notes: [])
+            [], map: ProjectDraft.map(rows: rows), runbook: "\(folder)/\(manifest.runbook.path)")
         result.written.insert("\(folder)/", at: 0)
         return result
     }
@@ -97,7 +108,9 @@ package struct NewProject: Sendable {
     package func refresh() async throws -> Result {
         let file = "\(folder)/\(ProfileManifest.fileName)"
         let manifest = try ProfileManifest(folder: "\(tree.folder)/\(folder)", name: file)
-        guard let source = manifest.production.inventory, manifest.files.folder == tree.folder else {
+        guard let source = manifest.production.inventory, !source.hasPrefix("TODO"),
+            manifest.files.folder == tree.folder
+        else {
             throw DrillError(
                 "\(file) names no inventory of production",
                 next: "set `root: ../..` and `production.inventory`")
@@ -107,65 +120,23 @@ package struct NewProject: Sendable {
             throw DrillError(
                 "\(copy) was not written by drillctl, and stays as it is", next: "move it away first")
         }
-        var (production, notes) = try await read(source, configuration: manifest.ansible.configuration)
-        let text = try text(of: production, from: source, for: manifest, notes: &notes)
-        let listed = try ProdAddresses(networks: manifest.production.networks.map { try $0.string() })
-        for address in production.hosts.compactMap(\.address) where listed.finding(in: address) == nil {
+        let inventory = try await InventoryCopy(
+            of: source, configuration: manifest.ansible.configuration, in: tree)
+        let networks = try manifest.production.networks.map { try $0.string() }
+        var (text, notes) = try inventory.rewritten(
+            machines: manifest.machines.map(\.name),
+            users: [manifest.image.user] + manifest.image.furtherUsers,
+            networks: networks, spares: manifest.spareAddresses)
+        let listed = try ProdAddresses(networks: networks)
+        for address in inventory.production.hosts.compactMap(\.address)
+        where listed.finding(in: address) == nil {
             notes.append("add \(address) to `production.networks` in \(file)")
         }
+        let record = try DraftRecord(of: name, in: tree)
+        let unedited = record.unedited
         try HostFiles.write(text, to: "\(tree.folder)/\(copy)")
+        try record.save(unedited + [copy])
         return Result(written: [copy], notes: notes)
-    }
-
-    private func read(_ path: String, configuration: String?) async throws -> (
-        ProductionInventory, notes: [String]
-    ) {
-        let files = InventorySource(path, in: tree.folder).files(in: tree)
-        var notes = files.filter { tree.isEncrypted($0) || $0.contains(".sops.") }.map {
-            "\($0) is encrypted, so a sandbox has none of its variables: give stand-ins under `vars`"
-        }
-        if tree.paths(at: path).isEmpty {
-            notes.append(
-                "git ignores \(path): check the copy of its variables for secrets before you commit it")
-        }
-        let settings = AnsibleConfiguration(configuration, in: tree.folder)
-        let yaml = try await IsolatedAnsible.with(environment: settings.environment(lab: IsolatedAnsible.lab))
-        {
-            try tree.copy(to: $0, and: files)
-        } _: {
-            try await $0.inventory(path)
-        }
-        let inventory = try ProductionInventory(yaml: yaml, defaultUser: settings["remote_user"])
-        guard !inventory.hosts.isEmpty else {
-            throw DrillError(
-                "\(path) has no host that is reached by SSH", next: "name another one with --inventory")
-        }
-        return (inventory, notes)
-    }
-
-    private func text(
-        of production: ProductionInventory, from source: String, for manifest: ProfileManifest? = nil,
-        notes: inout [String]
-    ) throws -> String {
-        let inventory = try SandboxInventory(
-            production, machines: manifest?.machines.map(\.name) ?? production.hosts.map(\.machine),
-            user: manifest?.image.user ?? production.user,
-            networks: manifest?.production.networks.map { try $0.string() } ?? [])
-        if !inventory.leftOut.isEmpty {
-            notes.append(
-                "left out, since the manifest has no machine for them: \(inventory.leftOut.sorted().joined(separator: ", "))"
-            )
-        }
-        if !inventory.encrypted.isEmpty {
-            notes.append(
-                "encrypted variables have stand-ins; `vars` gives them other values: \(inventory.encrypted.sorted().joined(separator: ", "))"
-            )
-        }
-        return """
-            # Production's inventory with the sandbox's addresses. Do not edit it: `drillctl init --refresh` writes it again.
-            \(InventorySource(source, in: tree.folder).stamp(in: tree))
-            \(inventory.text)
-            """
     }
 
     /// The titles of a runbook's sections that would need a row in the map; first those that have steps.
@@ -180,8 +151,7 @@ package struct NewProject: Sendable {
             .map(\.line)
         let open = runbook.sections.filter { lines.contains($0.line) }
         guard open.contains(where: { !$0.steps.isEmpty }) else { return [] }
-        let titles = (open.filter { !$0.steps.isEmpty } + open.filter(\.steps.isEmpty)).map(\.title)
-        return titles.enumerated().filter { titles.firstIndex(of: $1) == $0 }.map(\.element)
+        return (open.filter { !$0.steps.isEmpty } + open.filter(\.steps.isEmpty)).map(\.title).distinct
     }
 
     private func relative(_ path: String) throws -> String {
@@ -192,25 +162,42 @@ package struct NewProject: Sendable {
         return String(whole.dropFirst(top.count))
     }
 
+    /// Throws unless the profile's folder holds only what an earlier `init` has written, as it was written.
     private func refuseToOverwrite() throws {
-        guard FileManager.default.fileExists(atPath: "\(tree.folder)/\(folder)") else { return }
+        let unedited = try DraftRecord(of: name, in: tree).unedited
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(tree.folder)/\(folder)")) ?? []
+        let own = names.filter { !unedited.contains("\(folder)/\($0)") }.sorted()
+        guard !own.isEmpty else { return }
         throw DrillError(
-            "\(folder) is there already, and stays as it is", next: "name another profile with --profile")
+            "\(folder) is there already, with your own \(own.inWords), and stays as it is",
+            next: "remove that folder to begin again, or name another profile with --profile")
+    }
+
+    /// Removes what an earlier `init` has written for this profile, and nobody has edited.
+    private func removeDraft() throws {
+        for path in try DraftRecord(of: name, in: tree).unedited {
+            try FileManager.default.removeItem(atPath: "\(tree.folder)/\(path)")
+        }
+        // It removes a folder only if that is empty.
+        rmdir("\(tree.folder)/\(folder)")
     }
 
     /// Writes a profile's files, and those of the project that are not there yet.
-    private func write(_ own: [(String, String)], map: String, runbook: String, notes: [String]) throws
-        -> Result
+    private func write(
+        _ own: [(String, String)], map: String, runbook: String, adding known: Result = Result()
+    )
+        throws -> Result
     {
         let schema = HostFiles.text("\(Installation.folder)/docs/profile.schema.json")
         let files =
             own + (schema.map { [("\(folder)/profile.schema.json", $0)] } ?? []) + [
                 ("RECOVERY_MAP.md", map),
                 (".gate/rules.yml", GateDraft.rules(for: tree.paths, runbook: runbook)),
-                (".gate/policy.yml", GateDraft.policy), ("drills/.gitignore", "/.drill-profile\n"),
+                (".gate/policy.yml", GateDraft.policy),
+                ("drills/.gitignore", "/.drill-profile\n!inventory.yml\n"),
                 ("evidence/.gitignore", "*\n!.gitignore\n"),
             ]
-        var result = Result(notes: notes)
+        var result = known
         for (path, text) in files {
             let file = URL(filePath: "\(tree.folder)/\(path)")
             try FileManager.default.createDirectory(
@@ -224,6 +211,11 @@ package struct NewProject: Sendable {
                 result.notes +=
                     ["RECOVERY_MAP.md stays as it is; add these rows to its tables:"] + rows.map(String.init)
             }
+        }
+        try DraftRecord(of: name, in: tree).save(result.written)
+        let ignored = try tree.ignored(matching: result.written)
+        if !ignored.isEmpty {
+            result.notes.append("git ignores \(ignored.inWords); add them with `git add --force`")
         }
         return result
     }

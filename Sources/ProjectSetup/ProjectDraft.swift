@@ -5,15 +5,18 @@ import Runbooks
 /// The texts of the files that `drillctl init` writes for a repository.
 struct ProjectDraft {
     let name: String
-    let survey: Survey
-    let source: String
-    let inventory: ProductionInventory
+    let lab: SurveyedLab
     let runbook: String
     /// The titles of the runbook's sections; the first gets a drill, and the others a waiver.
     let sections: [String]
 
     var folder: String { "drills/\(name)" }
     var inventoryFile: String { "\(folder)/inventory.yml" }
+    /// The addresses that are known to be production's.
+    var networks: [String] { hosts.compactMap(\.address) + lab.neighbours }
+
+    private var hosts: [ProductionInventory.Host] { lab.inventory.production.hosts }
+    private var needsVMs: Bool { lab.installs.k3s || lab.installs.longhorn }
 
     private static let firstCase = "first case"
 
@@ -27,37 +30,18 @@ struct ProjectDraft {
     }
 
     var manifest: String {
-        let addresses = inventory.hosts.compactMap(\.address)
-        let names = inventory.hosts.flatMap(\.aliases).filter { $0.contains(".") }
-        let machines = inventory.hosts.map { host in
-            let keys = [
-                host.aliases.isEmpty ? nil : "aliases: \(Self.list(host.aliases))",
-                host.address.flatMap { $0.contains(":") ? nil : "replaces: \($0)" },
-            ]
-            return "  \(host.machine): {\(keys.compactMap(\.self).joined(separator: ", "))}"
-        }
-        let first = inventory.hosts[0].machine
+        let first = hosts[0].machine
         return """
             # yaml-language-server: $schema=profile.schema.json
             # A sandbox of this repository's lab. `drillctl validate` lists each TODO that is left, and any mistake.
-            schema: 1
+            schema: 2
             root: ../..  # Paths start at the top of the repository. A sandbox sees all of it that git does not ignore.
 
-            # What no sandbox may reach. Other addresses in these networks, such as a virtual one, are replaced in its inventory too.
-            production:
-              inventory: \(Self.quoted(source))  # After a change: drillctl init --refresh
-              networks: \(Self.list(addresses))\(addresses.count < inventory.hosts.count ? "  # Add those of the hosts that the inventory only names." : "")
-              names: \(Self.list(names))
+            \(production)
 
-            # They get the addresses 10.77.0.1, .2 and so on. Names of production among their aliases lead to them,
-            # and the address that a machine replaces is replaced in the sandbox's copy of your files.
-            # Remove those that you do not drill, and run `drillctl init --refresh`.
-            machines:
-            \(machines.joined(separator: "\n"))
+            \(machines)
 
-            image:
-              user: \(inventory.user)
-              packages: []  # Debian packages that your plays install. Here they are downloaded only once.
+            \(image)
 
             # Plays reach nothing outside the sandbox, unless you list it here.
             # downloads:
@@ -78,11 +62,14 @@ struct ProjectDraft {
             probes:
               service: {run: "TODO: a command that succeeds only while the lab does its job"}
 
-            # Clients write numbered records throughout a drill, and read them back at its end. Add the stores that you care about.
+            # Clients write numbered records throughout a drill, and read them back at its end. Write to the service that
+            # keeps your data, since a verdict says what was lost of these records only. For example, for Redis:
+            #   write: {on: \(first), run: 'redis-cli -e hset ledger "$1" "$(cat)"'}
+            #   readAll: {on: \(first), run: redis-cli -e hgetall ledger | paste - -}
             stores:
-              disk:
-                write: {on: \(first), run: 'mkdir -p /var/lib/ledger; cd /var/lib/ledger; cat >.new; sync .new; mv .new "$1"'}
-                readAll: {on: \(first), run: 'cd /var/lib/ledger; grep -H "" * | sed "s/:/\\t/"'}
+              data:
+                write: {on: \(first), run: "TODO: a command that stores its input under the key $1"}
+                readAll: {on: \(first), run: "TODO: a command that prints each key, a tab and its value"}
 
             # RECOVERY_MAP.md says which section each drill follows, and repeats the names of its cases.
             drills:
@@ -95,29 +82,96 @@ struct ProjectDraft {
             """
     }
 
-    private var ansible: String {
-        func key(_ name: String, _ found: [String], else example: String) -> String {
-            found.first.map { "  \(name): \(Self.quoted($0))" } ?? "  # \(name): \(example)"
-        }
+    private var production: String {
+        let source = lab.inventory.path
+        let inventory =
+            lab.isSample
+            ? "TODO: \(source) seems to be a sample. Name your own with `drillctl init --inventory`, or write its path here"
+            : source
+        let remark =
+            hosts.contains { $0.address == nil }
+            ? "  # Add those of the hosts that the inventory only names."
+            : lab.neighbours.isEmpty ? "" : "  # The hosts, and what your files name beside them."
         return """
-            ansible:
-              pip: []  # Python packages that your plays need on the operator's side.
-              # version: 2.17.14  # Of ansible-core. Without it the host's is used.
-            \(key("config", survey.configurations, else: "ansible.cfg"))
-            \(key("requirements", survey.requirements, else: "requirements.yml"))
+            # What no sandbox may reach. An address here that is no machine's, such as a virtual one, gets a free one of the sandbox.
+            production:
+              inventory: \(Self.quoted(inventory))  # After a change: drillctl init --refresh
+              networks: \(Self.list(networks))\(remark)
+              names: \(Self.list(hosts.flatMap(\.aliases).filter { $0.contains(".") }))
             """
     }
 
+    private var machines: String {
+        let size = needsVMs ? "cpus: 2, memory: \(lab.installs.longhorn ? 4 : 2)GiB" : nil
+        let entries = hosts.map { host in
+            let keys = [
+                host.aliases.isEmpty ? nil : "aliases: \(Self.list(host.aliases))",
+                host.address.flatMap { $0.contains(":") ? nil : "replaces: \($0)" }, size,
+            ]
+            return "  \(host.machine): {\(keys.compactMap(\.self).joined(separator: ", "))}"
+        }
+        let needs =
+            "needs: [own-kernel]  # VMs, since \(lab.installs.longhorn ? "Longhorn" : "k3s") needs a kernel of its own."
+        return """
+            # They get the addresses 10.77.0.1, .2 and so on. Names of production among their aliases lead to them,
+            # and the address that a machine replaces is replaced in the sandbox's copy of your files.
+            # Remove those that you do not drill, and run `drillctl init --refresh`.
+            machines:
+            \((entries + (needsVMs ? [needs] : [])).joined(separator: "\n"))
+            """
+    }
+
+    private var image: String {
+        let packages = InstalledPackages(by: lab.tasks)
+        var lines = ["user: \(lab.users.count == 1 ? lab.users[0] : Self.list(lab.users))"]
+        if needsVMs { lines.append("disk: 16GiB") }
+        lines.append(
+            "# Debian packages that apt finds in the sandbox. They are installed where and when a play does so."
+        )
+        lines.append("offers: \(Self.list(packages.names))")
+        lines += packages.unresolved.map { "# Add what this stands for, at \($0)" }
+        lines += packages.otherSources.map {
+            "# Remove those that come from the source at \($0), and list it under `downloads`."
+        }
+        return Self.mapping("image", lines)
+    }
+
+    private var ansible: String {
+        func key(_ name: String, _ value: String?, else example: String) -> String {
+            value.map { "\(name): \(Self.quoted($0))" } ?? "# \(name): \(example)"
+        }
+        let forKernels = lab.tasks.filter { $0.kernelWork != nil }.map { $0.names.first ?? $0.shortModule }
+            .distinct
+        let pip = lab.ansible.pip
+        var lines = [
+            key("version", lab.ansible.version, else: "2.19.15")
+                + "  # Of ansible-core. Without it the host's is used.",
+            "pip: \(Self.list(pip))  # Python packages that your plays need on the operator's side."
+                + (pip.isEmpty ? "" : " This one has the common collections."),
+            key("config", lab.configuration, else: "ansible.cfg"),
+            key("requirements", lab.project.requirements.first, else: "requirements.yml"),
+        ]
+        if !forKernels.isEmpty, !needsVMs {
+            lines.append(
+                "# These tasks need a kernel. Leave them out, or run on VMs with `needs: [own-kernel]`.")
+            lines.append("# leaveOut: \(Self.list(forKernels))")
+        }
+        return Self.mapping("ansible", lines)
+    }
+
     private var playbooks: String {
-        let main = survey.mainPlaybooks
-        let others = survey.playbooks.filter { !main.contains($0) }
-        let lines =
-            (main.isEmpty
-                ? ["playbook: []  # List the playbooks that build the lab, in their order."]
-                : ["playbook: \(Self.list(main))"])
-            + (others.isEmpty ? [] : ["# Also found: \(others.prefix(20).joined(separator: ", "))"])
-            + ["# vars: \(folder)/stand-ins.yml  # Values in place of the secrets that Ansible Vault holds."]
+        let (chosen, others) = (lab.playbooks.chosen, lab.playbooks.others)
+        let found = others.isEmpty ? "None was found" : "Found: \(others.joined(separator: ", "))"
+        let todo = "TODO: the playbooks that build the lab, in their order. \(found)"
+        var lines = ["playbook: \(chosen.isEmpty ? Self.quoted(todo) : Self.list(chosen))"]
+        if !chosen.isEmpty, !others.isEmpty { lines.append("# Also found: \(others.inWords)") }
+        lines.append(
+            "# vars: \(folder)/stand-ins.yml  # Values in place of the secrets that Ansible Vault holds.")
         return lines.map { "      \($0)" }.joined(separator: "\n")
+    }
+
+    private static func mapping(_ key: String, _ lines: [String]) -> String {
+        (["\(key):"] + lines).joined(separator: "\n  ")
     }
 
     var parity: String {
@@ -125,7 +179,7 @@ struct ProjectDraft {
         # How the sandbox differs from production. Every verdict repeats this.
         components:
           - component: machines
-            prod: \(Self.quoted("the hosts of \(source)"))
+            prod: \(Self.quoted("the hosts of \(lab.inventory.path)"))
             kind: substitution
             here: {name: Debian machines in a sandbox, version: bookworm, observe: '. /etc/os-release; echo "$VERSION_CODENAME"'}
             reason: a drill must not touch the real ones
@@ -177,8 +231,8 @@ struct ProjectDraft {
 
     static func list(_ texts: [String]) -> String { "[\(texts.map(quoted).joined(separator: ", "))]" }
 
-    private static func quoted(_ text: String) -> String {
+    static func quoted(_ text: String) -> String {
         text.wholeMatch(of: /[A-Za-z0-9_.\/][A-Za-z0-9_.\/-]*/) != nil
-            ? text : "'\(text.replacing("'", with: "''"))'"
+            ? text : "'\(text.replacing("'", with: "''").replacing("\n", with: " "))'"
     }
 }

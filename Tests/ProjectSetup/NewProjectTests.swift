@@ -12,7 +12,7 @@ import Testing
 /// `drillctl init` and `validate`, with the real `ansible-inventory`.
 struct NewProjectTests {
     private func problems(of repository: UsersRepository) async throws -> [String] {
-        try await PlayCheck(of: repository.profile(), cache: .standard()).problems
+        try await repository.check().problems
     }
 
     @Test func whatItWritesLoadsAndLeavesOnlyItsTodos() async throws {
@@ -28,7 +28,10 @@ struct NewProjectTests {
             profile.playbookArguments == [
                 ["--inventory", "drills/sandbox/inventory.yml", "--extra-vars=ansible_port=22", "site.yml"]
             ])
-        #expect(profile.manifest.unfinished.count == 3)
+        #expect(profile.manifest.schema == .two)
+        // A store that the fault cannot touch would report that nothing was lost.
+        #expect(profile.manifest.unfinished.count == 5)
+        #expect(profile.manifest.unfinished.count { $0.message.contains("key") } == 2)
         #expect(try await problems(of: repository) == [])
         #expect(GateConfiguration.problem(in: repository.path) == nil)
         let map = try RecoveryMap(contentsOf: "\(repository.path)/RECOVERY_MAP.md")
@@ -46,6 +49,24 @@ struct NewProjectTests {
         try repository.write("edited", to: "drills/sandbox/profile.yml")
         await #expect(throws: DrillError.self) { try await repository.initialize() }
         #expect(try repository.text("drills/sandbox/profile.yml") == "edited")
+    }
+
+    @Test func aDraftIsDoneOverButAnEditIsKept() async throws {
+        let repository = try UsersRepository(with: [
+            "other.ini": "[db]\ndb1 ansible_host=203.0.113.5\n", "db.yml": UsersRepository.play,
+            "notes.md": "# Notes\n## Db is down\n```sh\ntrue\n```\n",
+        ])
+        try await repository.initialize()
+        try repository.write("# mine", to: ".gate/policy.yml")
+        _ = try await repository.project.describe(
+            inventory: "\(repository.path)/other.ini", runbook: "\(repository.path)/notes.md",
+            playbooks: ["\(repository.path)/db.yml"])
+        let profile = try repository.profile()
+        #expect(profile.manifest.machines.map(\.name) == ["db1"])
+        #expect(profile.playbookArguments.map(\.last) == ["db.yml"])
+        #expect(try repository.text("RECOVERY_MAP.md").contains("| Db is down |"))
+        #expect(try repository.text(".gate/policy.yml") == "# mine")
+        #expect(throws: (any Error).self) { try repository.text("drills/sandbox/RECOVERY.md") }
     }
 
     @Test func anInventoryThatIsAProgramSeesNoHomeNoIgnoredFileAndNoNetwork() async throws {

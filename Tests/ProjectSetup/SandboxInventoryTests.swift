@@ -1,4 +1,4 @@
-import DrillManifest
+import DrillComponents
 import Testing
 
 @testable import ProjectSetup
@@ -29,12 +29,12 @@ struct SandboxInventoryTests {
                 .init(machine: "node-1", aliases: [], address: "198.51.100.10"),
                 .init(machine: "nas", aliases: ["nas.example.org"], address: nil),
             ])
-        #expect(inventory.user == "pi")
+        #expect(inventory.users == ["pi", "root"])
     }
 
     @Test func addressesAndSecretsAreReplacedAndAllElseStays() throws {
         let production = try ProductionInventory(yaml: Self.production)
-        let inventory = try SandboxInventory(production, machines: ["nas", "node-1", "host1"], user: "pi")
+        let inventory = try SandboxInventory(production, machines: ["nas", "node-1", "host1"], users: ["pi"])
         let text = inventory.text
         for kept in [
             "lan: 10.77.0.0/24", "router: 198.51.100.1\n", "port: '0644'", "https://10.77.0.2:6443",
@@ -50,7 +50,7 @@ struct SandboxInventoryTests {
 
     @Test func hostsWithoutAMachineAreLeftOutAndOtherAddressesOfProductionLeadNowhere() throws {
         let inventory = try SandboxInventory(
-            ProductionInventory(yaml: Self.production), machines: ["host1"], user: "pi",
+            ProductionInventory(yaml: Self.production), machines: ["host1"], users: ["pi"],
             networks: ["198.51.100.0/24"])
         #expect(inventory.leftOut == ["Node_1.example.org", "nas", "nas-again"])
         for kept in ["lan: 10.77.0.0/24", "router: 10.77.0.100", "https://10.77.0.101:6443", "localhost"] {
@@ -58,20 +58,40 @@ struct SandboxInventoryTests {
         }
     }
 
-    @Test func aSurveyTellsInventoriesPlaybooksAndRunbooksApart() throws {
-        let repository = try UsersRepository([
-            "ansible/ansible.cfg": "[defaults]\ninventory = ./lab\n",
-            "ansible/lab/pis.yml": "all:\n  hosts: {}\n",
-            "inventory/sample/hosts.ini": "a", "ansible/playbooks/hosts.yml": "- hosts: all\n",
-            "ansible/playbooks/02_tools.yml": "- name: Tools\n  hosts: all\n",
-            "ansible/playbooks/01_system.yml": "---\n- import_playbook: hosts.yml\n",
-            "ansible/roles/a/tests/test.yml": "- hosts: all\n", "docs/disaster.md": "```\nls\n```",
-            "docs/recovery.md": "words",
-        ])
-        let survey = Survey(of: try WorkingTree(of: repository.path))
-        #expect(survey.inventories == ["ansible/lab", "inventory/sample/hosts.ini"])
+    @Test func anInterfacesAddressIsNoNetwork() throws {
+        let production = try ProductionInventory(
+            yaml: """
+                all:
+                  hosts: {a: {ansible_host: 198.51.100.200}}
+                  vars: {own: 198.51.100.50/24, half: 198.51.100.128/25, nas: 192.168.9.9, pods: 10.42.0.0/16}
+                """)
+        let inventory = try SandboxInventory(production, machines: ["a"], users: ["pi"])
+        for line in ["own: 10.77.0.100/24", "half: 10.77.0.0/24", "pods: 10.42.0.0/16"] {
+            #expect(inventory.text.contains(line), "\(inventory.text)")
+        }
+        #expect(inventory.kept == ["192.168.9.9"])
+    }
+
+    @Test func hostsBehindPortsOfAnotherComputerAreMachinesOfTheirOwn() throws {
+        let production = try ProductionInventory(
+            yaml: """
+                all:
+                  hosts:
+                    a: {ansible_host: 127.0.0.1, ansible_port: 2222}
+                    b: {ansible_host: 198.51.100.1, ansible_port: 2200}
+                    c: {ansible_host: 198.51.100.1, ansible_port: 2201}
+                    d: {ansible_host: '{{ ip }}', ip: 198.51.100.4, ansible_port: 2222}
+                """)
+        #expect(production.hosts.map(\.machine) == ["a", "b", "c", "d"])
+        #expect(production.hosts.map(\.address) == [nil, nil, nil, "198.51.100.4"])
+    }
+
+    @Test func aSpareAddressKeepsItsLastPartIfThatIsFree() {
+        let networks = ["198.51.100.11", "198.51.100.1", "198.51.100.239/32", "198.51.100.254", "10.0.0.0/8"]
         #expect(
-            survey.mainPlaybooks == ["ansible/playbooks/01_system.yml", "ansible/playbooks/02_tools.yml"])
-        #expect(survey.runbooks == ["docs/disaster.md"])
+            SpareAddresses.of(networks, besides: ["198.51.100.11"], machines: 1) == [
+                "198.51.100.0/24": "10.77.0.0/24", "198.51.100.239": "10.77.0.239",
+                "198.51.100.1": "10.77.0.238", "198.51.100.254": "10.77.0.237",
+            ])
     }
 }

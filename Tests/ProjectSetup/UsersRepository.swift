@@ -1,6 +1,7 @@
 import DrillComponents
 import DrillManifest
 import Foundation
+import Machines
 import ProjectSetup
 import Testing
 
@@ -16,12 +17,21 @@ final class UsersRepository {
         ".env": "TOKEN=hunter2\n",
     ]
 
+    /// The least that a lab has.
+    static let hosts = "[web]\nweb1 ansible_host=198.51.100.11\n"
+    static let play = "- hosts: all\n  tasks:\n    - debug: {msg: hello}\n"
+
     let path = FileManager.default.temporaryDirectory.resolvingSymlinksInPath()
         .appending(path: "repository-\(UUID().uuidString)").path
 
     init(_ files: [String: String] = lab) throws {
         for (file, text) in files { try write(text, to: file) }
         try shell("git init --quiet")
+    }
+
+    /// One with `hosts.ini`, `site.yml` and some further or other files.
+    convenience init(with files: [String: String]) throws {
+        try self.init(["hosts.ini": Self.hosts, "site.yml": Self.play].merging(files) { $1 })
     }
 
     deinit { try? FileManager.default.removeItem(atPath: path) }
@@ -54,6 +64,19 @@ final class UsersRepository {
     func initialize() async throws -> NewProject.Result {
         try await project.describe(inventory: nil, runbook: nil)
     }
+
+    /// Replaces a part of the drafted manifest.
+    func editManifest(_ old: String, to new: String) throws {
+        let manifest = try text("drills/sandbox/profile.yml")
+        try #require(manifest.contains(old), "\(manifest)")
+        try write(manifest.replacing(old, with: new), to: "drills/sandbox/profile.yml")
+    }
+
+    /// A cache with nothing in it.
+    var cache: Cache { get throws { try .standard(environment: ["DRILL_CACHE": "\(path)/.git/cache"]) } }
+
+    /// What `drillctl validate` finds in the plays.
+    func check() async throws -> PlayCheck { try await PlayCheck(of: profile(), cache: cache) }
 
     func profile() throws -> ManifestProfile {
         try ManifestProfile(

@@ -1,4 +1,5 @@
 import Boundary
+import DrillManifest
 import Foundation
 
 /// A profile's `ansible.cfg`, and the variables by which it works in a sandbox unchanged.
@@ -9,14 +10,14 @@ package struct AnsibleConfiguration: Sendable {
     /// Reads the file at a path below a folder; by default the `ansible.cfg` there, if there is one.
     package init(_ path: String?, in folder: String) {
         self.path = path ?? "ansible.cfg"
-        text = HostFiles.text("\(folder)/\(self.path)")
+        text = WorkingTree.resolve(self.path, in: folder).flatMap { HostFiles.text("\(folder)/\($0)") }
     }
 
-    /// The value of a setting, in whichever section.
+    /// The value of a setting, in whichever section. As for Ansible, capitals in its name do not matter.
     package subscript(key: String) -> String? {
-        (text ?? "").split(whereSeparator: \.isNewline).filter { $0.hasPrefix(key) }
+        (text ?? "").split(whereSeparator: \.isNewline).filter { $0.lowercased().hasPrefix(key) }
             .compactMap { $0.wholeMatch(of: /(\w+)\s*[=:]\s*(.*?)(?:\s+;.*)?\s*/) }
-            .first { $0.1 == key }.map { String($0.2) }
+            .first { $0.1.lowercased() == key }.map { String($0.2) }
     }
 
     /// The variables for a sandbox that has the profile's files in the folder `lab`.

@@ -4,17 +4,23 @@ import Foundation
 import Machines
 
 /// The operator's Ansible: the version that a manifest names, with its roles and collections.
-struct AnsibleSetup: Sendable {
+package struct AnsibleSetup: Sendable {
     private let entry: ProfileManifest.Ansible
     private let files: String
+    private let collections: [OwnCollection]
 
     /// Where the operator finds what was installed for him.
-    static let inside = "/ansible"
+    package static let inside = "/ansible"
+    /// Where the operator finds the profile's files.
+    package static let lab = "/home/operator/lab"
 
-    init(_ manifest: ProfileManifest) { (entry, files) = (manifest.ansible, manifest.files.folder) }
+    init(_ manifest: ProfileManifest) {
+        (entry, files) = (manifest.ansible, manifest.files.folder)
+        collections = OwnCollection.all(of: manifest)
+    }
 
     /// Whether anything has to be installed; otherwise the host's Ansible is used as it is.
-    var hasDownloads: Bool { !entry.packages.isEmpty || entry.requirements != nil }
+    var hasDownloads: Bool { !entry.packages.isEmpty || entry.requirements != nil || !collections.isEmpty }
 
     /// The installation in the cache, for the operator's side; nil if there is none.
     func mount(from cache: Cache) throws -> Mount? {
@@ -39,23 +45,34 @@ struct AnsibleSetup: Sendable {
                 )
             }
         }
-        if let requirements = entry.requirements {
-            let own = "\(python)/bin/ansible-galaxy"
-            let file = URL(filePath: "\(files)/\(requirements)")
+        func install(_ what: String, from file: URL, namedIn source: String) async throws {
             // The repository's own configuration could name plugins, and a script that prints a password.
             try HostFiles.write("", to: "\(staging.folder)/ansible.cfg")
             let command = [
                 "env", "--chdir", file.deletingLastPathComponent().path, "PYTHONPATH=\(python)",
                 "ANSIBLE_CONFIG=\(staging.folder)/ansible.cfg", "ANSIBLE_ROLES_PATH=\(target)/roles",
                 "ANSIBLE_COLLECTIONS_PATH=\(target)/collections",
-                HostFiles.isFolder("\(python)/ansible") ? own : "/usr/bin/ansible-galaxy", "install", "-r",
-                file.path,
+                HostFiles.isFolder("\(python)/ansible")
+                    ? "\(python)/bin/ansible-galaxy" : "/usr/bin/ansible-galaxy",
+                "install", "-r", file.path,
             ]
-            try await progress.step("install the roles and collections of \(requirements)") {
+            try await progress.step("install the \(what) of \(source)") {
                 try await Installer.run(
-                    command, next: "check \(requirements), and that this host reaches its sources")
+                    command, next: "check \(source), and that this host reaches its sources")
             }
         }
+        if let requirements = entry.requirements {
+            try await install(
+                "roles and collections", from: URL(filePath: "\(files)/\(requirements)"),
+                namedIn: requirements)
+        }
+        let needed = collections.flatMap(\.dependencies).map { ["name": $0.key, "version": $0.value] }
+        if !needed.isEmpty {
+            let file = URL(filePath: "\(staging.folder)/dependencies.yml")
+            try JSONEncoder().encode(["collections": needed]).write(to: file)
+            try await install("dependencies", from: file, namedIn: "galaxy.yml")
+        }
+        for collection in collections { try collection.link(into: target, lab: Self.lab) }
         try staging.keep("ansible", as: folder(in: cache))
     }
 
@@ -74,6 +91,9 @@ struct AnsibleSetup: Sendable {
         key.add("packages", string: "\(entry.packages)")
         if let requirements = entry.requirements {
             try key.add("requirements", file: "\(files)/\(requirements)")
+        }
+        for own in collections {
+            key.add("collection \(own.name)", string: "\(own.folder) \(own.dependencies.sorted(by: <))")
         }
         return "\(cache.root)/tools/ansible-\(key.digest.prefix(16))"
     }

@@ -19,13 +19,15 @@ package struct InventorySource {
     package func files(in tree: WorkingTree) -> [String] {
         let beside = path.lastIndex(of: "/").map { path[...$0] } ?? ""
         let places = [path, "\(beside)group_vars", "\(beside)host_vars"]
-        guard tree.paths(at: path).isEmpty else { return places.flatMap(tree.paths(at:)) }
-        return places.flatMap { place in
+        guard tree.paths(following: path).isEmpty else { return places.flatMap(tree.paths(following:)) }
+        let real = places.compactMap { WorkingTree.resolve($0, in: folder) }
+        let files = real.flatMap { place in
             [place]
                 + ((try? FileManager.default.subpathsOfDirectory(atPath: "\(folder)/\(place)")) ?? []).map {
                     "\(place)/\($0)"
                 }
-        }.filter { FileManager.default.contents(atPath: "\(folder)/\($0)") != nil }
+        }.filter { !tree.leadsOutside($0) && FileManager.default.contents(atPath: "\(folder)/\($0)") != nil }
+        return files + places.filter { tree.isLink($0) && !tree.leadsOutside($0) }
     }
 
     /// The comment by which a copy records what it was made of.

@@ -55,7 +55,7 @@ struct GitSeed: Provisioner {
         // The sandbox does not see this part of its own folder, so nobody inside can leave a link there.
         let copy = "\(testbed.sandbox.folder)/seed"
         defer { try? FileManager.default.removeItem(atPath: copy) }
-        try tree.copy(to: copy, replacing: addresses)
+        try tree.copy(to: copy, replacing: addresses, everyLink: true)
         var root = testbed.root
         root.mounts.append(Mount(source: copy, target: "/seed"))
         let seeding = Testbed(

@@ -53,7 +53,7 @@ package struct ManifestProfile: Profile {
         }
         let components = Components(
             files: manifest.files, machines: manifest.machines.map(\.name),
-            aliases: manifest.machines.flatMap(\.aliases), replacedAddresses: manifest.replacedAddresses,
+            aliases: manifest.machines.flatMap(\.aliases), replacedAddresses: manifest.addressesInFiles,
             original: original)
         let withDisks = manifest.machines.filter { !$0.disks.isEmpty }
         let needs = Set(try manifest.needs.map { try $0.choice("capability", of: Capability.self) })
@@ -197,7 +197,7 @@ package struct ManifestProfile: Profile {
         let tools = try await ToolStore(cache: cache, manifest: manifest).fetch(progress: progress)
         try await operatorSide.ansible.fetch(into: cache, progress: progress)
         let snapshot = try await manifest.files.tree?.snapshot(
-            in: cache, replacing: manifest.replacedAddresses)
+            in: cache, replacing: manifest.addressesInFiles)
         // An image always has an ordinary user, also where the operator logs in as root.
         let user = manifest.image.user == "root" ? "admin" : manifest.image.user
         let image = DebianImage(

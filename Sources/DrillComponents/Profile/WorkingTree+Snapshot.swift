@@ -8,16 +8,27 @@ extension WorkingTree {
         let (files, kind) = (FileManager.default, "files")
         var key = CacheKey()
         key.add("/addresses", string: "\(addresses.sorted(by: <))")
+        var links: [String: String] = [:]
         for path in paths {
             let file = "\(folder)/\(path)"
             if let target = try? files.destinationOfSymbolicLink(atPath: file) {
                 key.add("\(path)@", string: target)
+                if !leadsOutside(path) { links[path] = target }
             } else {
                 try key.add(path + (files.isExecutableFile(atPath: file) ? "*" : ""), file: file)
             }
         }
         let entry = try await cache.entry(kind: kind, key: key) {
-            try copy(to: "\($0)/files", replacing: addresses)
+            try keeping(paths.filter { !isLink($0) }).copy(to: "\($0)/files", replacing: addresses)
+        }
+        // The cache refuses an entry with links, since a sandbox could have left them. These are the user's own, and
+        // the key holds them, so they are added to the finished entry, by whoever comes first.
+        for (path, target) in links {
+            let link = URL(filePath: "\(entry.path)/files/\(path)")
+            try files.createDirectory(at: link.deletingLastPathComponent(), withIntermediateDirectories: true)
+            do {
+                try files.createSymbolicLink(atPath: link.path, withDestinationPath: target)
+            } catch  where (try? files.destinationOfSymbolicLink(atPath: link.path)) == target {}
         }
         for old in try cache.list() where old.kind == kind && old.state == .ready {
             _ = try await cache.remove(old)

@@ -18,8 +18,9 @@ struct Validate: AsyncParsableCommand {
         discussion: """
             Reads the manifest, parity.yml, the sandbox's inventory, the playbooks, the sections that are drilled, \
             RECOVERY_MAP.md and .gate/. It names each mistake by file and line, each TODO that `drillctl init` has \
-            left, and any address of prod in the inventory. Ansible runs without a network and without your \
-            home folder.
+            left, any address of prod in the inventory, each task that only a kernel can do, and each file that \
+            the plays need and no sandbox gets. Ansible runs without a network and without your home folder. It \
+            prints `valid` only if it could read all of the plays.
 
             Exits 0 when nothing is wrong, 1 when something is, 2 when there is no project.
 
@@ -37,11 +38,13 @@ struct Validate: AsyncParsableCommand {
         if let profile { _ = try checkout.folder(ofProfile: profile) }
         let names = profile.map { [$0] } ?? checkout.profileNames
         var (problems, gaps): ([String], [String]) = ([], [])
+        var unread = 0
         for name in names {
             let found = try await Interrupt.guarding("the check of the plays") {
                 try await Self.check(name, in: checkout)
             }
             problems += found.problems
+            unread += found.unread
             gaps += found.gaps.map { "\(name): \($0)" }
         }
         do { problems += try MapCommand.check().problems().map(\.description) } catch {
@@ -56,13 +59,14 @@ struct Validate: AsyncParsableCommand {
             String($1).withoutControls
         }
         for line in distinct { answer(line) }
-        for gap in gaps { tell(gap) }
-        answer("\(names.joined(separator: ", ")): \(distinct.isEmpty ? "valid" : "\(distinct.count) to fix")")
+        for gap in gaps { tell(gap.withoutControls) }
+        let clean = unread == 0 ? "valid" : "nothing to fix so far, but not all of the plays could be read"
+        answer("\(names.joined(separator: ", ")): \(distinct.isEmpty ? clean : "\(distinct.count) to fix")")
         if !distinct.isEmpty { throw ExitStatus.no }
     }
 
     private static func check(_ name: String, in checkout: Checkout) async throws -> (
-        problems: [String], gaps: [String]
+        problems: [String], gaps: [String], unread: Int
     ) {
         var (problems, gaps): ([String], [String]) = ([], [])
         func attempt(_ check: () async throws -> Void) async throws {
@@ -73,9 +77,9 @@ struct Validate: AsyncParsableCommand {
         }
         var loaded: (any Profile)?
         try await attempt { loaded = try checkout.profile(named: name, environment: [:]) }
-        guard let profile = loaded else { return (problems, gaps) }
+        guard let profile = loaded else { return (problems, gaps, 0) }
         try await attempt { try profile.checkParityManifest() }
-        var found: [String] = []
+        var (found, unread) = ([String](), 0)
         try await attempt {
             guard let described = profile as? ManifestProfile else {
                 return try Inventory.check(
@@ -84,7 +88,8 @@ struct Validate: AsyncParsableCommand {
             found += described.manifest.unfinished.map(\.description)
             let plays = try await PlayCheck(of: described, cache: .standard())
             found += plays.problems
-            gaps += plays.gaps
+            gaps += plays.unread + plays.notes
+            unread = plays.unread.count
         }
         try await attempt {
             let input = try RunbookCheckInput(path: nil, profile: name, manifest: nil, map: nil)
@@ -94,6 +99,6 @@ struct Validate: AsyncParsableCommand {
             found += sections.filter { !$0.drills.isEmpty }.flatMap(\.reasons).map(\.description)
             gaps += input.gaps + skipped
         }
-        return (problems + found, gaps)
+        return (problems + found, gaps, unread)
     }
 }

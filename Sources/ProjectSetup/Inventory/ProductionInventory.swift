@@ -15,8 +15,8 @@ struct ProductionInventory {
 
     /// The hosts, by name, since versions of Ansible list them differently; those that Ansible reaches without SSH are left out.
     private(set) var hosts: [Host] = []
-    /// The user who logs in to most of them.
-    let user: String
+    /// The user who logs in to a host, by the host's name in the inventory, if it is known.
+    private(set) var userOfHost: [String: String] = [:]
     /// The machine that stands for each of these hosts, by the host's name in the inventory.
     private(set) var machineOfHost: [String: String] = [:]
     let document: Node
@@ -39,15 +39,46 @@ struct ProductionInventory {
         let remote = variables.keys.sorted().filter {
             !["localhost", "127.0.0.1"].contains($0) && variables[$0]?["ansible_connection"] != "local"
         }
-        let users = remote.compactMap { variables[$0]?["ansible_user"] ?? variables[$0]?["ansible_ssh_user"] }
-            .filter { $0.wholeMatch(of: /[a-z_][a-z0-9_-]*/) != nil }
-        user =
-            users.max { one, other in users.count { $0 == one } < users.count { $0 == other } } ?? defaultUser
-            ?? "admin"
+        /// A variable of a host, which may be written as `{{ another }}`.
+        func value(_ key: String, of host: String) -> String? {
+            let written = variables[host]?["ansible_ssh_\(key)"] ?? variables[host]?["ansible_\(key)"]
+            let other = written?.wholeMatch(of: /\{\{\s*(\w+)\s*\}\}/).flatMap {
+                variables[host]?[String($0.1)]
+            }
+            return other ?? written
+        }
         for name in remote {
-            add(name, reachedAt: variables[name]?["ansible_host"] ?? variables[name]?["ansible_ssh_host"])
+            userOfHost[name] = [value("user", of: name), defaultUser].compactMap(\.self).first(
+                where: Self.isUserName)
+            let target = value("host", of: name)
+            // Machines such as Vagrant's are reached through ports of another computer, whose address is not theirs.
+            let ports = remote.filter { value("host", of: $0) == target }.map {
+                value("port", of: $0) ?? "22"
+            }
+            let isForwarded = Set(ports).count > 1 || target?.prefixMatch(of: /127\.|localhost$/) != nil
+            add(name, reachedAt: isForwarded ? nil : target)
         }
     }
+
+    /// The users who log in, the one with the most hosts first.
+    var users: [String] {
+        Dictionary(grouping: userOfHost.values, by: \.self)
+            .sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map(\.key)
+    }
+
+    /// The other IPv4 addresses in some texts that share a `/24` with a host: virtual ones, a router's, a pool's.
+    func neighbours(in texts: [String]) -> [String] {
+        let own = hosts.compactMap(\.address)
+        let networks = Set(own.compactMap { $0.wholeMatch(of: /([0-9.]+\.)[0-9]+/).map { String($0.1) } })
+        return networks.sorted().flatMap { network in
+            let words = texts.flatMap { $0.split(separator: "\n") }.filter { $0.contains(network) }
+                .flatMap { $0.matches(of: /[0-9]+(?:\.[0-9]+)+/) }.map(\.output)
+            return Set(words.filter { $0.hasPrefix(network) }.compactMap { Int($0.dropFirst(network.count)) })
+                .filter((1...254).contains).sorted().map { "\(network)\($0)" }
+        }.filter { !own.contains($0) }
+    }
+
+    static func isUserName(_ text: String) -> Bool { text.wholeMatch(of: /[a-z_][a-z0-9_-]*/) != nil }
 
     private mutating func add(_ name: String, reachedAt target: String?) {
         let known = [name] + [target].compactMap(\.self).filter { $0 != name }

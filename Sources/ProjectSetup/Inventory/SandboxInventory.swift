@@ -11,17 +11,18 @@ struct SandboxInventory {
     private(set) var encrypted: Set<String> = []
     /// The hosts that have no machine, and are not in it.
     private(set) var leftOut: Set<String> = []
+    /// The private addresses that are not known as production's, and so stay as they are.
+    private(set) var kept: Set<String> = []
 
-    private let user: String
+    /// The variables by which each host is logged in to, but for its address.
+    private let login: (_ host: String) -> [(Node, Node)]
     private let production: ProdAddresses
     /// The sandbox's address of each host, by its name in the inventory; nil for one that has no machine.
     private var addressOfHost: [String: String?] = [:]
     /// The sandbox's address for each of production's.
-    private var replacements: [String: String] = [:]
+    private var replacements: [String: String]
     /// The hosts that have been given their address; a host stands in each of its groups.
     private var placed: Set<String> = []
-    /// The last part of the next address that no machine has.
-    private var spare = 100
 
     /// The variables that say how production is reached; the sandbox's own SSH configuration takes their place.
     private static var connection: Regex<Substring> {
@@ -32,19 +33,42 @@ struct SandboxInventory {
     ///
     /// - Parameters:
     ///   - machines: The sandbox's machines, which have their addresses in this order.
+    ///   - users: The machines' users. A host whose own user is not among them gets the first.
     ///   - networks: Production's networks, besides the addresses of its hosts.
-    init(_ source: ProductionInventory, machines: [String], user: String, networks: [String] = []) throws {
-        self.user = user
+    ///   - spares: The sandbox's addresses for those of production that are no machine's.
+    ///   - groupVariables: The texts of the repository's `group_vars`.
+    init(
+        _ source: ProductionInventory, machines: [String], users: [String], networks: [String] = [],
+        spares: [String: String] = [:], groupVariables: [String] = []
+    ) throws {
+        let overrides = Self.overrides(of: groupVariables)
+        login = { host in
+            let user = users.first { $0 == source.userOfHost[host] } ?? users[0]
+            return [(Node("ansible_user"), Node(user))] + overrides
+        }
+        replacements = spares
         production = try ProdAddresses(networks: source.hosts.compactMap(\.address) + networks)
         func address(of machine: String) -> String? {
             machines.firstIndex(of: machine).map { "\(LabPlan.subnet).\($0 + 1)" }
         }
         addressOfHost = source.machineOfHost.mapValues(address)
         for host in source.hosts {
-            if let real = host.address { replacements[real] = address(of: host.machine) }
+            if let real = host.address, let own = address(of: host.machine) { replacements[real] = own }
         }
         let all = group(source.document["all"] ?? Node(""))
         text = try Yams.serialize(node: Node([(Node("all"), all)]), width: -1, allowUnicode: true)
+    }
+
+    /// What undoes production's port, passwords and jump hosts in the `group_vars` beside a playbook.
+    ///
+    /// Ansible reads those whatever the inventory, and of an inventory only a host's own variables outrank them.
+    private static func overrides(of groupVariables: [String]) -> [(Node, Node)] {
+        let names = groupVariables.flatMap { $0.matches(of: /(?m)^(ansible_\w+):/) }.map { String($0.1) }
+        return Set(names + ["ansible_port"]).filter { $0.wholeMatch(of: connection) != nil }.sorted()
+            .compactMap {
+                if $0.hasSuffix("_port") { return (Node($0), Node("22")) }
+                return $0.contains(/_pass|_args/) ? (Node($0), Node("", .implicit, .singleQuoted)) : nil
+            }
     }
 
     private mutating func group(_ node: Node) -> Node {
@@ -67,7 +91,7 @@ struct SandboxInventory {
                 return nil
             }
             if placed.insert(name).inserted {
-                connection = [(Node("ansible_host"), Node(address)), (Node("ansible_user"), Node(user))]
+                connection = [(Node("ansible_host"), Node(address))] + login(name)
             }
         }
         return (value(key, of: name), Node(connection + variables(own)))
@@ -95,17 +119,31 @@ struct SandboxInventory {
         return .scalar(scalar)
     }
 
-    /// What stands for an address, or for a network if it has a length such as `/24`.
+    /// What stands for an address, which has a length such as `/24` if it is a network's or an interface's.
     private mutating func replacement(for address: String, length: String) -> String {
         if let known = replacements[address] { return known + length }
-        if !length.isEmpty, address.hasSuffix(".0") || production.finding(in: address) == nil {
-            return production.finding(in: address + length) == nil
-                ? address + length : "\(LabPlan.subnet).0/24"
+        guard production.finding(in: address + length) != nil else {
+            if !Self.isNetwork(address, length),
+                address.contains(/^(10|192\.168|172\.(1[6-9]|2[0-9]|3[01]))\./)
+            {
+                kept.insert(address)
+            }
+            return address + length
+        }
+        if Self.isNetwork(address, length) { return "\(LabPlan.subnet).0/24" }
+        let free = (100..<254).lazy.map { "\(LabPlan.subnet).\($0)" }.first {
+            !replacements.values.contains($0)
         }
         // An address that is left over is refused later, by its line.
-        guard production.finding(in: address) != nil, spare < 254 else { return address + length }
-        defer { spare += 1 }
-        replacements[address] = "\(LabPlan.subnet).\(spare)"
-        return "\(LabPlan.subnet).\(spare)\(length)"
+        replacements[address] = free
+        return (free ?? address) + length
+    }
+
+    /// Whether an address with a length names a network, and not one host in it.
+    private static func isNetwork(_ address: String, _ length: String) -> Bool {
+        guard let bits = Int(length.dropFirst()) else { return false }
+        let parts = address.split(separator: ".").compactMap { UInt8($0) }
+        guard parts.count == 4 else { return address.hasSuffix("::") }
+        return bits < 32 && parts.reduce(0) { $0 << 8 | UInt32($1) } << bits == 0
     }
 }

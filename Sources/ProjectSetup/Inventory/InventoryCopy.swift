@@ -1,0 +1,67 @@
+import DrillComponents
+import DrillManifest
+import Foundation
+
+/// Production's inventory, read in isolation, and the file that a sandbox gets in its place.
+struct InventoryCopy {
+    let path: String
+    let production: ProductionInventory
+    /// Its files, which git may ignore.
+    let files: [String]
+    private let tree: WorkingTree
+
+    /// Has Ansible read it.
+    ///
+    /// - Throws: `DrillError` if it cannot, or if no host is left to stand in for.
+    init(of path: String, configuration: String?, in tree: WorkingTree) async throws {
+        let files = InventorySource(path, in: tree.folder).files(in: tree)
+        let settings = AnsibleConfiguration(configuration, in: tree.folder)
+        let yaml = try await IsolatedAnsible.with(environment: settings.environment(lab: AnsibleSetup.lab)) {
+            try tree.copy(to: $0, and: files + [configuration].compactMap(\.self))
+        } _: {
+            try await $0.inventory(path)
+        }
+        (self.path, self.files, self.tree) = (path, files, tree)
+        production = try ProductionInventory(yaml: yaml, defaultUser: settings["remote_user"])
+        guard !production.hosts.isEmpty else {
+            throw DrillError("\(path) has no host that is reached by SSH")
+        }
+    }
+
+    /// The sandbox's file, and what the user has to know about it. ``SandboxInventory`` explains the parameters.
+    func rewritten(machines: [String], users: [String], networks: [String], spares: [String: String]) throws
+        -> (text: String, notes: [String])
+    {
+        let groupVariables = tree.paths.filter { "/\($0)".contains("/group_vars/") && !tree.isLink($0) }
+            .compactMap { try? String(contentsOfFile: "\(tree.folder)/\($0)", encoding: .utf8) }
+        let inventory = try SandboxInventory(
+            production, machines: machines, users: users, networks: networks, spares: spares,
+            groupVariables: groupVariables)
+        var notes = files.filter { tree.isEncrypted($0) || $0.contains(".sops.") }.map {
+            "\($0) is encrypted, so a sandbox has none of its variables: give stand-ins under `vars`"
+        }
+        if tree.paths(following: path).isEmpty {
+            notes.append(
+                "git ignores \(path): check the copy of its variables for secrets before you commit it")
+        }
+        let lists: [(String, Set<String>)] = [
+            ("left out, since the manifest has no machine for them", inventory.leftOut),
+            ("encrypted variables have stand-ins; `vars` gives them other values", inventory.encrypted),
+            (
+                "hosts are logged in to as \(users[0]), since `image.user` lacks their own user",
+                Set(production.users).subtracting(users)
+            ),
+            (
+                "these addresses stay, and lead nowhere; to replace one, add it to `production.networks` and run `drillctl init --refresh`",
+                inventory.kept
+            ),
+        ]
+        notes += lists.filter { !$1.isEmpty }.map { "\($0): \($1.sorted().joined(separator: ", "))" }
+        let text = """
+            # Production's inventory with the sandbox's addresses. Do not edit it: `drillctl init --refresh` writes it again.
+            \(InventorySource(path, in: tree.folder).stamp(in: tree))
+            \(inventory.text)
+            """
+        return (text, notes)
+    }
+}

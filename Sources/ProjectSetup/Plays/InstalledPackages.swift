@@ -1,0 +1,56 @@
+import Foundation
+
+/// The packages that tasks install with apt.
+struct InstalledPackages {
+    /// Their names, sorted and without versions.
+    let names: [String]
+    /// What cannot be told before a run, or is no package's name, each with its place.
+    let unresolved: [String]
+    /// The places of the tasks that add a source of packages besides Debian.
+    let otherSources: [String]
+
+    init(by all: [PlayTask]) {
+        let tasks = all.filter(\.runs)
+        var (names, unresolved) = (Set<String>(), [String]())
+        for task in tasks {
+            for written in Self.written(in: task) {
+                if let name = written.wholeMatch(of: /([a-z0-9][a-z0-9+.-]+)(?:(?:[<>]?=|[:\/]).*)?/)?.1 {
+                    names.insert(String(name))
+                } else if written != "*", !written.isEmpty {
+                    unresolved.append(
+                        "\(task.place): \(written.split(whereSeparator: \.isWhitespace).joined(separator: " "))"
+                    )
+                }
+            }
+        }
+        self.names = names.sorted()
+        self.unresolved = unresolved.distinct
+        otherSources =
+            tasks.filter { ["apt_repository", "deb822_repository"].contains($0.shortModule) }
+            .map(\.place).distinct
+    }
+
+    private static func written(in task: PlayTask) -> [String] {
+        switch task.shortModule {
+        case "apt", "package":
+            let states = task["state"]
+            guard states.isEmpty || states.contains(where: { !["absent", "removed"].contains($0) }) else {
+                return []
+            }
+            return task["name", "pkg", "package"].flatMap {
+                $0.contains("{")
+                    ? [$0] : $0.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }
+            }
+        case "command", "shell", "raw":
+            return task["_", "cmd"].flatMap {
+                $0.matches(of: /\bapt(?:-get)?(?: +-\S+)* +install +([^;|&>)\n]+)/)
+            }
+            .flatMap { match in
+                let words = match.1.split(separator: " ").filter { !$0.hasPrefix("-") }.map(String.init)
+                return match.1.contains("{") ? [String(match.1)] : words
+            }
+        default:
+            return []
+        }
+    }
+}

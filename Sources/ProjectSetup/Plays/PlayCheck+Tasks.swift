@@ -1,0 +1,58 @@
+import DrillManifest
+import Foundation
+import StrictYAML
+
+extension PlayCheck {
+    /// Compares what the plays do with what the manifest's machines can.
+    ///
+    /// - Parameter areAll: Whether every task is known.
+    mutating func checkTasks(of playbooks: [PlayReading.Playbook], areAll: Bool, onVMs: Bool) throws {
+        let all = playbooks.flatMap(\.tasks)
+        let tasks = all.filter { !manifest.ansible.leaveOut.contains(where: $0.isMeant) }
+        let lacking = (onVMs ? [] : tasks.compactMap(Self.kernelChoice)) + missingUsers(of: playbooks)
+        if manifest.schema.refusesWhatMachinesLack { problems += lacking } else { notes += lacking }
+        if areAll { problems += try unmatchedEntries(among: all) }
+
+        let idle = playbooks.filter { !$0.plays.isEmpty && !$0.plays.contains(where: \.hasHosts) }.map {
+            "\($0.path): no host of the inventory matches \($0.plays.map(\.hosts).distinct.inWords), so it would do nothing"
+        }
+        if areAll, idle.count == playbooks.count { problems += idle } else { notes += idle }
+
+        // With `downloads`, apt may reach a mirror.
+        let known = manifest.image.packages + manifest.image.offers
+        let packages = InstalledPackages(by: tasks).names.filter { !known.contains($0) }
+        if !packages.isEmpty, manifest.downloads == nil, manifest.files.tree != nil {
+            notes.append(
+                "the plays install packages that `image.offers` lacks: \(packages.joined(separator: ", "))")
+        }
+    }
+
+    private static func kernelChoice(for task: PlayTask) -> String? {
+        task.kernelWork.map {
+            "\(task.place): only a kernel can \($0); run on VMs with `needs: [own-kernel]`, "
+                + "or add \(ProjectDraft.quoted(task.names.first ?? task.shortModule)) to `ansible.leaveOut`"
+        }
+    }
+
+    private func missingUsers(of playbooks: [PlayReading.Playbook]) -> [String] {
+        let users = [manifest.image.user] + manifest.image.furtherUsers
+        return playbooks.flatMap { playbook in
+            playbook.users.filter { ProductionInventory.isUserName($0) && !users.contains($0) }.map {
+                "\(playbook.path) logs in as \($0), whom no machine has; add that user to `image.user`"
+            }
+        }
+    }
+
+    private func unmatchedEntries(among tasks: [PlayTask]) throws -> [String] {
+        guard !manifest.ansible.leaveOut.isEmpty else { return [] }
+        let document = try YAMLNode(contentsOf: "\(manifest.folder)/\(ProfileManifest.fileName)")
+        let entries = try document.anyMapping()["ansible"]?.anyMapping()["leaveOut"]?.oneOrMany() ?? []
+        return try entries.compactMap { node in
+            let entry = try node.string()
+            guard !tasks.contains(where: { $0.isMeant(by: entry) }) else { return nil }
+            let nearest = NearestName.to(entry, among: tasks.flatMap { $0.names + [$0.shortModule] })
+            let hint = nearest.map { "did you mean `\($0)`?" } ?? "remove it"
+            return "\(node.error("no task has the name or the module `\(entry)`; \(hint)"))"
+        }
+    }
+}

@@ -1,0 +1,182 @@
+import Boundary
+package import DrillComponents
+import DrillManifest
+import Foundation
+package import Machines
+import StrictYAML
+
+/// Has Ansible read a profile's inventories and playbooks, without a machine and without a network.
+package struct PlayCheck {
+    /// What is wrong.
+    package internal(set) var problems: [String] = []
+    /// The parts of the plays that could not be read, so that nothing is known about them.
+    package internal(set) var unread: [String] = []
+    /// What may be meant as it is.
+    package internal(set) var notes: [String] = []
+
+    let manifest: ProfileManifest
+    /// Whether the first run has yet to install the manifest's Ansible, and its roles and collections.
+    private let lacks: (packages: Bool, requirements: Bool)
+
+    /// Checks them, with what is in the cache of the manifest's Ansible, and else with the host's.
+    package init(of profile: ManifestProfile, cache: Cache) async throws {
+        manifest = profile.manifest
+        let (ansible, collections) = (try profile.ansible(from: cache), OwnCollection.all(of: manifest))
+        let hasRequirements =
+            manifest.ansible.requirements != nil || collections.contains { !$0.dependencies.isEmpty }
+        lacks = ansible.isComplete ? (false, false) : (!manifest.ansible.packages.isEmpty, hasRequirements)
+        do { try profile.checkInventoriesAreCurrent() } catch { problems.append("\(error)") }
+        try checkFiles()
+        guard !profile.inventories.isEmpty else { return }
+        try await IsolatedAnsible.with(
+            mounts: ansible.mounts, collections: collections, environment: ansible.environment
+        ) { [files = manifest.files] target in
+            try files.tree?.copy(to: target)
+                ?? FileManager.default.copyItem(atPath: files.folder, toPath: target)
+        } _: { isolated in
+            for inventory in profile.inventories {
+                do {
+                    problems += try Self.problems(
+                        of: inventory, in: await isolated.inventory(inventory), profile)
+                } catch let error as DrillError {
+                    problems.append("\(error)")
+                }
+            }
+            var playbooks: [PlayReading.Playbook] = []
+            let finished = profile.playbookArguments.filter { $0.last?.hasPrefix("TODO:") == false }
+            for arguments in finished { playbooks += try await read(arguments, with: isolated) }
+            try checkTasks(
+                of: playbooks, areAll: unread.isEmpty && playbooks.count == profile.playbookArguments.count,
+                onVMs: profile.plan.playsNeedVMs)
+        }
+        (problems, unread, notes) = (problems.distinct, unread.distinct, notes.distinct)
+    }
+
+    /// Checks one playbook, which is the last of its arguments, and lists its tasks.
+    private mutating func read(_ arguments: [String], with ansible: IsolatedAnsible) async throws
+        -> [PlayReading.Playbook]
+    {
+        let (path, before) = (arguments.last ?? "", problems.count + unread.count)
+        do {
+            _ = try await ansible.output(
+                of: ["ansible-playbook", "--syntax-check"] + arguments, or: "Ansible cannot read \(path)")
+        } catch let error as DrillError {
+            if let missing = awaited(in: error.lastSeen ?? "") {
+                unread.append(
+                    "\(path) was not read to its end: it needs \(missing), which the first run may install")
+            } else {
+                problems.append("\(error)")
+            }
+        }
+        let hasSpoken = problems.count + unread.count > before
+        do {
+            let playbooks = try await ansible.plays(arguments).playbooks
+            for obstacle in playbooks.flatMap(\.obstacles) where !noteIfIgnored(obstacle) && !hasSpoken {
+                note(obstacle)
+            }
+            return playbooks
+        } catch let error as DrillError {
+            if !hasSpoken { unread.append("\(path): \(error)") }
+            return []
+        }
+    }
+
+    /// The module or role that an error of Ansible misses, if it may be among what is not installed yet.
+    private func awaited(in error: String) -> String? {
+        if lacks.packages || lacks.requirements,
+            let module = error.firstMatch(of: /resolve module\/action '(.*?)'/)
+        {
+            return "the module \(module.1)"
+        }
+        let part = error.firstMatch(of: /(role '.*?') was not found|(playbook: \S+) could not be found/)
+        return lacks.requirements ? (part?.1 ?? part?.2).map { "the \($0)" } : nil
+    }
+
+    /// Names a file that is there on this host, but in no sandbox; returns whether that is the obstacle.
+    private mutating func noteIfIgnored(_ obstacle: PlayReading.Obstacle) -> Bool {
+        guard let tree = manifest.files.tree, obstacle.kind != .role || !lacks.requirements else {
+            return false
+        }
+        let ignored = obstacle.candidates.first {
+            !$0.hasPrefix("/") && FileManager.default.fileExists(atPath: "\(tree.folder)/\($0)")
+        }
+        guard let ignored else { return false }
+        guard !isWrittenByAStep(ignored) else { return true }
+        let line =
+            "\(obstacle.place): git ignores \(ignored), so no sandbox gets it; "
+            + "commit it, or write a stand-in with a `run` step before the plays"
+        // A file that a task copies may be one that an earlier task has made.
+        if obstacle.isCertain, obstacle.kind != .source { problems.append(line) } else { notes.append(line) }
+        return true
+    }
+
+    private mutating func note(_ obstacle: PlayReading.Obstacle) {
+        let (place, name) = (obstacle.place, obstacle.name)
+        let holdsTasks = [.playbook, .role, .tasks].contains(obstacle.kind)
+        if obstacle.kind == .broken {
+            problems.append("\(place): this is no YAML: \(name)")
+        } else if obstacle.kind == .source || isWrittenByAStep(name) {
+            return
+        } else if obstacle.candidates.isEmpty {
+            if holdsTasks {
+                unread.append("\(place): \(name) was not read, since only a run can tell its name")
+            }
+        } else if obstacle.kind == .role, lacks.requirements {
+            unread.append("\(place): the role \(name) was not read, since the first run installs it")
+        } else if obstacle.isCertain, !name.hasPrefix("/"), !name.hasPrefix("~") {
+            problems.append(
+                "\(place): there is no \(name); add it, or write it with a `run` step before the plays")
+        } else if holdsTasks {
+            unread.append("\(place): \(name) was not read, since it is not there")
+        }
+    }
+
+    private func isWrittenByAStep(_ path: String) -> Bool {
+        manifest.provision.contains {
+            (try? $0.anyMapping()["run"]?.string())?.contains(path.fileName) == true
+        }
+    }
+
+    /// Names steps without a playbook, and links and variables that no sandbox gets.
+    private mutating func checkFiles() throws {
+        for step in manifest.provision {
+            guard let list = try? step.anyMapping()["ansible"]?.anyMapping()["playbook"],
+                list.oneOrMany().isEmpty
+            else { continue }
+            problems.append("\(list.error("name the playbooks that build the lab, in their order"))")
+        }
+        guard let tree = manifest.files.tree else { return }
+        for link in tree.paths where tree.isLink(link) && tree.paths(following: link).isEmpty {
+            notes.append(
+                tree.leadsOutside(link)
+                    ? "\(link) is a link that is absolute or leads out of the repository, so no sandbox gets it"
+                    : "\(link) is a link to something that is missing or that git ignores, so it leads nowhere in a sandbox"
+            )
+        }
+        // The variables of an inventory that git ignores are in its copy.
+        let copied =
+            manifest.production.inventory.map { InventorySource($0, in: tree.folder).files(in: tree) } ?? []
+        let variables = try tree.ignored(matching: ["*group_vars/*", "*host_vars/*"]).filter { path in
+            !copied.contains(path) && !path.contains(/(^|\/)(\.|ansible_collections\/|roles\/)/)
+        }
+        if !variables.isEmpty {
+            notes.append(
+                "git ignores \(variables.inWords), so no sandbox has those variables; give stand-ins under `vars`"
+            )
+        }
+    }
+
+    /// What only shows once Ansible has read an inventory: an address that a program prints, a host without a machine.
+    private static func problems(of path: String, in yaml: String, _ profile: ManifestProfile) throws
+        -> [String]
+    {
+        if let found = try profile.production().finding(in: yaml) {
+            return ["\(path): \(found.token) is an address of prod (\(found.address))"]
+        }
+        let machines = profile.plan.hosts
+        return try ProductionInventory(yaml: yaml).hosts.filter { host in
+            host.address.map { !machines.values.contains($0) }
+                ?? ([host.machine] + host.aliases).allSatisfy { machines[$0] == nil }
+        }.map { "\(path): \($0.address ?? $0.machine) is none of the manifest's machines" }
+    }
+}

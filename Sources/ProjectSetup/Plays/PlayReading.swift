@@ -1,0 +1,77 @@
+/// What `read_plays.py` has found in some playbooks. A value that only a run can tell still holds its `{{ template }}`.
+struct PlayReading: Decodable {
+    /// The major and minor version of the Python that has read them.
+    let python: [Int]
+    /// The version of ansible-core, likewise.
+    let ansible: String
+    let playbooks: [Playbook]
+
+    /// One playbook, with all that it imports and includes.
+    struct Playbook: Decodable {
+        let path: String
+        let plays: [Play]
+        let imports: [String]
+        /// The users as whom its plays log in.
+        let users: [String]
+        let tasks: [PlayTask]
+        let obstacles: [Obstacle]
+    }
+
+    struct Play: Decodable {
+        let file: String
+        /// Its pattern of hosts, and whether that can match one.
+        let hosts: String
+        let hasHosts: Bool
+        /// Whether one of these is not the operator's own computer.
+        let isRemote: Bool
+    }
+
+    /// A file that could not be read.
+    struct Obstacle: Decodable {
+        enum Kind: String, Decodable {
+            /// What is missing; a source is what a task copies or fills in.
+            case playbook, role, tasks, variables, source
+            /// It is no YAML, and `name` says why.
+            case broken
+        }
+
+        let file: String
+        let line: Int
+        let kind: Kind
+        let name: String
+        /// Where Ansible would look for it; empty if only a run can tell its name.
+        let candidates: [String]
+        /// Whether a run needs it under any condition.
+        let isCertain: Bool
+
+        var place: String { "\(file):\(line)" }
+    }
+}
+
+/// A task, with what it does for all hosts and items together.
+struct PlayTask: Decodable {
+    let file: String
+    let line: Int
+    /// Its name: filled in, as it is written, and after its role's; empty if it has none.
+    let names: [String]
+    /// Its module as it is written, and whether ansible-core or the repository has that.
+    let module: String
+    let isAtHand: Bool
+    /// Whether it may run on a machine with Debian.
+    let runs: Bool
+    /// The values of its arguments where it does; free text is under `_`.
+    let arguments: [String: [String]]
+
+    var place: String { "\(file):\(line)" }
+    var shortModule: String { Self.short(module) }
+
+    /// The values of an argument that has several spellings.
+    subscript(keys: String...) -> [String] { keys.flatMap { arguments[$0] ?? [] } }
+
+    /// Whether an entry of `ansible.leaveOut` means it; the callback `leave_out` decides in the same way.
+    func isMeant(by entry: String) -> Bool {
+        names.contains(entry) || [module, shortModule].contains(entry) || Self.short(entry) == module
+    }
+
+    private static func short(_ module: String) -> String { String(module.split(separator: ".").last ?? "") }
+}

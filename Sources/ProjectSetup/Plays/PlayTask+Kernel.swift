@@ -1,0 +1,57 @@
+extension PlayTask {
+    /// What it does that only a kernel of the machine's own can do, such as "load the module overlay".
+    var kernelWork: String? {
+        guard runs else { return nil }
+        switch shortModule {
+        case "sysctl":
+            return self["name", "key"].first(where: Self.isKernelSetting).map { "set \($0)" }
+        case "modprobe":
+            return "load or unload the module \(self["name"].joined(separator: ", "))"
+        case "filesystem", "parted", "lvg", "lvol", "luks_device", "open_iscsi", "zfs", "zpool",
+            "btrfs_subvolume":
+            return "use block devices"
+        case "mount":
+            // The other states only edit /etc/fstab, or find nothing to unmount.
+            let mounts = self["state"].contains { ["mounted", "remounted", "ephemeral"].contains($0) }
+            let kinds = self["fstype"].filter { !["none", "tmpfs"].contains($0) }
+            return mounts ? kinds.first.map { "mount \($0)" } : nil
+        case "service", "systemd", "systemd_service":
+            guard self["state"].contains(where: { $0.hasSuffix("started") }) else { return nil }
+            return self["name", "unit", "service"]
+                .first {
+                    $0.wholeMatch(of: /(chronyd?|ntpd?|ntpsec|openntpd|systemd-timesyncd)(\.service)?/) != nil
+                }
+                .map { "set the clock, as \($0) does" }
+        case "command", "shell", "raw":
+            let lines = self["_", "cmd"] + [self["argv"].joined(separator: " ")]
+            return lines.flatMap { $0.split { ";|&\n".contains($0) } }.lazy.compactMap(Self.kernelWork).first
+        default:
+            return nil
+        }
+    }
+
+    private static func kernelWork(of command: Substring) -> String? {
+        let words = command.split(whereSeparator: \.isWhitespace).drop {
+            ["sudo", "then", "do"].contains($0)
+        }
+        guard let program = words.first?.split(separator: "/").last else { return nil }
+        switch program.prefix(while: { $0 != "." }) {
+        case "modprobe", "insmod", "rmmod": return "load or unload modules, as \(program) does"
+        case "swapon", "swapoff": return "turn swap on or off"
+        case "mkfs", "parted", "sfdisk", "sgdisk", "losetup", "wipefs", "pvcreate", "vgcreate", "lvcreate",
+            "cryptsetup", "mdadm", "iscsiadm", "zpool":
+            return "use block devices, as \(program) does"
+        case "hwclock", "ntpdate": return "set the clock"
+        case "timedatectl":
+            return words.contains { ["set-time", "set-ntp"].contains($0) } ? "set the clock" : nil
+        case "sysctl":
+            return words.first { $0.contains("=") && isKernelSetting(String($0)) }.map { "set \($0)" }
+        default: return nil
+        }
+    }
+
+    /// A container has its own network, names and IPC; `net.bridge` comes with a module.
+    private static func isKernelSetting(_ name: String) -> Bool {
+        name.contains(/^(vm\.|fs\.(?!mqueue)|net\.bridge\.|kernel\.(?!shm|msg|sem|hostname|domainname))/)
+    }
+}

@@ -1,0 +1,82 @@
+/// The playbooks that build the lab, told from what they do and then from their names.
+struct PlaybookChoice {
+    /// In their order; empty if that cannot be told.
+    private(set) var chosen: [String] = []
+    /// Why these.
+    private(set) var reason = ""
+    /// The others that can be run by themselves, the likeliest first, each with what speaks against it.
+    private(set) var others: [String] = []
+
+    /// The choice of somebody who knows.
+    init(named: [String]) { (chosen, reason) = (named, "--playbook") }
+
+    /// No choice, among playbooks whose tasks are not known.
+    init(unread: [String]) { others = unread }
+
+    init(among playbooks: [PlayReading.Playbook]) {
+        // What a playbook imports is a part of it, unless that playbook also makes the servers.
+        let imported = Set(playbooks.filter { !Self.makesServers($0) }.flatMap(\.imports))
+        let whole = playbooks.filter { !imported.contains($0.path) }
+        let candidates = whole.filter { Self.objection(to: $0) == nil }.map(\.path)
+        // A step of a numbered row may well run on localhost alone, as one that installs charts does.
+        let numbered = whole.filter {
+            Self.isNumbered($0.path) && !Self.makesServers($0) && !Self.isChore($0.path)
+        }
+        .map(\.path)
+        let row = numbered.filter { $0.parent == numbered[0].parent }
+        let mains = candidates.compactMap { path in
+            Self.mainRank(path).map { (path: path, rank: (path.depth, $0)) }
+        }
+        let best = mains.filter { main in mains.allSatisfy { main.rank <= $0.rank } }
+
+        if best.count == 1, best[0].path.depth <= row.first?.depth ?? .max {
+            (chosen, reason) = ([best[0].path], "by its name")
+        } else if row.count > 1, row.contains(where: candidates.contains) {
+            chosen = row.sorted {
+                (Int($0.fileName.prefix(while: \.isNumber)) ?? 0, $0) < (
+                    Int($1.fileName.prefix(while: \.isNumber)) ?? 0, $1
+                )
+            }
+            reason = "by their numbers"
+        }
+        if candidates.count == 1, chosen.count <= 1 {
+            (chosen, reason) = (candidates, "the only one that sets up the hosts")
+        }
+        others = (candidates.filter { !chosen.contains($0) })
+        others += whole.filter { !chosen.contains($0.path) }.compactMap { playbook in
+            Self.objection(to: playbook).map { "\(playbook.path) (\($0))" }
+        }
+    }
+
+    private static func objection(to playbook: PlayReading.Playbook) -> String? {
+        if makesServers(playbook) { return "seems to make the servers" }
+        if !playbook.plays.contains(where: \.hasHosts) { return "matches no host" }
+        if !playbook.plays.contains(where: \.isRemote) { return "runs on localhost only" }
+        return isChore(playbook.path) ? "seems to be for a lab that is built" : nil
+    }
+
+    /// Whether it calls a cloud, or does something on localhost before it hands over to the playbook for the hosts.
+    private static func makesServers(_ playbook: PlayReading.Playbook) -> Bool {
+        let cloud =
+            /^(ec2(_instance)?|digital_ocean(_droplet)?|droplet|hcloud_server|server|os_server|linode(_v4)?|gce|gcp_compute_instance|azure_rm_virtualmachine|proxmox(_kvm)?|vmware_guest|terraform)$/
+        if playbook.tasks.contains(where: { $0.shortModule.contains(cloud) }) { return true }
+        let own = playbook.plays.filter { $0.file == playbook.path }
+        return playbook.plays.first?.file == playbook.path && !own.contains(where: \.isRemote)
+            && own.contains(where: \.hasHosts) && !playbook.imports.isEmpty && mainRank(playbook.path) == nil
+            && !isNumbered(playbook.path)
+    }
+
+    private static func isChore(_ path: String) -> Bool {
+        path.fileName.contains(
+            /(^|[_-])(reset|destroy|teardown|uninstall|remove|clean(up)?|reboot|shutdown|upgrade|rollback|restore|ping|test|verify)[._-]/
+        )
+    }
+
+    private static func isNumbered(_ path: String) -> Bool { path.fileName.first?.isNumber == true }
+
+    private static func mainRank(_ path: String) -> Int? {
+        ["site", "main", "playbook", "run"].firstIndex {
+            ["\($0).yml", "\($0).yaml"].contains(path.fileName)
+        }
+    }
+}
