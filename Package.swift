@@ -90,9 +90,9 @@ let package = Package(
         module("Machines", ["Boundary", crypto, subprocess]),
         .target(
             name: "ContainerProvider", dependencies: ["Boundary", "Machines"],
-            resources: ["machine.py", "enter.py", "archive.py", "image.sh", "customize.sh"].map {
-                .embedInCode("Scripts/\($0)")
-            },
+            resources: [
+                "machine.py", "enter.py", "archive.py", "image.sh", "customize.sh", "server.sh", "offers.sh",
+            ].map { .embedInCode("Scripts/\($0)") },
             swiftSettings: strict),
         .target(
             name: "QEMUProvider", dependencies: ["Boundary", "Machines", "ContainerProvider", nio, nioPosix],
@@ -104,7 +104,9 @@ let package = Package(
             name: "DrillComponents", dependencies: engineParts + ["DrillEngine", subprocess],
             resources: [.embedInCode("Tools/install.py"), .embedInCode("Services/services.py")],
             swiftSettings: strict),
-        module("ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams]),
+        .target(
+            name: "ProjectSetup", dependencies: engineParts + ["DrillEngine", "DrillComponents", yams],
+            resources: [.embedInCode("Plays/read_plays.py")], swiftSettings: strict),
         module(
             "DrillKit",
             engineParts + ["DrillEngine", "DrillComponents", "ContainerProvider", "QEMUProvider", subprocess]),
@@ -123,7 +125,7 @@ let package = Package(
             dependencies: [
                 "Runbooks", "Evidence", "Gate", "Ledger", "Report", "Boundary", "Machines", "Operator",
                 "DrillKit", "DrillComponents", "GameDay", "ProjectSetup", "keyless", argumentParser,
-                subprocess, system,
+                "ContainerProvider", subprocess, system,
             ],
             swiftSettings: strict),
         .testTarget(

@@ -31,7 +31,7 @@ enum OperatorHome {
         let copy = "\(testbed.sandbox.folder)/edited"
         defer { try? FileManager.default.removeItem(atPath: copy) }
         try WorkingTree(of: manifest.files.folder).keeping(files).copy(
-            to: copy, replacing: manifest.replacedAddresses)
+            to: copy, replacing: manifest.addressesInFiles)
         let script = #"cd ~/lab; xargs -0 -r rm -rf --; cp -a /edited/. ."#
         try await testbed.with { $0.mounts.append(Mount(source: copy, target: "/edited")) }
             .output(of: ["sh", "-ec", script], input: files.joined(separator: "\0"), timeout: .seconds(120))

@@ -18,7 +18,7 @@ image:
   debian: bookworm
   user: pi
   disk: 16GiB
-  packages: [cryptsetup-bin, curl, dmsetup, e2fsprogs, iptables, kmod, nfs-common, open-iscsi]
+  packages: [cryptsetup-bin, dmsetup, e2fsprogs, nfs-common, open-iscsi]
 
 tools:
   - conda: kubernetes-client=1.34.3
