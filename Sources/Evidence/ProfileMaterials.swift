@@ -51,8 +51,16 @@ public struct ProfileMaterials: Sendable, Equatable {
     ///
     /// - Parameter paths: These files, relative to the project's top folder.
     public func digests(of paths: [String], in project: String) throws -> Digests {
-        Digests(
-            plays: try SourceDigest.of(paths.filter(contains), in: project),
+        try digests(of: paths, links: [:], in: project)
+    }
+
+    /// The same, given the targets of the profile's symbolic links by their paths.
+    package func digests(of paths: [String], links: [String: String], in project: String) throws -> Digests {
+        let markdown = markdownInputs(among: paths, links: links) { path in
+            (try? SourceDigest.content(path, in: project)).map { String(decoding: $0, as: UTF8.self) }
+        }
+        return Digests(
+            plays: try SourceDigest.of(paths.filter(contains) + markdown, in: project),
             parity: SourceDigest.of(content: try SourceDigest.content("\(folder)/parity.yml", in: project)))
     }
 
@@ -83,7 +91,7 @@ public struct ProfileMaterials: Sendable, Equatable {
         func isBelow(_ root: String) -> Bool { path == root || path.hasPrefix(root + "/") }
         guard !path.split(separator: "/").contains("__pycache__") else { return false }
         if let root {
-            // Markdown is for people, but for the runbook, of which each section has a digest of its own.
+            // Markdown is for people, but for the runbook, whose sections have digests, and for `markdownInputs`.
             return (root.isEmpty || isBelow(root)) && !path.hasSuffix(".md") && !isBelow(".gate")
                 && !isBelow("evidence") && path != "\(folder)/parity.yml"
         }

@@ -54,6 +54,8 @@ struct BindingTests {
             ("echo words >README.md", false), ("echo '# more' >>site.yml", true),
             ("ln -sf hosts.ini link.yml", true),
             ("chmod +x site.yml", true),
+            ("echo more >>docs/RECOVERY.md", false), ("ln -s README.md motd", true),
+            ("echo more >>README.md", true),
         ] {
             try repository.shell(edit)
             let after = try materials()

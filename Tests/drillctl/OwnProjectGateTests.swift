@@ -13,11 +13,15 @@ import Testing
             $0["docs/scripts/start.sh"] = "systemctl start redis-server\n"
             $0["docs/scripts/steps.md"] = "start\n"
             $0["docs/motd"] = "Welcome\n"
-            $0["docs/notes.md"] = "Words.\n"
+            for name in ["notes", "page", "templates/mail"] { $0["docs/\(name).md"] = "Words.\n" }
+            $0["group_vars/all.yml"]? += "page: docs/page.md  # Unlike docs/notes.md.\n"
         }
     }
 
-    @Test(arguments: ["docs/scripts/start.sh", "docs/scripts/steps.md", "docs/motd"])
+    @Test(arguments: [
+        "docs/scripts/start.sh", "docs/scripts/steps.md", "docs/motd", "docs/page.md",
+        "docs/templates/mail.md",
+    ])
     func `a file that verdicts are bound to is not harmless`(path: String) async throws {
         let shop = try Self.shopWithScripts()
         try shop.drill()

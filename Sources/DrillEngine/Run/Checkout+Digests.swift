@@ -1,5 +1,6 @@
 package import DrillManifest
 package import Evidence
+import Foundation
 import Runbooks
 
 extension Checkout {
@@ -10,8 +11,11 @@ extension Checkout {
             let materials = ProfileMaterials(named: profile.name, coversRepository: folder == path)
             // The gate compares links and submodules by git's ids.
             let tree = try WorkingTree(of: folder)
-            let files = tree.paths.filter { !tree.isLink($0) && !tree.ofSubmodules.contains($0) }
-            digests = try materials.digests(of: files.map(materials.path), in: path)
+            let own = tree.paths.filter { !tree.ofSubmodules.contains($0) }.map(materials.path)
+            let links: [String: String] = own.reduce(into: [:]) {
+                $0[$1] = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/\($1)")
+            }
+            digests = try materials.digests(of: own.filter { links[$0] == nil }, links: links, in: path)
         } else {
             digests = try ProfileMaterials.digests(ofProfile: relativePath(of: profile.folder), in: path)
         }

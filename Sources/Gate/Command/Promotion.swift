@@ -73,12 +73,16 @@ struct Promotion {
     private static func law(in repository: Repository, at commit: String) throws(GateError) -> Law {
         do throws(GateError) {
             let paths = try repository.regularFiles(at: commit).map(\.path)
-            return try Law(among: paths) { path throws(GateError) in
+            var law = try Law(among: paths) { path throws(GateError) in
                 guard let text = try repository.text(path, at: commit) else {
                     throw GateError("there is no \(path)")
                 }
                 return text
             }
+            for profile in law.profiles.values {
+                law.markdownInputs.formUnion(try repository.markdownInputs(of: profile.materials, at: commit))
+            }
+            return law
         } catch {
             throw GateError(
                 "at \(commit.prefix(12)), \(error.description) (the gate cannot decide without this file: docs/gate.md)"

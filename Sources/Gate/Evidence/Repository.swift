@@ -40,6 +40,20 @@ struct Repository {
         return listing.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
     }
 
+    /// The paths of the files that contain a text at a commit.
+    func paths(at commit: String, containing text: String) throws(GateError) -> Set<String> {
+        let options = [
+            "--files-with-matches", "--fixed-strings", "--no-color", "--no-recurse-submodules", "-z",
+        ]
+        let listing = try Self.git(
+            ["-C", path, "grep"] + options + ["-e", text, commit, "--"], in: path, succeeding: [0, 1])
+        // COMMIT:PATH
+        return Set(
+            listing.split(separator: 0).map {
+                String(decoding: $0.dropFirst(commit.utf8.count + 1), as: UTF8.self)
+            })
+    }
+
     /// What differs between two commits.
     ///
     /// Whatever git's settings are, a rename counts as a deletion and an addition, so that the diff has the whole file.
@@ -65,7 +79,9 @@ struct Repository {
         try Self.git(["-C", path] + arguments, in: path)
     }
 
-    private static func git(_ arguments: [String], in folder: String) throws(GateError) -> Data {
+    private static func git(_ arguments: [String], in folder: String, succeeding statuses: [Int32] = [0])
+        throws(GateError) -> Data
+    {
         let process = Process()
         process.executableURL = URL(filePath: "/usr/bin/env")
         process.arguments = ["git", "-c", "core.quotePath=true"] + arguments
@@ -87,7 +103,7 @@ struct Repository {
         let data = output.fileHandleForReading.readDataToEndOfFile()
         let said = String(decoding: errors.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
         process.waitUntilExit()
-        guard process.terminationStatus == 0 else {
+        guard process.terminationReason == .exit, statuses.contains(process.terminationStatus) else {
             let words =
                 said.split(separator: "\n").first.map(String.init) ?? "status \(process.terminationStatus)"
             throw GateError(

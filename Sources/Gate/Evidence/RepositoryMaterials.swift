@@ -28,9 +28,11 @@ extension Repository {
     /// A user's own repository does not hold the harness, so there this program's version stands for it.
     func subjects(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let profile = self.profile(name, at: commit)
+        let markdown = try markdownInputs(of: profile, at: commit)
+        let plays = try digests(at: commit) { profile.contains($0) || markdown.contains($0) }
         let parity = try contents("\(profile.folder)/parity.yml", at: commit)
         var subjects: [Material: String] = [
-            .plays: profile.digest(of: try digests(at: commit, where: profile.contains)),
+            .plays: profile.digest(of: plays),
             .parity: parity.map { SourceDigest.of(content: $0) } ?? "none",
         ]
         if profile.isUsers { subjects[.harness] = PackageVersion.digest }
@@ -42,6 +44,19 @@ extension Repository {
             subjects[.runbookFiles] = SourceDigest.of(Dictionary(uniqueKeysWithValues: beside))
         }
         return subjects
+    }
+
+    /// The Markdown files that a profile's lab may read.
+    func markdownInputs(of profile: ProfileMaterials, at commit: String) throws(GateError) -> Set<String> {
+        guard profile.isUsers else { return [] }
+        var links: [String: String] = [:]
+        for link in try files(at: commit) where link.mode == "120000" {
+            links[link.path] = String(decoding: try git("cat-file", "blob", link.id), as: UTF8.self)
+        }
+        let worthReading = try paths(at: commit, containing: ".md")
+        return profile.markdownInputs(among: try regularFiles(at: commit).map(\.path), links: links) {
+            worthReading.contains($0) ? try? text($0, at: commit) : nil
+        }
     }
 
     /// The regular files of a commit; drills digest no others.

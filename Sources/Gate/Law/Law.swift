@@ -26,6 +26,8 @@ struct Law: Sendable {
     let standIns: [String: StandIns]
     /// The map's profiles.
     let profiles: [String: ProfileOutline]
+    /// The Markdown files that their labs may read, which takes a search of the whole revision to find.
+    var markdownInputs: Set<String> = []
 
     /// Those whose verdicts are bound to their whole folder and to the Ansible collection.
     var manifestProfiles: Set<String> { Set(profiles.filter(\.value.materials.coversWholeFolder).keys) }
@@ -62,7 +64,9 @@ struct Law: Sendable {
     }
 
     /// Whether an edit of a file can outdate a verdict; no rule makes such a file harmless.
-    func bindsVerdicts(to path: String) -> Bool { profiles.values.contains { $0.isBound(to: path) } }
+    func bindsVerdicts(to path: String) -> Bool {
+        markdownInputs.contains(path) || profiles.values.contains { $0.isBound(to: path) }
+    }
 
     /// Whether a file takes part in judging changes; a person approves its own changes, whatever the rules say.
     func judgesChanges(_ path: String) -> Bool {
