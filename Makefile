@@ -108,7 +108,7 @@ report-check: build ## install Chromium if it is missing, and look at a report i
 lint: ## find what is wrong without running anything
 	@Scripts/lint.sh
 
-api-check: setup ## compare the public API with the first release's; takes as long as two builds
+api-check: setup ## compare the public API with each release's; takes as long as three builds
 	@Scripts/api-check.sh
 
 fmt: ## format the Swift code
