@@ -21,7 +21,9 @@ extension WorkingTree {
         return done.joined(separator: "/")
     }
 
-    /// Whether a path leads out of the tree through a link. No sandbox gets such a link.
+    /// Whether a path leads out of the tree through a link.
+    ///
+    /// No sandbox gets such a link.
     package func leadsOutside(_ path: String) -> Bool { Self.resolve(path, in: folder) == nil }
 
     /// The files that can be read at or below a path, also through links that stay inside, each by its own path.

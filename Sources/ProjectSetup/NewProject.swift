@@ -185,9 +185,7 @@ package struct NewProject: Sendable {
     /// Writes a profile's files, and those of the project that are not there yet.
     private func write(
         _ own: [(String, String)], map: String, runbook: String, adding known: Result = Result()
-    )
-        throws -> Result
-    {
+    ) throws -> Result {
         let schema = HostFiles.text("\(Installation.folder)/docs/profile.schema.json")
         let files =
             own + (schema.map { [("\(folder)/profile.schema.json", $0)] } ?? []) + [

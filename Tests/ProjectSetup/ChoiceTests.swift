@@ -100,7 +100,7 @@ struct ChoiceTests {
         #expect(
             result.choices.contains(
                 "  or, with --playbook: old.yml (matches no host), provision.yml (seems to make the servers), "
-                    + "reset.yml (seems to be for a lab that is built)"), "\(result.choices)")
+                    + "reset.yml (seems to be maintenance)"), "\(result.choices)")
     }
 
     @Test func numberedPlaybooksRunInTheirOrderAndFilesAboveThemAreFound() async throws {
@@ -140,7 +140,8 @@ struct ChoiceTests {
         func choice(python: Int, host: String, module: String = "apt", declared: String = "") -> AnsibleChoice
         {
             let task = PlayTask(
-                file: "", line: 1, names: [], module: module, isAtHand: !module.contains("."), runs: true,
+                file: "", line: 1, names: [], module: module, isAtHand: !module.contains("."),
+                isInstalled: true, runs: true,
                 arguments: [:])
             return AnsibleChoice(
                 for: [task], readBy: PlayReading(python: [3, python], ansible: host, playbooks: []),

@@ -75,13 +75,14 @@ struct PlayCheckTests {
         var check = try await repository.check()
         #expect(check.problems == [] && check.unread.first?.contains("the role 'acme.nginx'") == true)
 
-        let includes = ["{{ ansible_hostname }}.yml", "broken.yml", "absent.yml"]
+        let includes = ["{{ ansible_hostname }}.yml", "broken.yml", "absent.yml", "typo.yml"]
         try repository.write(
             "- hosts: all\n  tasks:\n" + includes.map { "    - include_tasks: '\($0)'\n" }.joined(),
             to: "site.yml")
         try repository.write("- debug: {\n", to: "broken.yml")
+        try repository.write("- debgu:\n", to: "typo.yml")
         check = try await repository.check()
-        #expect(check.unread.map { $0.prefix(11) } == ["site.yml:3:"])
+        #expect(check.unread.map { $0.prefix(11) } == ["site.yml:3:", "typo.yml:1:"])
         #expect(check.problems.map { $0.prefix { $0 != " " } } == ["broken.yml:2:", "site.yml:5:"])
     }
 

@@ -13,7 +13,9 @@ package struct AnsibleConfiguration: Sendable {
         text = WorkingTree.resolve(self.path, in: folder).flatMap { HostFiles.text("\(folder)/\($0)") }
     }
 
-    /// The value of a setting, in whichever section. As for Ansible, capitals in its name do not matter.
+    /// The value of a setting, in whichever section.
+    ///
+    /// As for Ansible, capitals in its name do not matter.
     package subscript(key: String) -> String? {
         (text ?? "").split(whereSeparator: \.isNewline).filter { $0.lowercased().hasPrefix(key) }
             .compactMap { $0.wholeMatch(of: /(\w+)\s*[=:]\s*(.*?)(?:\s+;.*)?\s*/) }

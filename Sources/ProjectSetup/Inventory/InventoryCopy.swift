@@ -28,7 +28,9 @@ struct InventoryCopy {
         }
     }
 
-    /// The sandbox's file, and what the user has to know about it. ``SandboxInventory`` explains the parameters.
+    /// The sandbox's file, and what the user has to know about it.
+    ///
+    /// ``SandboxInventory`` explains the parameters.
     func rewritten(machines: [String], users: [String], networks: [String], spares: [String: String]) throws
         -> (text: String, notes: [String])
     {
@@ -37,7 +39,8 @@ struct InventoryCopy {
         let inventory = try SandboxInventory(
             production, machines: machines, users: users, networks: networks, spares: spares,
             groupVariables: groupVariables)
-        var notes = files.filter { tree.isEncrypted($0) || $0.contains(".sops.") }.map {
+        let ofSOPS = files.filter { $0.contains(".sops.") }
+        var notes = ((files + tree.paths).filter(tree.isEncrypted) + ofSOPS).distinct.map {
             "\($0) is encrypted, so a sandbox has none of its variables: give stand-ins under `vars`"
         }
         if tree.paths(following: path).isEmpty {

@@ -45,9 +45,10 @@ package struct PlayCheck {
             var playbooks: [PlayReading.Playbook] = []
             let finished = profile.playbookArguments.filter { $0.last?.hasPrefix("TODO:") == false }
             for arguments in finished { playbooks += try await read(arguments, with: isolated) }
-            try checkTasks(
-                of: playbooks, areAll: unread.isEmpty && playbooks.count == profile.playbookArguments.count,
-                onVMs: profile.plan.playsNeedVMs)
+            let areAll =
+                playbooks.count == profile.playbookArguments.count
+                && !playbooks.flatMap(\.obstacles).contains(where: \.hidesTasks)
+            try checkTasks(of: playbooks, areAll: areAll, onVMs: profile.plan.playsNeedVMs)
         }
         (problems, unread, notes) = (problems.distinct, unread.distinct, notes.distinct)
     }
@@ -56,27 +57,36 @@ package struct PlayCheck {
     private mutating func read(_ arguments: [String], with ansible: IsolatedAnsible) async throws
         -> [PlayReading.Playbook]
     {
-        let (path, before) = (arguments.last ?? "", problems.count + unread.count)
+        let path = arguments.last ?? ""
+        var (isBroken, isReadToItsEnd) = (false, false)
         do {
             _ = try await ansible.output(
                 of: ["ansible-playbook", "--syntax-check"] + arguments, or: "Ansible cannot read \(path)")
+            isReadToItsEnd = true
         } catch let error as DrillError {
             if let missing = awaited(in: error.lastSeen ?? "") {
                 unread.append(
                     "\(path) was not read to its end: it needs \(missing), which the first run may install")
             } else {
                 problems.append("\(error)")
+                isBroken = true
             }
         }
-        let hasSpoken = problems.count + unread.count > before
         do {
             let playbooks = try await ansible.plays(arguments).playbooks
-            for obstacle in playbooks.flatMap(\.obstacles) where !noteIfIgnored(obstacle) && !hasSpoken {
+            // Of a broken playbook, Ansible has named the obstacle already.
+            for obstacle in playbooks.flatMap(\.obstacles) where !noteIfIgnored(obstacle) && !isBroken {
                 note(obstacle)
+            }
+            // Ansible's own check does not look into the files of `include_tasks`.
+            if isReadToItsEnd,
+                let task = playbooks.flatMap(\.tasks).first(where: { $0.runs && !$0.isInstalled })
+            {
+                unread.append("\(task.place): the module \(task.module) is misspelled, or not installed yet")
             }
             return playbooks
         } catch let error as DrillError {
-            if !hasSpoken { unread.append("\(path): \(error)") }
+            if !isBroken { unread.append("\(path): \(error)") }
             return []
         }
     }
@@ -112,21 +122,20 @@ package struct PlayCheck {
 
     private mutating func note(_ obstacle: PlayReading.Obstacle) {
         let (place, name) = (obstacle.place, obstacle.name)
-        let holdsTasks = [.playbook, .role, .tasks].contains(obstacle.kind)
         if obstacle.kind == .broken {
             problems.append("\(place): this is no YAML: \(name)")
         } else if obstacle.kind == .source || isWrittenByAStep(name) {
             return
         } else if obstacle.candidates.isEmpty {
-            if holdsTasks {
+            if obstacle.hidesTasks {
                 unread.append("\(place): \(name) was not read, since only a run can tell its name")
             }
-        } else if obstacle.kind == .role, lacks.requirements {
-            unread.append("\(place): the role \(name) was not read, since the first run installs it")
+        } else if [.role, .playbook].contains(obstacle.kind), lacks.requirements {
+            unread.append("\(place): \(name) was not read, since only the first run may install it")
         } else if obstacle.isCertain, !name.hasPrefix("/"), !name.hasPrefix("~") {
             problems.append(
                 "\(place): there is no \(name); add it, or write it with a `run` step before the plays")
-        } else if holdsTasks {
+        } else if obstacle.hidesTasks {
             unread.append("\(place): \(name) was not read, since it is not there")
         }
     }

@@ -1,4 +1,6 @@
-/// What `read_plays.py` has found in some playbooks. A value that only a run can tell still holds its `{{ template }}`.
+/// What `read_plays.py` has found in some playbooks.
+///
+/// A value that only a run can tell still holds its `{{ template }}`.
 struct PlayReading: Decodable {
     /// The major and minor version of the Python that has read them.
     let python: [Int]
@@ -45,6 +47,7 @@ struct PlayReading: Decodable {
         let isCertain: Bool
 
         var place: String { "\(file):\(line)" }
+        var hidesTasks: Bool { kind != .variables && kind != .source }
     }
 }
 
@@ -57,6 +60,8 @@ struct PlayTask: Decodable {
     /// Its module as it is written, and whether ansible-core or the repository has that.
     let module: String
     let isAtHand: Bool
+    /// Whether the Ansible that has read it has that module from anywhere.
+    let isInstalled: Bool
     /// Whether it may run on a machine with Debian.
     let runs: Bool
     /// The values of its arguments where it does; free text is under `_`.

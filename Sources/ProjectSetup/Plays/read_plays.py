@@ -194,6 +194,19 @@ def is_at_hand(module: str) -> bool:
     return name == "include" or core.exists() or any(any(found) for found in own)
 
 
+@functools.cache
+def is_installed(module: str, beside: Path) -> bool:
+    """Whether a module is at hand, or its collection is installed."""
+    if is_at_hand(module):
+        return True
+    if "." in module and not module.startswith(("ansible.builtin.", "ansible.legacy.")):
+        return collection_folder(module.rpartition(".")[0], beside) is not None
+    try:
+        return bool(ansible.plugins.loader.module_loader.find_plugin_with_context(module).resolved)
+    except Exception:  # One that was removed, or that moved to a collection which is missing.
+        return False
+
+
 @dataclass(frozen=True)
 class Scope:
     """What a task inherits, for one host, from the play, roles, includes and blocks around it."""
@@ -446,6 +459,7 @@ class Reader:
         """Merges what a task does for one host and item with what it does for the others."""
         place = task.place
         blank = {"module": module, "isAtHand": is_at_hand(module), "names": [], "runs": False, "arguments": {}}
+        blank["isInstalled"] = "collections" in scope.play or is_installed(module, scope.playbook.parent)
         record = self.tasks.setdefault((place["file"], place["line"]), place | blank)
         if name := task.get("name"):
             names = [str(attempt(name, scope.variables)), str(name)]

@@ -7,7 +7,9 @@ struct AnsibleChoice {
     /// What else pip installs.
     private(set) var pip: [String] = []
 
-    /// The newest release for each minor version of Python 3. It is a table because `init` contacts no host.
+    /// The newest release for each minor version of Python 3.
+    ///
+    /// It is a table because `init` contacts no host.
     private static let newest = [9: "2.15.13", 10: "2.17.14", 11: "2.19.15", 12: "2.21.6", 13: "2.22.0"]
     /// The last one that has `include`, and the last Python that runs it.
     private static let lastWithInclude = (version: "2.15.13", python: 11)

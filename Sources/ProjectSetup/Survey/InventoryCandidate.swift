@@ -2,7 +2,9 @@ import DrillComponents
 import DrillManifest
 import Foundation
 
-/// A file or folder that may be production's inventory. The likelier one is the lesser.
+/// A file or folder that may be production's inventory.
+///
+/// The likelier one is the lesser.
 struct InventoryCandidate: Comparable {
     enum Kind: Comparable {
         case written

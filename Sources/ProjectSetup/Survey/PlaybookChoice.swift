@@ -18,12 +18,7 @@ struct PlaybookChoice {
         let imported = Set(playbooks.filter { !Self.makesServers($0) }.flatMap(\.imports))
         let whole = playbooks.filter { !imported.contains($0.path) }
         let candidates = whole.filter { Self.objection(to: $0) == nil }.map(\.path)
-        // A step of a numbered row may well run on localhost alone, as one that installs charts does.
-        let numbered = whole.filter {
-            Self.isNumbered($0.path) && !Self.makesServers($0) && !Self.isChore($0.path)
-        }
-        .map(\.path)
-        let row = numbered.filter { $0.parent == numbered[0].parent }
+        let row = Self.numberedRow(among: whole)
         let mains = candidates.compactMap { path in
             Self.mainRank(path).map { (path: path, rank: (path.depth, $0)) }
         }
@@ -32,27 +27,32 @@ struct PlaybookChoice {
         if best.count == 1, best[0].path.depth <= row.first?.depth ?? .max {
             (chosen, reason) = ([best[0].path], "by its name")
         } else if row.count > 1, row.contains(where: candidates.contains) {
-            chosen = row.sorted {
-                (Int($0.fileName.prefix(while: \.isNumber)) ?? 0, $0) < (
-                    Int($1.fileName.prefix(while: \.isNumber)) ?? 0, $1
-                )
-            }
-            reason = "by their numbers"
+            (chosen, reason) = (row, "by their numbers")
         }
         if candidates.count == 1, chosen.count <= 1 {
             (chosen, reason) = (candidates, "the only one that sets up the hosts")
         }
-        others = (candidates.filter { !chosen.contains($0) })
+        others = candidates.filter { !chosen.contains($0) }
         others += whole.filter { !chosen.contains($0.path) }.compactMap { playbook in
             Self.objection(to: playbook).map { "\(playbook.path) (\($0))" }
         }
+    }
+
+    /// The numbered playbooks of one folder, in their order.
+    ///
+    /// One of them may well run on localhost alone.
+    private static func numberedRow(among playbooks: [PlayReading.Playbook]) -> [String] {
+        let steps = playbooks.filter { !makesServers($0) && !isChore($0.path) }.compactMap { playbook in
+            number(of: playbook.path).map { (number: $0, path: playbook.path) }
+        }
+        return steps.filter { $0.path.parent == steps[0].path.parent }.sorted(by: <).map(\.path)
     }
 
     private static func objection(to playbook: PlayReading.Playbook) -> String? {
         if makesServers(playbook) { return "seems to make the servers" }
         if !playbook.plays.contains(where: \.hasHosts) { return "matches no host" }
         if !playbook.plays.contains(where: \.isRemote) { return "runs on localhost only" }
-        return isChore(playbook.path) ? "seems to be for a lab that is built" : nil
+        return isChore(playbook.path) ? "seems to be maintenance" : nil
     }
 
     /// Whether it calls a cloud, or does something on localhost before it hands over to the playbook for the hosts.
@@ -63,7 +63,7 @@ struct PlaybookChoice {
         let own = playbook.plays.filter { $0.file == playbook.path }
         return playbook.plays.first?.file == playbook.path && !own.contains(where: \.isRemote)
             && own.contains(where: \.hasHosts) && !playbook.imports.isEmpty && mainRank(playbook.path) == nil
-            && !isNumbered(playbook.path)
+            && number(of: playbook.path) == nil
     }
 
     private static func isChore(_ path: String) -> Bool {
@@ -72,7 +72,7 @@ struct PlaybookChoice {
         )
     }
 
-    private static func isNumbered(_ path: String) -> Bool { path.fileName.first?.isNumber == true }
+    private static func number(of path: String) -> Int? { Int(path.fileName.prefix(while: \.isNumber)) }
 
     private static func mainRank(_ path: String) -> Int? {
         ["site", "main", "playbook", "run"].firstIndex {

@@ -1,11 +1,11 @@
-import Boundary
-import DrillComponents
 import DrillManifest
 import Foundation
 
 /// What a repository holds, seen from one of its folders, as far as names and texts tell; nothing in it is run.
 struct Survey {
-    /// The files that belong together with one inventory. Each list has the likeliest first.
+    /// The files that belong together with one inventory.
+    ///
+    /// Each list has the likeliest first.
     struct Project {
         let folder: String
         let playbooks: [String]
@@ -26,8 +26,7 @@ struct Survey {
     /// Folders whose files belong to something else than the lab itself.
     private static let aside: Set<Substring> = [
         "roles", "molecule", "tests", "test", "ansible_collections", "node_modules", "site-packages",
-        "drills",
-        "group_vars", "host_vars", "templates", "files",
+        "drills", "group_vars", "host_vars", "templates", "files",
     ]
 
     /// Looks at a tree from the folder `place` in it.
@@ -64,11 +63,12 @@ struct Survey {
         let start = inventory.isInside(place) ? (namedBy ?? inventory).parent : place
         let folder = start.upwards.first { folder in playbooks.contains { $0.isInside(folder) } } ?? start
         let own = playbooks.filter { $0.isInside(folder) }
+        /// The project's own, then those in the folders around it and in their usual subfolders.
         func nearest(_ files: [String]) -> [String] {
             let above = folder.upwards.dropFirst().flatMap { around in
-                files.filter {
-                    ["", "roles", "collections", "docs", "doc"].contains(
-                        String($0.relative(to: around)).parent) && $0.isInside(around)
+                files.filter { file in
+                    let isUsual = ["roles", "collections", "docs", "doc"].contains(file.parent.fileName)
+                    return file.parent == around || (isUsual && file.parent.parent == around)
                 }
             }
             return (files.filter { $0.isInside(folder) } + above).distinct

@@ -24,7 +24,9 @@ struct SurveyedLab {
     private(set) var choices: [String] = []
     private(set) var notes: [String] = []
 
-    /// Finds what is not named. Paths are relative to the repository, and `place` is the current folder.
+    /// Finds what is not named.
+    ///
+    /// Paths are relative to the repository, and `place` is the current folder.
     init(in tree: WorkingTree, from place: String, inventory named: String?, playbooks given: [String])
         async throws
     {
