@@ -54,17 +54,18 @@ struct RemoteShell {
         } else {
             let trap =
                 "__drill_status=$?; case $__drill_status in \(expected)) ;; *) (exit $__drill_status) || "
-                + "\(failure); exit $__drill_status ;; esac"
+                + "{ \(failure); }; exit $__drill_status ;; esac"
             let errexit = step.expectedExits.subtracting([0, 255]).isEmpty ? "e" : ""
             step.prelude += "set -\(errexit)uo pipefail; trap \(trap.shellQuoted) ERR; "
         }
+        step.prelude += StatementWatch.prelude(for: step)
         let startsAtHome = if case .user(_, isLoginShell: true)? = logins.last?.kind { true } else { false }
         // A job would hold the connection open through its output, so that goes through a file.
         let output = startsJobs ? ">>\(state).output 2>&1" : ""
         return """
             \(locating)
             __drill_leave() {
-                set +eu; trap - ERR; umask 077
+                set +eu; trap - ERR DEBUG; umask 077
                 {
                     for __drill_name in $(compgen -v); do
                         case $__drill_name in \(Self.ownVariables)) ;; *) declare -p "$__drill_name" ;; esac
@@ -80,7 +81,7 @@ struct RemoteShell {
             if [ -O \(state) ]; then . \(state) 2>/dev/null; else \(startsAtHome ? "cd" : ":"); fi
             trap __drill_leave EXIT
             . <(printf %s \((step.text + "\n__drill_status=$?\n").shellQuoted)) \(output) \(startsJobs ? "3>&-" : "")
-            \(step.isStrict ? "case $__drill_status in \(expected)) ;; *) exit 0 ;; esac" : "")
+            \(step.isStrict ? "! __drill_asked $__drill_status || exit 0" : "")
             exit $__drill_status
             """
     }
@@ -89,24 +90,6 @@ struct RemoteShell {
     private static let ownVariables =
         "BASH* | COMP_* | EPOCH* | SSH_* | SUDO_* | XDG_* | __drill* | _ | DIRSTACK | EUID | FUNCNAME | GROUPS | HISTCMD | "
         + "LINENO | PIPESTATUS | PPID | PWD | RANDOM | SECONDS | SHELLOPTS | SHLVL | SRANDOM | TERM | UID"
-}
-
-/// The line with which a trap shows a command's exit status among a step's output.
-enum StatusNote {
-    /// The trap's command.
-    static func command(file: String) -> String {
-        "printf '[%s:%s: exit status %s]\\n' \(file.shellQuoted) \"$LINENO\" \"$?\" >&2"
-    }
-
-    /// The runbook's line in the last note of an output.
-    static func lastLine(in output: String) -> Int? {
-        output.suffix(2_000).matches(of: /:(\d+): exit status \d+\]/).last.flatMap { Int($0.1) }
-    }
-
-    /// Whether a line of output is such a note.
-    static func isOne(_ line: Substring) -> Bool {
-        line.hasPrefix("[") && line.wholeMatch(of: /\[.*:\d+: exit status \d+\]/) != nil
-    }
 }
 
 extension String {

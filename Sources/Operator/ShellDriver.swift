@@ -24,15 +24,14 @@ enum ShellDriver {
     /// The file's name in the shell's folder.
     static let name = ".driver"
 
-    /// The last line of each block's file: it prints nothing, even under `set -x`, and a backslash before it does not
-    /// continue into it.
-    static let lastLine = "\n\n{ __drill_come; } 2>/dev/null\n"
+    /// The last line of each block's file; a backslash before it does not continue into it.
+    static let lastLine = "\n\n__drill_come\n"
 
     /// The program; it needs the terminal on descriptor 9.
     static let program = #"""
         exec 15</dev/null 16<> <(:) 17<&0 18>&1 19>&2 20<&9 9<&- </dev/null >/dev/null 2>&1
         __drill_folder=${BASH_SOURCE%/*}
-        __drill_file= __drill_expected= __drill_lenient= __drill_left=()
+        __drill_file= __drill_expected= __drill_lenient= __drill_left=() __drill_debug=:
 
         # Notes an unexpected failure as "status line depth"; line 0 stands for "not in this block".
         __drill_failed() {
@@ -41,7 +40,7 @@ enum ShellDriver {
                 set +e
                 __drill_lenient=yes
                 trap "(( BASH_SUBSHELL != $BASH_SUBSHELL )) ||
-                    { __drill_lenient=; trap - DEBUG; set -e; }" DEBUG
+                    { __drill_lenient=; trap \"\$__drill_debug\" DEBUG; set -e; }; $__drill_debug" DEBUG
             else
                 local i line=0
                 for (( i = ${#BASH_SOURCE[@]} - 1; i > 0; i-- )); do
@@ -65,13 +64,14 @@ enum ShellDriver {
             builtin exit "${1-$status}"
         }
 
-        # The last line of each block: it was come to, with the status of what was before it. Under
-        # errexit, bash lets only a status pass that does not count, such as that of a false `[ ] &&`.
+        # The last line of each block: it was come to, with the status of what was before it. The
+        # "no" of a question, as in a false `[ ] &&`, does not count; `StatementWatch` knows those.
+        __drill_asked() { return 1; }
         __drill_come() {
             local status=$?
             __drill_whole=yes
-            [[ $- != *e* || " $__drill_expected " == *" $status "* ]] || status=0
-            return "$status"
+            if [[ $- == *e* && " $__drill_expected " != *" $status "* ]] && __drill_asked "$status"; then status=0; fi
+            __drill_status=$status
         }
 
         # Fills __drill_left with what else lives in this pid namespace: "pid command line". A dead
@@ -143,11 +143,10 @@ enum ShellDriver {
             for __drill_once in 1; do
                 source "$__drill_file" <&"$__drill_in" >&"$__drill_out" 2>&"$__drill_err" \
                     15<&- 16<&- 17<&- 18>&- 19>&- 20<&-
-                __drill_status=$?
             done
             { set +ex; trap - DEBUG; trap '__drill_failed $? $LINENO' ERR; } 2>/dev/null
             set -uET -o pipefail
-            __drill_lenient=
+            __drill_lenient= __drill_last= __drill_debug=:
             [[ -n $__drill_whole ]] || : >"$__drill_folder/.broken"
             [[ -z $__drill_alone ]] || __drill_sweep
             __drill_mark "$__drill_status"

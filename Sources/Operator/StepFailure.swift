@@ -60,7 +60,8 @@ struct StepFailure: Sendable, Equatable {
                     + "or by a here-document that never ends")
         case .finished(let status):
             guard step.isStrict, status != 0, !step.expectedExits.contains(status) else { return nil }
-            return at(step.lastLine, "the block ended with exit status \(status)\(lastWords)")
+            let noted = StatusNote.all(in: result, file: step.file).last { $0.status == status }
+            return at(noted?.line ?? step.lastLine, "the block ended with exit status \(status)\(lastWords)")
         case .shellEnded:
             return ended(step, result, complaint, lastWords: lastWords, at: at)
         case .deadline(let limit):

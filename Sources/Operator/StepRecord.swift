@@ -26,6 +26,10 @@ public struct StepRecord: Sendable, Equatable {
     public var failedLine: Int?
     /// Why it failed; nil when it succeeded.
     public var reason: String?
+    /// The commands that failed without ending the step, each once.
+    package var failedCommands: [FailedCommand] = []
+    /// Whether the step came to its end and did something: a command exited with 0 or as expected, or a person did it.
+    package var succeeded = false
 }
 
 extension StepRecord {

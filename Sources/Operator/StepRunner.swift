@@ -126,7 +126,11 @@ struct StepRunner {
     mutating func run(
         _ step: Step, turn: HumanTurn?, onEvent: (SectionEvent) -> Void
     ) async -> (StepRecord, SectionOutcome.End) {
-        guard let block = step.block else { return (StepRecord(step), .followed) }
+        guard let block = step.block else {
+            var record = StepRecord(step)
+            record.succeeded = true
+            return (record, .followed)
+        }
         do throws(OperatorError) {
             for value in values.needed(by: step) where values[value] == nil {
                 values[value] = try await lookUp(value, for: step, block: block)
@@ -156,14 +160,13 @@ struct StepRunner {
         -> StepRecord
     {
         var failure = StepFailure.of(task, result, turn: turn)
+        let notes = StatusNote.all(in: result, file: task.file)
         if let host = step.host, let local = failure {
-            let line =
-                task.isStrict
-                ? StatusNote.lastLine(in: result.stderr.text + result.stdout.text + result.terminal.text)
-                : nil
+            let line = task.isStrict ? notes.last?.line : nil
             failure = StepFailure(line: line ?? step.position, reason: "on \(host): \(local.reason)")
         }
         var record = StepRecord(step, script: transcript(of: step), result, turn: turn, failure: failure)
+        if let block = step.block { record.account(for: step, block: block, notes: notes) }
         record.stdout = values.redacted(record.stdout)
         record.stderr = values.redacted(record.stderr)
         record.reason = record.reason.map(values.redacted)
@@ -188,7 +191,7 @@ struct StepRunner {
         if !isStrict || adapted?.startsJobs == true { own += "__drill_alone=; " }
         guard !step.logins.isEmpty else {
             let trap = isStrict ? "" : "trap \(StatusNote.command(file: block.file).shellQuoted) ERR; "
-            typed.prelude = own + typed.prelude + trap
+            typed.prelude = own + typed.prelude + trap + StatementWatch.prelude(for: typed)
             return typed
         }
         typed.prelude += exports(to: step.logins)

@@ -97,6 +97,45 @@ import Testing
         #expect(outcome.steps.count == 1 && !outcome.steps[0].stdout.contains("on\n"))
     }
 
+    @Test(
+        arguments: ["", "ssh pi1\n"],
+        ["cd /opt/bakup && ./verify.sh", "[ -d / ] && cd /opt/bakup && ./verify.sh", "! ls -d / # bakup"])
+    func aLastLineThatFailsFailsTheStep(_ login: String, _ last: String) async throws {
+        let text = blocks("\(login)date\n\(last)\n# the end", "echo never")
+        let outcome = try await follow(text, Self.wide)
+        #expect(outcome.steps.map(\.failedLine) == [try line(of: "bakup", in: text)])
+        #expect(outcome.steps.map(\.exit) == [1] && outcome.steps.map(\.succeeded) == [false])
+    }
+
+    @Test(
+        arguments: ["", "ssh pi1\n"],
+        ["[ -e x ] && y", "cd / && test -e x && y", "echo a | grep -q b && y", "mkdir a && cd $_"])
+    func aQuestionThatIsAnsweredNoIsHarmless(_ login: String, _ last: String) async throws {
+        let outcome = try await follow(blocks("\(login)\(last)\n[[ -e x ]] && y"), Self.wide)
+        #expect(outcome.end == .followed && outcome.steps.map(\.stderr) == [""])
+        #expect(outcome.steps.map(\.succeeded) == [true])
+    }
+
+    @Test(arguments: ["", "ssh pi1\n"], [wide, asTyped])
+    func aFailureThatBashLetsPassIsNamed(_ login: String, _ settings: String) async throws {
+        let text = blocks("\(login)cd /opt/bakup && ./verify.sh\nuntil [ -e a ]; do\n  touch a\ndone")
+        let outcome = try await follow(text, settings)
+        let failed = FailedCommand(
+            line: try line(of: "bakup", in: text), command: "cd /opt/bakup && ./verify.sh", status: 1)
+        #expect(outcome.end == .followed && outcome.steps.map(\.failedCommands) == [[failed]])
+    }
+
+    @Test(arguments: ["", "ssh pi1\n"])
+    func asTypedTellsWhatFailedAndWhetherAnythingSucceeded(_ login: String) async throws {
+        let text = blocks("\(login)nosuch", "nosuch | grep a\ncd /none && date", "false\ndate\nfalse")
+        let outcome = try await follow(text, Self.asTyped)
+        #expect(outcome.steps.map(\.succeeded) == [false, false, true])
+        #expect(
+            outcome.steps.map { $0.failedCommands.map { "\($0.status) \($0.command)" } } == [
+                ["127 nosuch"], ["1 nosuch | grep a", "1 cd /none && date"], ["1 false", "1 false"],
+            ])
+    }
+
     @Test func anAnnouncedStatusIsExpectedOnAMachineToo() async throws {
         let outcome = try await follow(
             runbook("ssh pi1\n(exit 2)\necho on\n(exit 2)", item: "It exits 2."), Self.wide)
@@ -126,7 +165,9 @@ import Testing
         let outcome = try await follow(blocks("ssh nas\ntouch made"), Self.asTyped) { home in
             #expect(!FileManager.default.fileExists(atPath: home + "/made"))
         }
-        #expect(outcome.steps.map(\.exit) == [255])
+        #expect(outcome.steps.map(\.exit) == [255] && outcome.steps.map(\.succeeded) == [false])
+        #expect(
+            outcome.steps.first?.failedCommands == [FailedCommand(line: 4, command: "ssh nas", status: 255)])
     }
 
     @Test func theTranscriptShowsBothAddresses() async throws {

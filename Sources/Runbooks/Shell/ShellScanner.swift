@@ -95,6 +95,7 @@ struct ShellScanner {
         endCommand(&list)
         if nesting == 0 { statementIsCompound = true }
         list.goesOn = next(is: "&&") || next(is: "|")
+        list.command.isJoined = list.goesOn
         if next(is: "&&") || next(is: "||") { return skip(2) }
         if next(is: "|") {
             list.command.hasInput = true

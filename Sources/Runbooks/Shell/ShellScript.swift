@@ -22,6 +22,8 @@ struct ShellScript {
         /// Whether a pipe or a redirection feeds it, or may feed the loop around it.
         var hasInput = false
         var isInSubshell = false
+        /// Whether `|`, `&&` or `||` joins it to the command before.
+        var isJoined = false
         /// Whether it is the condition of a `while`.
         var isLoopCondition = false
         /// The offset after the `&` that sends it to the background.

@@ -1,0 +1,17 @@
+/// What a person types before the shell runs anything, by its place in the runbook.
+package struct Statement: Sendable {
+    package let lines: ClosedRange<Int>
+    /// How many of its commands have a status of their own; a pipeline or a list with `&&` has one.
+    package let commandCount: Int
+
+    /// The statements of a script that begins at a line.
+    package static func all(in text: String, firstLine: Int) -> [Statement] {
+        let script = ShellScript(text)
+        return script.statements.map { statement in
+            Statement(
+                lines: firstLine + statement.lines.lowerBound...firstLine + statement.lines.upperBound,
+                commandCount: max(
+                    1, script.commands[statement.commands].count { !$0.isInSubshell && !$0.isJoined }))
+        }
+    }
+}
