@@ -84,6 +84,8 @@ operator:
 
 runbook:
   path: CLUSTER_RECOVERY.md
+  # Pods and Services.
+  networks: [10.42.0.0/16, 10.43.0.0/16]
   # These sections end with "Go on with" another.
   sections:
     NodeKill: [A machine is down, Vault is sealed]

@@ -35,7 +35,7 @@ private func take(
     adjust: (inout DrillPlan) -> Void = { _ in }, _ body: @Sendable (Drill) async throws -> Void
 ) async throws -> Verdict {
     let bench = try LabBench.ofThisTest()
-    var plan = try bench.workshop.plan(drill: name, case: label)
+    var plan = try await bench.workshop.environment.judgedPlan(drill: name, case: label)
     plan.say = Workshop.announce
     adjust(&plan)
     let (verdict, evidence) = try await bench.workshop.fixture(bench.checkpoint).run(plan, in: .on(shelf)) {

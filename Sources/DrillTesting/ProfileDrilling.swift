@@ -16,7 +16,9 @@ public func drill(
     _ body: @Sendable (CaseRun, Scenario) async throws -> Void = { try await $0.play($1) }
 ) async throws {
     Interruption.watch()
-    let prepared = try await fixture.value { try await DrillEnvironment().prepare() }
+    let environment = try DrillEnvironment()
+    if environment.skipping(one) == nil { try await environment.judge([one]) }
+    let prepared = try await fixture.value { try await environment.prepare() }
     switch try await prepared.run(one, body: body) {
     case .notRun(let skipped):
         try Test.cancel(

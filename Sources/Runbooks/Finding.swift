@@ -20,9 +20,11 @@ public struct Finding: Sendable, Hashable {
     package enum Weight: Sendable, Comparable {
         /// It only says how the text is read.
         case note
-        /// The check calls the section not drillable; a drill still tries it.
+        /// The check calls the section not drillable; under `schema: 1` a drill still tries it.
         case undrillable
-        /// A drill runs nothing of the section.
+        /// A step would be typed in the wrong place, or could not be done at all, so no drill starts.
+        case blocking
+        /// No drill starts, and the section cannot be followed by any other means either.
         case refused
     }
 
@@ -57,6 +59,14 @@ public struct Finding: Sendable, Hashable {
 
     /// Whether it only says how the text is read, and leaves the section drillable.
     public var isNote: Bool { weight == .note }
+
+    /// Whether it keeps a drill from starting under every schema.
+    package var stopsEveryRun: Bool { weight >= .blocking }
+
+    /// Whether it notes something that a person might do, and that no setting speaks of.
+    package var isLeftOut: Bool {
+        isNote && suggestion != nil && [.inlineCommand, .proseStep, .undecided].contains(kind)
+    }
 }
 
 extension Sequence<Finding> {

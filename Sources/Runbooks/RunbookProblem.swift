@@ -25,7 +25,7 @@ public struct RunbookError: Error, Sendable, Hashable, CustomStringConvertible {
     /// What was found, in the order of the lines.
     public let problems: [RunbookProblem]
 
-    init(_ problems: [RunbookProblem]) { self.problems = problems }
+    package init(_ problems: [RunbookProblem]) { self.problems = problems }
 
     init(file: String, line: Int? = nil, _ message: String) {
         self.init([RunbookProblem(file: file, line: line, message: message)])

@@ -113,14 +113,15 @@ package struct ManifestProfile: Profile {
     private static func runbook(of manifest: ProfileManifest, or other: String?) throws -> (
         String, RunbookSettings
     ) {
-        guard let other else {
-            return ("\(manifest.files.folder)/\(manifest.runbook.path)", manifest.runbook)
-        }
+        var own = manifest.runbook
+        own.replacedAddresses = manifest.replacedAddresses
+        guard let other else { return ("\(manifest.files.folder)/\(own.path)", own) }
         let file = URL(filePath: other)
-        guard ["yml", "yaml"].contains(file.pathExtension) else { return (other, manifest.runbook) }
+        guard ["yml", "yaml"].contains(file.pathExtension) else { return (other, own) }
         let files = ProfileFiles(folder: file.deletingLastPathComponent().path)
         let document = try YAMLNode(contentsOf: other)
-        let settings = try files.runbook(document.anyMapping().require("runbook"), near: document)
+        var settings = try files.runbook(document.anyMapping().require("runbook"), near: document)
+        settings.inheritLab(from: own)
         return ("\(files.folder)/\(settings.path)", settings)
     }
 

@@ -59,12 +59,13 @@ struct ProgramList {
     }
 }
 
-extension ManifestProfile {
+extension ManifestProfile: CheckableProfile {
     /// Its hosts, its variables and, if a checkpoint is in the cache, its programs; nothing is built or fetched.
     package func checked(cache: Cache?) -> CheckedProfile {
         var profile = CheckedProfile()
         profile.hosts = plan.machines.flatMap { [$0.name, $0.address] } + plan.names.keys
         profile.variables = Set(operatorSide.environment.keys)
+        profile.refusesEveryFinding = manifest.schema.refusesEveryFinding
         let programs = cache.flatMap(ProgramList(of: manifest).read)
         (profile.operatorPrograms, profile.machinePrograms) = (programs?.operator, programs?.machines)
         return profile

@@ -46,6 +46,8 @@ public struct DrillPlan: CasePlan, Sendable {
 
     /// What was changed to see whether the case notices, such as `without line 12`; such a verdict never counts.
     public var mutation: String?
+    /// What the check of the section has to tell the reader of the verdict.
+    package var notes: [String] = []
 
     package init(
         drill: String, caseName: String, section: Section, row: RecoveryMap.Row, bindings: [String: String],
@@ -68,8 +70,7 @@ public struct DrillPlan: CasePlan, Sendable {
         verdict.section = .init(title: section.title, line: section.line, sha256: section.sha256)
         verdict.mapRowSHA256 = row.sha256
         verdict.mutation = mutation
-        let leftOut = section.findings.filter { $0.kind == .notRun && !$0.isNote }
-        if !leftOut.isEmpty { verdict.notes = leftOut.map { "\(section.file):\($0.line): \($0.message)" } }
+        if !notes.isEmpty { verdict.notes = notes }
         verdict.drillSHA256 = drillSHA256
         verdict.budgetSeconds = row.recoveryBudget.seconds
         return verdict

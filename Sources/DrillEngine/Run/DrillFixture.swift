@@ -51,7 +51,7 @@ public struct DrillFixture: Sendable {
             environment.say("\(one.drill) / \(one.name): not run here; run it with: \(skipped.command)")
             return .notRun(skipped)
         }
-        var plan = try environment.plan(drill: one.drill, case: one.name)
+        var plan = try await environment.judgedPlan(drill: one.drill, case: one.name)
         adjust(&plan)
         let (verdict, evidence) = try await self.run(one, as: plan, in: run, body: body)
         return .ran(verdict, evidence)

@@ -5,7 +5,7 @@ import Operator
 import Runbooks
 
 /// Profile `lab`, whose services and faults are written in Swift, as the engine knows it.
-struct BuiltInProfile: Profile {
+struct BuiltInProfile: CheckableProfile {
     let files: ProfileFolder
     let runbookPath: String
     private let checkout: Checkout
@@ -44,6 +44,7 @@ struct BuiltInProfile: Profile {
     }
 
     func runbook() throws -> Runbook { try Runbook(contentsOf: runbookPath) }
+    func checked(cache: Cache?) -> CheckedProfile { .lab }
     func manualSteps() throws -> HumanTable { try files.human() }
     func production() throws -> ProdAddresses { try ProdAddresses(profile: folder) }
     func secrets(in folder: String) throws -> [String: String] { try SafeKeeping(folder: folder).secrets() }

@@ -13,7 +13,7 @@ public struct Workshop: Sendable {
     public let runs: RunFolders
     /// Turns the profile into a checkpoint and restores it.
     public let builder: CheckpointBuilder
-    let environment: DrillEnvironment
+    package let environment: DrillEnvironment
 
     /// Finds the checkout, the profile and the tools on this host; nothing is built or started yet.
     ///

@@ -21,6 +21,10 @@ public struct CheckedProfile {
     /// Returns why a line names production, or nil.
     public var addressCheck: (String) -> String? = { _ in nil }
 
+    /// Whether every finding keeps a drill from starting, and not only a step that would be typed in the wrong place.
+    package var refusesEveryFinding = false
+    var networks: [LabNetwork] = []
+
     /// A profile of which nothing is known.
     public init() {}
 
@@ -43,7 +47,8 @@ public struct CheckedProfile {
     }
 
     func has(host: String) -> Bool {
-        hosts?.contains { $0 == host || $0.hasPrefix("*.") && host.hasSuffix($0.dropFirst()) } ?? true
+        networks.contains { $0.contains(host) }
+            || hosts?.contains { $0 == host || $0.hasPrefix("*.") && host.hasSuffix($0.dropFirst()) } ?? true
     }
 }
 

@@ -33,7 +33,7 @@ package struct LintScript: Sendable, Hashable {
         // At the end of the text, bash names a line that is not there.
         let origin = line > origins.count ? origins.first ?? 1 : self.origin(of: line)
         return Finding(
-            .undrillable, .syntax, line: origin,
+            .blocking, .syntax, line: origin,
             "bash cannot parse the block: \(complaint); fix it, or say `run: never`",
             suggest: .rule(.block, line: origin, "run: never"))
     }

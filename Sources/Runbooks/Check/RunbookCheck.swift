@@ -36,8 +36,18 @@ public enum RunbookCheck {
     public static func findings(runbook: Runbook, map: [RecoveryMap.Row]?, profile: CheckedProfile)
         -> [SectionFinding]
     {
-        let checker = Checker(runbook: runbook, map: map, profile: profile)
+        findings(runbook: runbook, map: map, profile: profile, only: nil)
+    }
+
+    /// The same, or only the findings for what some cases play, which are named by drill.
+    package static func findings(
+        runbook: Runbook, map: [RecoveryMap.Row]?, profile: CheckedProfile, only chosen: [String: [String]]?
+    ) -> [SectionFinding] {
+        var profile = profile
+        profile.networks = runbook.builder.rules.settings.networks
+        let checker = Checker(runbook: runbook, map: map, profile: profile, chosen: chosen)
         let (plays, missing) = checker.plays()
+        guard chosen == nil else { return plays.map(checker.played) + missing }
         var covered = Set(plays.flatMap(\.labels).flatMap(\.lines))
         var others: [SectionFinding] = []
         for section in runbook.sections where !covered.contains(section.line) {
@@ -74,12 +84,14 @@ private struct Checker {
     let runbook: Runbook
     let map: [RecoveryMap.Row]?
     let profile: CheckedProfile
+    /// The cases that are asked about, by drill; nil for all.
+    let chosen: [String: [String]]?
     private var builder: SectionBuilder { runbook.builder }
 
     /// What the map plays, and its rows that have no section.
     func plays() -> (plays: [Play], missing: [SectionFinding]) {
         var (plays, missing): ([Play], [SectionFinding]) = ([], [])
-        for row in map ?? [] {
+        for row in map ?? [] where chosen == nil || chosen?[row.drill] != nil {
             let found = candidates(for: row)
             if found.isEmpty { missing.append(self.missing(row)) }
             for play in found {
@@ -106,7 +118,7 @@ private struct Checker {
                 }
                 ?? "\(row.drill) plays \"\(row.section)\", which this title nearly matches; name it under `sections`"
             let finding = Finding(
-                .undrillable, .title, line: label.line, message,
+                .blocking, .title, line: label.line, message,
                 suggest: similar.count > 1 ? nil : .entry(of: "sections", key: row.drill, value: label.title))
             return Play(labels: [label], rows: [row], findings: [finding])
         }
@@ -116,7 +128,7 @@ private struct Checker {
         let nearest = builder.outline.nearestHeading(to: row.section)
         let hint = nearest.map { " (the nearest is \"\($0.title)\" at line \($0.line))" } ?? ""
         let finding = Finding(
-            .undrillable, .title, line: row.line,
+            .blocking, .title, line: row.line,
             "\(runbook.path) has no section \"\(row.section)\"\(hint); make the two titles match, "
                 + "or name the heading under `sections`",
             suggest: .entry(of: "sections", key: row.drill, value: nearest?.title ?? "HEADING"))
@@ -125,7 +137,8 @@ private struct Checker {
     }
 
     func played(_ play: Play) -> SectionFinding {
-        var result = check(play.labels, cases: play.rows.flatMap(\.cases), drills: play.rows.map(\.drill))
+        let cases = play.rows.flatMap { chosen?[$0.drill] ?? $0.cases }
+        var result = check(play.labels, cases: cases, drills: play.rows.map(\.drill))
         result.add(play.findings)
         if result.runs.contains(where: \.isEmpty) {
             let which = result.stepCount == 0 ? "" : " in one of its cases"
@@ -170,10 +183,12 @@ private struct Checker {
                         + Set(drills.isEmpty ? known : cases).sorted().joined(separator: "; "))
             }
         }
-        return SectionFinding(
-            file: runbook.name, title: title, line: labels[0].line, drills: drills,
-            findings: findings.inOrder,
-            runs: sections.map(\.steps), variables: Set(builder.rules.settings.values.compactMap(\.variable)))
+        var result = SectionFinding(
+            file: runbook.name, title: title, line: labels[0].line, drills: drills, findings: [],
+            runs: sections.map(\.steps), variables: Set(builder.rules.settings.values.compactMap(\.variable)),
+            accepted: builder.rules.accepted)
+        result.add(findings)
+        return result
     }
 
     /// The cases that the rules name, each at the first line that it holds for.

@@ -15,6 +15,9 @@ public struct SectionFinding: Sendable, Hashable {
     /// The variables that the settings give a value.
     var variables: Set<String> = []
 
+    /// The kinds of findings that the settings accept, by line.
+    var accepted: [Int: Set<Finding.Kind>] = [:]
+
     /// The steps that any case plays.
     public var steps: [Step] {
         guard runs.count > 1 else { return runs.first ?? [] }
@@ -26,12 +29,24 @@ public struct SectionFinding: Sendable, Hashable {
     public var stepCount: Int { steps.count }
 
     /// Everything that keeps it from being drilled, by line.
-    public var reasons: [RunbookProblem] {
-        findings.filter { !$0.isNote }.map { RunbookProblem(file: file, line: $0.line, message: $0.message) }
+    public var reasons: [RunbookProblem] { problems { !$0.isNote } }
+
+    /// Some of its findings, each with the file's name.
+    package func problems(where isMeant: (Finding) -> Bool) -> [RunbookProblem] {
+        findings.filter(isMeant).map { RunbookProblem(file: file, line: $0.line, message: $0.message) }
     }
 
     /// Whether it has steps, and nothing keeps them from being drilled.
     public var isDrillable: Bool { reasons.isEmpty && stepCount > 0 }
 
-    package mutating func add(_ more: [Finding]) { findings = (findings + more).inOrder }
+    package mutating func add(_ more: [Finding]) {
+        let weighed = more.map { finding in
+            guard finding.weight != .refused, accepted[finding.line]?.contains(finding.kind) == true else {
+                return finding
+            }
+            let what = finding.message.prefix { $0 != ";" }
+            return Finding(.note, finding.kind, line: finding.line, "\(what); the settings accept that")
+        }
+        findings = (findings + weighed).inOrder
+    }
 }

@@ -30,9 +30,10 @@ struct StepCheck {
     }
 
     private mutating func report(
-        _ kind: Finding.Kind, _ line: Int, _ message: String, suggest suggestion: Finding.Suggestion? = nil
+        _ kind: Finding.Kind, _ line: Int, _ message: String, suggest suggestion: Finding.Suggestion? = nil,
+        weight: Finding.Weight = .undrillable
     ) {
-        findings.append(Finding(.undrillable, kind, line: line, message, suggest: suggestion))
+        findings.append(Finding(weight, kind, line: line, message, suggest: suggestion))
     }
 
     private mutating func checkManual(_ step: Step, played: Set<String>) {
@@ -41,7 +42,9 @@ struct StepCheck {
                 .manualStep, step.line,
                 "`does: \(action)` is unknown; it is one of \(known.sorted().joined(separator: ", "))")
         } else if step.role == .human, step.manual == nil, !played.contains(step.item) {
-            report(.manualStep, step.line, "human.yml has no entry for \"\(step.item)\"; add one")
+            report(
+                .manualStep, step.line, "human.yml has no entry for \"\(step.item)\"; add one",
+                weight: .blocking)
         }
     }
 
@@ -50,7 +53,7 @@ struct StepCheck {
             let text = "<\(placeholder.name)>"
             report(
                 .placeholder, placeholder.line, Placeholder.unbound(text),
-                suggest: .entry(of: "values", key: text, value: "VALUE"))
+                suggest: .entry(of: "values", key: text, value: "VALUE"), weight: .blocking)
         }
         let script = ShellScript(block.script)
         let lines = block.script.lines
@@ -188,8 +191,10 @@ struct StepCheck {
     }
 
     private mutating func reportHost(_ host: String, line: Int) {
+        let network = LabNetwork.isAddress(host) ? ", or name its network under `networks`" : ""
         report(
-            .unknownHost, line, "\(host) is not a machine of the lab; say under `hosts` which one it means",
+            .unknownHost, line,
+            "\(host) is not a machine of the lab; say under `hosts` which one it means\(network)",
             suggest: .entry(of: "hosts", key: host, value: "MACHINE"))
     }
 
@@ -261,7 +266,7 @@ struct StepCheck {
             report(
                 .needsPerson, line,
                 "\(text) opens a prompt, and the lines after it would not be typed there; give it its command as an argument",
-                suggest: never)
+                suggest: never, weight: .blocking)
         }
         if step.logins.isEmpty, calls.contains(where: { $0.place == .here && $0.administers }),
             !hasLogin(before: line)
@@ -269,7 +274,7 @@ struct StepCheck {
             report(
                 .login, line,
                 "\(text) is typed on the operator's side, which has no root and no services; say `on: MACHINE`",
-                suggest: .rule(.block, line: line, "on: MACHINE"))
+                suggest: .rule(.block, line: line, "on: MACHINE"), weight: .blocking)
         }
         if words == ["exit"] || words == ["exit", "0"], !command.isInSubshell, !hasLogin(before: line) {
             report(

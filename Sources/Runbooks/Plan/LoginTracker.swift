@@ -200,7 +200,7 @@ struct LoginTracker {
             else { continue }
             findings.append(
                 Finding(
-                    .undrillable, .login, line: block.firstLine + statement.lines.lowerBound,
+                    .blocking, .login, line: block.firstLine + statement.lines.lowerBound,
                     "\(script.text(command.range).quoted) has no command, so the next lines would run on the "
                         + "operator's side; set `reading: wide`", suggest: .setting("reading", "wide")))
         }
@@ -231,7 +231,7 @@ struct LoginTracker {
             guard !fits else { continue }
             findings.append(
                 Finding(
-                    .undrillable, .login, line: remark.line,
+                    .blocking, .login, line: remark.line,
                     "\(remark.text.quoted) names a place, and line \(line) is typed \(Self.place(logins)); "
                         + "say `on: MACHINE` or `on: operator`",
                     suggest: .rule(.block, line: line, "on: MACHINE")))

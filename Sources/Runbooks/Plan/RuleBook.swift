@@ -59,6 +59,13 @@ struct RuleBook: Sendable {
         rule(at: line).overridden(by: commands[line] ?? StepRule())
     }
 
+    /// The kinds of findings that the rules accept, by line.
+    var accepted: [Int: Set<Finding.Kind>] {
+        placed.filter { !$0.rule.accept.isEmpty }.reduce(into: [:]) { all, one in
+            for line in one.lines { all[line, default: []].formUnion(one.rule.accept) }
+        }
+    }
+
     /// The settings that bear on some lines, in a fixed spelling; empty if none does.
     ///
     /// Settings for other sections are left out, so that changing them does not outdate this one's verdict.

@@ -13,8 +13,12 @@ struct ValueSetting: Sendable {
         }
         values = Replacement(pairs, of: .placeholder)
         spellings = pairs.map(\.0)
+        let replaced = settings.replacedAddresses.filter { address, _ in
+            !settings.hosts.contains { $0.written == address }
+        }
         hosts = Replacement(
-            settings.hosts.filter { $0.machine != HostAlias.operatorSide }.map { ($0.written, $0.machine) },
+            settings.hosts.filter { $0.machine != HostAlias.operatorSide }.map { ($0.written, $0.machine) }
+                + replaced.map { ($0.key, $0.value) },
             of: .host)
     }
 

@@ -43,6 +43,9 @@ public struct RunbookSettings: Sendable, Hashable {
     var values: [PlaceholderValue] = []
     var hosts: [HostAlias] = []
     var rules: [StepRule.Anchored] = []
+    var networks: [LabNetwork] = []
+    /// The machines' addresses, by those of production that they replace; they are the lab's and no section's.
+    package var replacedAddresses: [String: String] = [:]
 
     /// The settings of a profile that has none.
     public init() {}
@@ -54,7 +57,7 @@ public struct RunbookSettings: Sendable, Hashable {
             return
         }
         let fields = try node.mapping(keys: [
-            "path", "reading", "shell", "watch", "files", "sections", "values", "hosts", "steps",
+            "path", "reading", "shell", "watch", "files", "sections", "values", "hosts", "networks", "steps",
         ])
         path = try fields["path"]?.string() ?? path
         reading = try fields["reading"]?.choice("reading", of: Reading.self) ?? reading
@@ -64,7 +67,14 @@ public struct RunbookSettings: Sendable, Hashable {
         played = try (fields["sections"]?.entries() ?? []).map(Self.played)
         values = try (fields["values"]?.entries() ?? []).map(PlaceholderValue.init)
         hosts = try (fields["hosts"]?.entries() ?? []).map(HostAlias.init)
+        networks = try (fields["networks"]?.oneOrMany() ?? []).map(LabNetwork.init)
         rules = try (fields["steps"]?.list() ?? []).map(StepRule.Anchored.init)
+    }
+
+    /// Takes over what the profile's own settings say about the lab, which holds for any runbook.
+    package mutating func inheritLab(from own: RunbookSettings) {
+        networks += own.networks
+        replacedAddresses = own.replacedAddresses
     }
 
     /// The paths of `files`, relative to the manifest's folder as `path` is.

@@ -23,7 +23,12 @@ struct StepRule: Sendable, Hashable {
         let origin: Origin
     }
 
-    static let keys = ["run", "cases", "on", "manual", "watch"]
+    static let keys = ["run", "cases", "on", "manual", "watch", "accept"]
+    /// The findings in which the check may be wrong; the others have a setting that says what is meant.
+    private static let acceptable: [Finding.Kind] = [
+        .missingProgram, .unknownHost, .unsetVariable, .needsPerson, .endless, .background, .syntax, .prompt,
+        .login,
+    ]
 
     var run: Run?
     /// The cases that take this part; nil for all.
@@ -32,6 +37,8 @@ struct StepRule: Sendable, Hashable {
     var on: String?
     var manual: ManualStep?
     var watch: Duration?
+    /// The kinds of findings that are only notes here.
+    var accept: Set<Finding.Kind> = []
 
     /// Whether the author has said if this part is played, so that nothing has to be guessed from its words.
     var decides: Bool { run != nil || cases != nil || manual != nil || on != nil }
@@ -40,7 +47,7 @@ struct StepRule: Sendable, Hashable {
     func overridden(by inner: StepRule) -> StepRule {
         StepRule(
             run: inner.run ?? run, cases: inner.cases ?? cases, on: inner.on ?? on,
-            manual: inner.manual ?? manual, watch: inner.watch ?? watch)
+            manual: inner.manual ?? manual, watch: inner.watch ?? watch, accept: accept.union(inner.accept))
     }
 
     /// The rule in a fixed spelling, for a section's digest.
@@ -48,6 +55,7 @@ struct StepRule: Sendable, Hashable {
         [
             run.map { "run \($0.rawValue)" }, cases.map { "cases \($0.sorted().map(\.delimited).joined())" },
             on.map { "on \($0)" }, manual?.canonical, watch.map { "watch \($0.components.seconds)" },
+            accept.isEmpty ? nil : "accept \(accept.map(\.rawValue).sorted().joined(separator: " "))",
         ].compactMap(\.self).joined(separator: "; ")
     }
 }
@@ -59,6 +67,10 @@ extension StepRule {
         on = try fields["on"].map(HostAlias.destination)
         manual = try fields["manual"].map(ManualStep.init)
         watch = try fields["watch"].map(Self.watch)
+        for node in fields["accept"]?.oneOrMany() ?? [] {
+            let name = try node.choice("finding", among: Self.acceptable.map(\.rawValue))
+            accept.formUnion(Self.acceptable.filter { $0.rawValue == name })
+        }
         if cases?.isEmpty == true { throw fields.node.error("`cases` is empty; say `run: never` instead") }
         if run == .never, self != StepRule(run: .never) {
             throw fields.node.error("`run: never` leaves nothing for the other keys to apply to; remove them")
@@ -90,7 +102,8 @@ extension StepRule.Anchored {
             throw node.error("say what holds for it, with one of \(StepRule.keys.joined(separator: ", "))")
         }
         if subject == .command, rule.on != nil || rule.manual != nil || rule.watch != nil {
-            throw node.error("a `command` takes only `run` or `cases`; name its `block` for the rest")
+            throw node.error(
+                "a `command` takes only `run`, `cases` or `accept`; name its `block` for the rest")
         }
     }
 }

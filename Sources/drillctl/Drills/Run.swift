@@ -48,6 +48,7 @@ struct Run: AsyncParsableCommand {
         }
         // A section or a row that is missing shows now, and not after the lab was built.
         for one in runnable { _ = try environment.plan(drill: one.drill, case: one.name) }
+        try await environment.judge(runnable)
 
         let (folder, errors) = try await Interrupt.guarding("the run") { [chosen, gates] in
             let fixture = try await environment.prepare()

@@ -6,7 +6,6 @@ import Evidence
 import Foundation
 import Gate
 import Machines
-import Operator
 import ProjectSetup
 import Runbooks
 import StrictYAML
@@ -87,12 +86,10 @@ struct Validate: AsyncParsableCommand {
             gaps += plays.gaps
         }
         try await attempt {
-            let input = try RunbookCheckInput(path: nil, profile: name, manifest: nil, map: nil)
-            let (sections, skipped) = try await ShellLint.check(
-                RunbookCheck.findings(runbook: input.runbook, map: input.rows, profile: input.profile),
-                variables: input.profile.variables)
-            found += sections.filter { !$0.drills.isEmpty }.flatMap(\.reasons).map(\.description)
-            gaps += input.gaps + skipped
+            let judgement = try await RunbookCheckInput(path: nil, profile: name, manifest: nil, map: nil)
+                .judgement()
+            found += judgement.obstacles.map(\.description)
+            gaps += judgement.tolerated.map { "note: \($0)".withoutControls } + judgement.notChecked
         }
         return (problems + found, gaps)
     }

@@ -14,9 +14,9 @@ struct RunbookCheckInput {
     let rows: [RecoveryMap.Row]?
     let profile: CheckedProfile
 
-    /// What cannot be checked for want of a map, a profile or its image.
-    var gaps: [String] {
-        profile.gaps + (rows == nil ? ["titles were not checked: name a RECOVERY_MAP.md with --map"] : [])
+    /// Judges every section.
+    func judgement() async throws -> RunbookJudgement {
+        try await RunbookJudgement(of: runbook, rows: rows, profile: profile)
     }
 
     init(path: String?, profile named: String?, manifest file: String?, map: String?) throws {
@@ -49,9 +49,10 @@ struct RunbookCheckInput {
             throw DrillError(
                 "there is no runbook to check here", next: "name its file, or its profile with --manifest")
         }
-        runbook = try Runbook(
-            contentsOf: markdown,
-            settings: beside?.settings ?? described?.runbookSettings ?? RunbookSettings())
+        let own = described?.runbookSettings ?? RunbookSettings()
+        var tried = beside?.settings
+        tried?.inheritLab(from: own)
+        runbook = try Runbook(contentsOf: markdown, settings: tried ?? own)
 
         let near = folder.map { "\($0)/RECOVERY_MAP.md" }.flatMap {
             FileManager.default.fileExists(atPath: $0) ? $0 : nil
@@ -70,21 +71,12 @@ struct RunbookCheckInput {
     private static func checked(
         _ described: ManifestProfile?, or builtIn: ProfileFolder?, isLab: Bool
     ) throws -> CheckedProfile {
-        var profile =
+        let profile =
             described?.checked(cache: try? Cache.standard())
             ?? (builtIn != nil || isLab ? .lab : CheckedProfile())
         let table = try described?.manualSteps() ?? builtIn?.human() ?? .empty
         let production =
             try described?.production() ?? builtIn.map { try ProdAddresses(profile: $0.path) } ?? .lab
-        profile.playedItems = Set(table.entries.map(\.item))
-        profile.manualActions = Set(HumanErrand.allCases.map(\.rawValue))
-        profile.addressCheck = { line in
-            production.finding(in: line).map { found in
-                let what = found.token == found.address ? "" : " (\(found.address))"
-                return
-                    "\(found.token) is an address of prod\(what); name the machine instead, or under `hosts`"
-            }
-        }
-        return profile
+        return profile.with(manualSteps: table, production: production)
     }
 }

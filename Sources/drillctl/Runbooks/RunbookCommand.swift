@@ -1,6 +1,6 @@
 import ArgumentParser
+import DrillKit
 import Evidence
-import Operator
 import Runbooks
 
 /// Commands for runbooks.
@@ -48,10 +48,8 @@ struct RunbookCommand: ParsableCommand {
 
         func run() async throws {
             let input = try RunbookCheckInput(path: path, profile: profile, manifest: manifest, map: map)
-            let (sections, skipped) = try await ShellLint.check(
-                RunbookCheck.findings(runbook: input.runbook, map: input.rows, profile: input.profile),
-                variables: input.profile.variables)
-            let notChecked = input.gaps + skipped
+            let judgement = try await input.judgement()
+            let (sections, notChecked) = (judgement.sections, judgement.notChecked)
             if json {
                 print(try RunbookReport.json(sections, notChecked: notChecked), terminator: "")
             } else if suggest {

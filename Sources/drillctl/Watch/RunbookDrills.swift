@@ -2,7 +2,6 @@ import DrillKit
 import Evidence
 import Foundation
 import Machines
-import Operator
 import Runbooks
 
 /// Checks a saved runbook and drills its edited sections, each in a sandbox beside the standing lab, which stays unbroken.
@@ -43,13 +42,11 @@ actor RunbookDrills {
         let other = ProcessInfo.processInfo.environment["CLUSTER_RECOVERY"].flatMap { $0.isEmpty ? nil : $0 }
         let input = try RunbookCheckInput(path: other, profile: profile.name, manifest: nil, map: nil)
         let edit = RunbookEdit(before: settled, now: input.runbook, rows: input.rows ?? [])
-        let (sections, _) = try await ShellLint.check(
-            RunbookCheck.findings(runbook: input.runbook, map: input.rows, profile: input.profile),
-            variables: input.profile.variables)
+        let judgement = try await input.judgement()
         try Task.checkCancellation()
         // A real runbook has sections that no drill plays yet, which would be named at every save.
-        let faulty = sections.filter {
-            !$0.reasons.isEmpty && !($0.drills.isEmpty && edit.isUnchanged($0.title))
+        let faulty = judgement.sections.filter {
+            !judgement.obstacles(in: $0).isEmpty && !($0.drills.isEmpty && edit.isUnchanged($0.title))
         }
         let blocked = Set(faulty.flatMap(\.drills))
         let cases = edit.cases(
@@ -59,7 +56,9 @@ actor RunbookDrills {
         func say(_ outcome: WatchEvent.Outcome) { report(WatchEvent(save.files, outcome, since: save.time)) }
         if !faulty.isEmpty {
             var seen: Set<RunbookProblem> = []
-            say(.invalid(faulty.flatMap(\.reasons).filter { seen.insert($0).inserted }.map { "\($0)" }))
+            say(
+                .invalid(
+                    faulty.flatMap(judgement.obstacles).filter { seen.insert($0).inserted }.map { "\($0)" }))
         }
         if !cases.isEmpty {
             say(.note("checked; drilling \(cases.map(\.title).joined(separator: "; ")) …"))

@@ -1,0 +1,111 @@
+package import Boundary
+import DrillManifest
+package import Machines
+package import Operator
+package import Runbooks
+
+/// A profile that can say, without a machine, what a runbook may use in its lab.
+package protocol CheckableProfile: Profile {
+    /// Its hosts, variables and programs; nothing is built or fetched.
+    func checked(cache: Cache?) -> CheckedProfile
+}
+
+extension CheckedProfile {
+    /// The same with the manual steps that are played, and the addresses that no step may name.
+    package func with(manualSteps: HumanTable, production: ProdAddresses) -> CheckedProfile {
+        var profile = self
+        profile.playedItems = Set(manualSteps.entries.map(\.item))
+        profile.manualActions = Set(HumanErrand.allCases.map(\.rawValue))
+        profile.addressCheck = { line in
+            production.finding(in: line).map { found in
+                let what = found.token == found.address ? "" : " (\(found.address))"
+                return
+                    "\(found.token) is an address of prod\(what); name the machine instead, or under `hosts`"
+            }
+        }
+        return profile
+    }
+}
+
+/// The one judgement of a runbook's sections, which `runbook check`, `validate`, `watch` and every drill share.
+package struct RunbookJudgement: Sendable {
+    package let sections: [SectionFinding]
+    /// What could not be checked, in sentences.
+    package let notChecked: [String]
+    private let refusesEveryFinding: Bool
+
+    /// Judges a whole runbook, or only what some cases play.
+    ///
+    /// - Parameter rows: The profile's rows of the map; nil if there is no map.
+    package init(
+        of runbook: Runbook, rows: [RecoveryMap.Row]?, profile: CheckedProfile, only cases: [DrillCase]? = nil
+    ) async throws {
+        let chosen = cases.map { Dictionary(grouping: $0, by: \.drill).mapValues { $0.map(\.name) } }
+        let (sections, skipped) = try await ShellLint.check(
+            RunbookCheck.findings(runbook: runbook, map: rows, profile: profile, only: chosen),
+            variables: profile.variables)
+        self.sections = sections
+        notChecked =
+            profile.gaps + (rows == nil ? ["titles were not checked: name a RECOVERY_MAP.md with --map"] : [])
+            + skipped
+        refusesEveryFinding = profile.refusesEveryFinding
+    }
+
+    /// What keeps a drill of a section from starting.
+    package func obstacles(in section: SectionFinding) -> [RunbookProblem] {
+        section.problems { refusesEveryFinding ? !$0.isNote : $0.stopsEveryRun }
+    }
+
+    /// What keeps any drill from starting, each once.
+    package var obstacles: [RunbookProblem] { ofDrilledSections(obstacles) }
+
+    /// The findings with which a drill still starts under `schema: 1`, each once.
+    package var tolerated: [RunbookProblem] {
+        ofDrilledSections { $0.problems { !refusesEveryFinding && !$0.isNote && !$0.stopsEveryRun } }
+    }
+
+    /// What a drill leaves out although a person might do it, each once.
+    package var notPlayed: [RunbookProblem] { ofDrilledSections { $0.problems(where: \.isLeftOut) } }
+
+    private func ofDrilledSections(_ problems: (SectionFinding) -> [RunbookProblem]) -> [RunbookProblem] {
+        var seen: Set<RunbookProblem> = []
+        return sections.filter { !$0.drills.isEmpty }.flatMap(problems).filter { seen.insert($0).inserted }
+    }
+}
+
+extension DrillEnvironment {
+    /// Judges the sections of some cases as `runbook check` does; no lab is needed.
+    ///
+    /// - Returns: The notes for their verdicts.
+    /// - Throws: `RunbookError` with file and line of each finding that keeps one of them from starting.
+    @discardableResult
+    package func judge(_ cases: [DrillCase]) async throws -> [String] {
+        guard !cases.isEmpty else { return [] }
+        let runbook = try profile.runbook()
+        let known = (profile as? any CheckableProfile)?.checked(cache: cache) ?? CheckedProfile()
+        let judgement = try await RunbookJudgement(
+            of: runbook,
+            rows: RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: profile.name),
+            profile: known.with(manualSteps: profile.manualSteps(), production: profile.production()),
+            only: cases)
+        let (obstacles, notPlayed) = (judgement.obstacles, judgement.notPlayed)
+        guard obstacles.isEmpty else {
+            let next =
+                "the drill is not started; `drillctl runbook check --suggest` prints the settings that are missing"
+            throw RunbookError(
+                obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: next)])
+        }
+        let lines = notPlayed.compactMap(\.line).map(String.init).joined(separator: ", ")
+        return judgement.tolerated.map { "\($0) (`schema: 2` would not start the drill)" }
+            + notPlayed.prefix(1).map {
+                "\($0.file): not played: line\(notPlayed.count == 1 ? "" : "s") \(lines); `drillctl runbook check` says why"
+            }
+    }
+
+    /// The plan of a case whose section the check accepts, with the check's notes.
+    package func judgedPlan(drill: String, case name: String) async throws -> DrillPlan {
+        var plan = try plan(drill: drill, case: name)
+        plan.notes = try await judge([DrillCase(drill: plan.drill, name: name)])
+        return plan
+    }
+}

@@ -1,0 +1,47 @@
+import DrillKit
+import Testing
+
+/// `run` and `validate` judge a section alike, before any lab is built.
+@Suite struct RunbookJudgementTests {
+    private static let service = "```sh\ncurl https://10.43.0.1\n```"
+
+    @Test(arguments: [1, 2])
+    func aStepInTheWrongPlaceStopsEveryRun(schema: Int) async throws {
+        let project = try await RunbookProject(
+            schema: schema,
+            "On pi3:\n\n```sh\nhostname\n```\n\nThen run `kubectl rollout restart deploy/erp`.",
+            settings: "reading: wide")
+        let refused = try await project.objections("run", "Down")
+        #expect(refused.map { $0.prefix(22) } == ["CLUSTER_RECOVERY.md:3:", "CLUSTER_RECOVERY.md:9:"])
+        #expect(refused.last?.contains("not played") == true)
+        #expect(try await project.objections("validate") == Array(refused.prefix(1)))
+    }
+
+    @Test func anyOtherFindingStopsARunOnlyUnderSchema2() async throws {
+        let strict = try await RunbookProject(schema: 2, Self.service)
+        let refused = try await strict.objections("run", "Down")
+        #expect(refused.count == 1 && refused.first?.contains("10.43.0.1 is not a machine") == true)
+        #expect(try await strict.objections("validate") == refused)
+
+        let lenient = try await RunbookProject(schema: 1, Self.service)
+        #expect(try await lenient.objections("validate").isEmpty)
+        let checkout = Checkout(path: lenient.program.ownCheckout)
+        let environment = try DrillEnvironment(
+            checkout: checkout, profile: checkout.profile(named: "shop", environment: [:]),
+            provider: Providers.named("containers")
+        ) { _ in }
+        let plan = try await environment.judgedPlan(drill: "Down", case: "stopped")
+        #expect(plan.notes == refused.map { $0 + " (`schema: 2` would not start the drill)" })
+    }
+
+    @Test(arguments: [
+        (service, "networks: [10.43.0.0/16]"), (service, "steps: [{command: curl, accept: unknown-host}]"),
+        ("```sh\nssh 203.0.113.7 date\n```", ""),
+    ])
+    func aSettingAnswersAFinding(_ body: String, _ settings: String) async throws {
+        let project = try await RunbookProject(schema: 2, body, settings: settings)
+        #expect(try await project.objections("validate").isEmpty)
+        let ended = try await project.program.run(["run", "Down", "--profile", "shop"])
+        #expect(ended.err.contains("TODO: this keeps any lab from being built"), "\(ended.err)")
+    }
+}
