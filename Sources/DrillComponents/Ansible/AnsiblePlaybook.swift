@@ -26,7 +26,7 @@ struct AnsiblePlaybook: Provisioner {
         let inventory = try files.path(keys.require("inventory"))
         var options = try (keys["vars"]?.oneOrMany() ?? []).map { "--extra-vars=@\(try files.path($0))" }
         // Variables beside a playbook outrank the inventory's, and may name production's port.
-        if files.tree != nil { options.append("--extra-vars=ansible_port=22") }
+        if files.tree != nil { options.append("--extra-vars=ansible_port=22 ansible_ssh_port=22") }
         for (key, option) in [("tags", "--tags"), ("skipTags", "--skip-tags")] {
             options += try (keys[key]?.oneOrMany() ?? []).map { "\(option)=\(try $0.string())" }
         }

@@ -104,11 +104,11 @@ extension Verdict {
     /// Adds the steps of a section, and names the commands that failed without ending it.
     mutating func take(_ outcome: SectionOutcome) {
         steps += outcome.steps.map(Step.init)
-        //FAILED
+        for failed in outcome.steps.flatMap(\.failedCommands) {
+            note("\(outcome.file):\(failed.line): `\(failed.command)` failed with exit status \(failed.status)")
+        }
     }
 }
-
-extension StepRecord { var succeeded: Bool { exit == 0 || role == .human } }  //TEMP
 
 extension Verdict.Step {
     init(_ record: StepRecord) {
