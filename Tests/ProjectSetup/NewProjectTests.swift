@@ -26,7 +26,10 @@ struct NewProjectTests {
         #expect(profile.plan.hosts["front.example.org"] == profile.plan.hosts["front"])
         #expect(
             profile.playbookArguments == [
-                ["--inventory", "drills/sandbox/inventory.yml", "--extra-vars=ansible_port=22 ansible_ssh_port=22", "site.yml"]
+                [
+                    "--inventory", "drills/sandbox/inventory.yml",
+                    "--extra-vars=ansible_port=22 ansible_ssh_port=22", "site.yml",
+                ]
             ])
         #expect(profile.manifest.schema == .two)
         // A store that the fault cannot touch would report that nothing was lost.

@@ -105,7 +105,9 @@ extension Verdict {
     mutating func take(_ outcome: SectionOutcome) {
         steps += outcome.steps.map(Step.init)
         for failed in outcome.steps.flatMap(\.failedCommands) {
-            note("\(outcome.file):\(failed.line): `\(failed.command)` failed with exit status \(failed.status)")
+            note(
+                "\(outcome.file):\(failed.line): `\(failed.command)` failed with exit status \(failed.status)"
+            )
         }
     }
 }
