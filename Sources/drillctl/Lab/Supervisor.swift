@@ -75,16 +75,22 @@ enum Supervisor {
     static func prepare(_ environment: DrillEnvironment) async throws -> DrillFixture {
         guard Keeping.isWanted(for: environment) else { return try await environment.prepare() }
         let build: @Sendable (CheckpointBuilder) async throws -> Void = { builder in
-            if let old = SandboxRoll(runs: environment.runs).keptLab(of: environment.profile) {
-                try await end(old)
-                builder.progress.note("\(old.id) is ended: a checkpoint comes from blank machines")
-            }
+            try await endKeptLab(of: environment)
             let log = "\(environment.runs.root)/build.log"
             let report = try await run(
                 ["--only-build"], for: environment, log: log, say: builder.progress.note)
             if case .failed(let why) = report { throw DrillError(why) }
         }
-        return try await BuildKeeper.$elsewhere.withValue(build) { try await environment.prepare() }
+        let fixture = try await BuildKeeper.$elsewhere.withValue(build) { try await environment.prepare() }
+        // An edit that was taken back finds its checkpoint in the cache.
+        try await endKeptLab(of: environment)
+        return fixture
+    }
+
+    private static func endKeptLab(of environment: DrillEnvironment) async throws {
+        guard let old = SandboxRoll(runs: environment.runs).keptLab(of: environment.profile) else { return }
+        try await end(old)
+        environment.say("\(old.id) is ended: a checkpoint comes from blank machines")
     }
 
     /// Starts a supervisor and waits until its sandbox is healthy, printing the supervisor's messages meanwhile.
