@@ -130,6 +130,11 @@ struct ProjectDraft {
         )
         lines.append("offers: \(Self.list(packages.names))")
         lines += packages.unresolved.map { "# Add what this stands for, at \($0)" }
+        if !packages.presumed.isEmpty {
+            lines.append(
+                "packages: \(Self.list(packages.presumed))  # Your modules need these, and no play installs them."
+            )
+        }
         lines += packages.otherSources.map {
             "# Remove those that come from the source at \($0), and list it under `downloads`."
         }

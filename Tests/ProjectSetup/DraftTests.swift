@@ -118,6 +118,20 @@ struct DraftTests {
             ])
     }
 
+    @Test func aLibraryThatModulesNeedAndNoPlayInstallsIsOnEveryMachine() async throws {
+        let repository = try UsersRepository(with: [
+            "site.yml": """
+            - hosts: all
+              tasks:
+                - community.crypto.openssl_privatekey: {path: /etc/key}
+                - apt: {name: python3-psycopg2}
+                - postgresql_db: {name: shop}
+            """
+        ])
+        try await repository.initialize()
+        #expect(try repository.profile().manifest.image.packages == ["python3-cryptography"])
+    }
+
     @Test(arguments: [("k3s", 2048), ("longhorn", 4096)])
     func k3sAndLonghornGetVMs(role: String, memoryMB: Int) async throws {
         let repository = try UsersRepository(with: [

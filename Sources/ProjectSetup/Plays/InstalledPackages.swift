@@ -8,6 +8,15 @@ struct InstalledPackages {
     let unresolved: [String]
     /// The places of the tasks that add a source of packages besides Debian.
     let otherSources: [String]
+    /// The Python libraries that modules import on a machine and that no task installs, so production has them already.
+    let presumed: [String]
+
+    /// These libraries, by the beginnings of the modules' names.
+    private static let libraries = [
+        "openssl_": "python3-cryptography", "x509_": "python3-cryptography",
+        "postgresql_": "python3-psycopg2",
+        "mysql_": "python3-pymysql",
+    ]
 
     init(by all: [PlayTask]) {
         let tasks = all.filter(\.runs)
@@ -25,6 +34,10 @@ struct InstalledPackages {
         }
         self.names = names.sorted()
         self.unresolved = unresolved.distinct
+        let imported = Self.libraries.filter { prefix, _ in
+            tasks.contains { $0.shortModule.hasPrefix(prefix) }
+        }
+        presumed = Set(imported.values).subtracting(names).sorted()
         otherSources =
             tasks.filter { ["apt_repository", "deb822_repository"].contains($0.shortModule) }
             .map(\.place).distinct
