@@ -75,7 +75,10 @@ let package = Package(
         .systemLibrary(
             name: "CPQ", pkgConfig: "libpq", providers: [.apt(["libpq-dev"]), .brew(["libpq"])]),
         module("StrictYAML", [yams]),
-        module("Runbooks", ["CCMark", "StrictYAML", crypto]),
+        .target(
+            name: "Runbooks", dependencies: ["CCMark", "StrictYAML", crypto],
+            resources: ["Words/languages.yml", "Check/operator-programs.txt"].map { .embedInCode($0) },
+            swiftSettings: strict),
         module("Ledger", []),
         module("Evidence", ["Ledger", crypto]),
         module("Gate", ["Runbooks", "Evidence", "StrictYAML", argumentParser]),

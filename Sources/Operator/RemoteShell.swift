@@ -3,7 +3,7 @@ import Runbooks
 /// Runs steps in the shell that a person has logged in to.
 ///
 /// Each step is a connection of its own, so that it has an exit status and outlives no reboot. A file on the machine
-/// carries variables, functions and the working folder from one step to the next. The script travels on standard input
+/// carries variables, functions, aliases and the working folder from one step to the next. The script travels on standard input
 /// and is in no argument list, because it may hold a secret.
 struct RemoteShell {
     private let logins: [Login]
@@ -73,11 +73,13 @@ struct RemoteShell {
                     for __drill_name in $(compgen -A function); do
                         case $__drill_name in __drill*) ;; *) declare -f "$__drill_name" ;; esac
                     done
+                    alias -p
                     printf 'cd %q\\n' "$PWD"
                 } >\(state)
                 \(startsJobs ? "jobs -p >>\(state).jobs; cat \(state).output >&3; : >\(state).output" : ":")
             } 2>/dev/null
             exec 3>&1
+            shopt -s expand_aliases
             if [ -O \(state) ]; then . \(state) 2>/dev/null; else \(startsAtHome ? "cd" : ":"); fi
             trap __drill_leave EXIT
             . <(printf %s \((step.text + "\n__drill_status=$?\n").shellQuoted)) \(output) \(startsJobs ? "3>&-" : "")

@@ -125,6 +125,7 @@ enum ShellDriver {
         __drill_alone=
         if [[ $$ == 1 || $PPID == 1 && $(</proc/1/comm) == bwrap ]]; then __drill_alone=yes; fi
         set -uET -o pipefail
+        shopt -s expand_aliases
         trap '__drill_failed $? $LINENO' ERR
         trap '__drill_ended $? 0' EXIT
         __drill_mark 0

@@ -30,14 +30,31 @@ public struct Block: Sendable, Hashable {
         }
     }
 
-    /// The placeholders of other styles that have no value; `isCertain` for those that bash could not run.
-    var standIns: [(text: String, line: Int, isCertain: Bool)] {
-        let certain = PlaceholderScan(script).found.map { ($0.range, $0.isWellFormed) }
-        let bracketed = Set(certain.flatMap(\.0))
-        let likely = StandIn.ranges(in: Array(script.utf8)).filter { !bracketed.contains($0.lowerBound) }
-        let found = certain.filter { !$0.1 }.map { ($0.0, true) } + likely.map { ($0, false) }
+    /// How sure it is that a text asks to be replaced.
+    enum Likelihood {
+        /// Bash could not run it.
+        case certain
+        case likely
+        /// It may well be meant as it is.
+        case possible
+    }
+
+    /// The placeholders of other styles that have no value.
+    func standIns(wording: Wording) -> [(text: String, line: Int, likelihood: Likelihood)] {
+        let parsed = ShellScript(script)
+        let bracketed = PlaceholderScan(script).found
+        var found: [(Range<Int>, Likelihood)] = bracketed.filter { !$0.isWellFormed }.map {
+            ($0.range, .certain)
+        }
+        var taken = Set(bracketed.flatMap(\.range))
+        for range in StandIn.ranges(in: parsed.bytes) where !taken.contains(range.lowerBound) {
+            found.append((range, parsed.bytes[range].allSatisfy(\.isASCII) ? .likely : .possible))
+        }
+        taken.formUnion(found.flatMap(\.0))
+        found += StandIn.doubtful(in: parsed, beginnings: wording.languages.flatMap(\.placeholders))
+            .filter { taken.isDisjoint(with: $0) }.map { ($0, .possible) }
         guard !found.isEmpty else { return [] }
-        let (parsed, isOpen) = (ShellScript(script), openness())
+        let isOpen = openness()
         return found.filter { isOpen($0.0) }.map {
             (parsed.text($0.0), firstLine + parsed.line(at: $0.0.lowerBound), $0.1)
         }
@@ -92,6 +109,24 @@ public struct Block: Sendable, Hashable {
         }
         guard problems.isEmpty else { throw RunbookError(problems) }
         return String(decoding: bound + bytes[copied...], as: UTF8.self)
+    }
+
+    /// Some of its lines, counted from 0, as a block of their own.
+    func part(_ lines: ClosedRange<Int>) -> Block {
+        func text(_ all: String) -> String {
+            all.lines.dropFirst(lines.lowerBound).prefix(lines.count).map { $0 + "\n" }.joined()
+        }
+        let (before, now) = (written.map(text), text(script))
+        return Block(
+            file: file, language: language, script: now, firstLine: firstLine + lines.lowerBound,
+            lastLine: firstLine + lines.upperBound, written: before == now ? nil : before, settled: settled)
+    }
+
+    /// Its lines from one on, counted from 0; nil if nothing is typed there.
+    func rest(from offset: Int) -> Block? {
+        guard offset <= lastLine - firstLine else { return nil }
+        let rest = part(offset...lastLine - firstLine)
+        return ShellScript(rest.script).statements.isEmpty ? nil : rest
     }
 
     func replacing(script: String) -> Block {

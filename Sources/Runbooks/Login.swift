@@ -47,6 +47,13 @@ package struct Login: Sendable, Hashable {
         return user(remote).map { [.ssh(block(local)), $0] } ?? []
     }
 
+    /// Whether a command enters a shell.
+    static func isOne(_ command: ShellScript.Command, in script: ShellScript) -> Bool {
+        !entered(by: command, in: script) {
+            Block(file: "", language: "", script: $0, firstLine: 0, lastLine: 0)
+        }.isEmpty
+    }
+
     /// Whether root's prompt may follow a command.
     static func becomesRoot(by command: ShellScript.Command) -> Bool {
         let words = command.words.map(\.text)
@@ -80,5 +87,13 @@ package struct Login: Sendable, Hashable {
         guard let name = words.first?.split(separator: "/").last else { return false }
         return Call.shells.contains(String(name))
             && words.dropFirst().allSatisfy(["-l", "-i", "--login"].contains)
+    }
+}
+
+extension [Login] {
+    /// Where these logins lead, for a message.
+    var place: String {
+        guard let host = compactMap(\.host).last else { return "on the operator's side" }
+        return "on \(host)" + (last?.user.map { " as \($0)" } ?? "")
     }
 }

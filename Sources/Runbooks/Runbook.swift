@@ -13,6 +13,9 @@ public struct Runbook: Sendable {
     public let problemsBeforeSections: [RunbookProblem]
     let builder: SectionBuilder
 
+    /// Whether a step must print what a case has under `mustReport`.
+    package var mustReport: Bool { builder.rules.settings.mustReport }
+
     /// Reads a runbook from a file.
     ///
     /// - Throws: `RunbookError` if there is no such file, or if it is a directory, unreadable, empty or not UTF-8.

@@ -38,15 +38,50 @@ enum StandIn {
         return found
     }
 
-    /// The end of `<some words>` or `<a.b/c>`; `sort <in >out` has a space before its `>`.
+    /// The places of those that are a shell's own syntax too: `{date}`, `[name]`, and words that begin in a telling way.
+    static func doubtful(in script: ShellScript, beginnings: [String]) -> [Range<Int>] {
+        let words = script.commands.flatMap { command in
+            let isText = ["echo", "printf"].contains(command.words.first?.text)
+            return (command.assignments + command.words).map { (range: $0.range, isText: isText) }
+        }
+        return (words + script.loops.joined().map { (range: $0.range, isText: false) }).flatMap {
+            range, isText in
+            let word = script.text(range)
+            var found: [Range<String.Index>] = []
+            if word.has("{") {
+                // In quotes it is mostly a program of awk or jq or a JSONPath, and in a path it is not.
+                found += word.matches(of: /(?:^"?|[^$%@^{\\])(\{[\p{L}][\w-]{2,}\})(?!\})/).map(\.1)
+                    .filter { !word.has(anyOf: ["'", "{."]) || word.has(anyOf: ["/\($0)", "\($0)/"]) }
+                    .map { $0.startIndex..<$0.endIndex }
+            }
+            if word.has("["), !isText, !word.has(anyOf: ["'", "\"", "$"]) {
+                found += word.matches(of: /(?:^|[=\/@:])(\[\p{L}{2}[\w-]+\])/).map {
+                    $0.1.startIndex..<$0.1.endIndex
+                }
+            }
+            if word.lowercased().has(anyOf: beginnings), !word.has("$") {
+                found += word.matches(of: /[\w\/.~-]+/).filter { $0.0.lowercased().has(anyOf: beginnings) }
+                    .map(\.range)
+            }
+            return found.map { part in
+                let start = range.lowerBound + word.utf8.distance(from: word.startIndex, to: part.lowerBound)
+                return start..<min(range.upperBound, start + word[part].utf8.count)
+            }
+        }
+    }
+
+    /// The end of `<some words>`, `<a.b/c>` or `<clé>`; `sort <in >out` has a space before its `>`.
     private static func phrase(at start: Int, in bytes: [UInt8]) -> Int? {
         guard bytes[start].isOne(of: "<"), start == 0 || !bytes[start - 1].isOne(of: "<\\") else {
             return nil
         }
-        let name = bytes[(start + 1)...].prefix(80).prefix { $0.isWord || $0.isOne(of: " -./:'") }
-        guard name.first?.isLetter == true, let last = name.last, last.isWord,
+        let name = bytes[(start + 1)...].prefix(80).prefix {
+            $0.isWord || !$0.isASCII || $0.isOne(of: " -./:'")
+        }
+        guard let first = name.first, first.isLetter || !first.isASCII, let last = name.last,
+            last.isWord || !last.isASCII,
             name.endIndex < bytes.count, bytes[name.endIndex].isOne(of: ">"),
-            name.contains(where: { $0.isOne(of: " ./:") })
+            name.contains(where: { $0.isOne(of: " ./:") || !$0.isASCII })
         else { return nil }
         // `cat <in.txt>out` and `psql <dump.sql 2>errors`
         let after = bytes[(name.endIndex + 1)...].first

@@ -12,6 +12,18 @@ public enum Role: String, Sendable, CaseIterable {
 /// to a nested item with a mark. A shell block outside any such item belongs to the nearest paragraph above it under
 /// the same heading, and to the agent unless that paragraph has a mark.
 public struct Step: Sendable, Hashable {
+    /// What is typed into the program that a step opens.
+    struct Input: Sendable, Hashable {
+        struct Beginning: Sendable, Hashable {
+            let line: Int
+            let text: String
+        }
+
+        let program: String
+        /// The first such line of each block.
+        var beginnings: [Beginning] = []
+    }
+
     /// Who does it.
     public let role: Role
     /// The first paragraph of the item with its mark, as a reader sees it, white space normalised.
@@ -28,6 +40,7 @@ public struct Step: Sendable, Hashable {
     package var manual: ManualStep?
     /// How long a command that never ends is watched; nil if the script runs to the letter.
     package var watch: Duration?
+    var input: Input?
 
     /// The machine on which it is typed; nil for the operator's side.
     public var host: String? { logins.compactMap(\.host).last }

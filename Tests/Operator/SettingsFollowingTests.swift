@@ -25,9 +25,11 @@ import Testing
         while [[ $1 != -- ]]; do [[ $1 == -u ]] && WHO=$2@${WHO#*@}; shift; done
         exec "${@:2}"
         """,
+        "psql": "echo \"psql $*\"; grep .",
         "kubectl": """
         case $* in
         *-w*) echo vault-0; exec sleep 600 ;;
+        "exec -i a -- "* | debug*) WHO=container exec sh ;;
         exec*) [[ -t 0 && -t 1 ]] && echo "on a terminal" ;;
         port-forward*) echo $$ >forward.pid; exec python3 -m http.server -b 127.0.0.1 "${3%:*}" ;;
         esac
@@ -226,6 +228,33 @@ import Testing
         let outcome = try await follow(
             blocks("kubectl get pods -w | grep vault\necho on"), "watch: 3s", place: .bubble)
         #expect(outcome.end == .followed && outcome.steps.map(\.stdout) == ["vault-0\non\n"])
+    }
+
+    @Test(arguments: ["", "ssh pi1\n"])
+    func anAliasLastsFromBlockToBlock(_ login: String) async throws {
+        let outcome = try await follow(
+            blocks("\(login)alias k='echo kubectl'\nk get nodes", "k get pods"), Self.wide)
+        #expect(outcome.steps.map(\.stdout) == ["kubectl get nodes\n", "kubectl get pods\n"])
+    }
+
+    @Test(arguments: ["", "ssh pi1\nPATH=~/../../bin:$PATH\n"])
+    func queriesAreTypedIntoPsql(_ login: String) async throws {
+        let text = blocks("\(login)psql -d postgres") + "\n```sql\nCREATE DATABASE \"$erp\";\n\\q\n```\n"
+        let outcome = try await follow(text, Self.wide)
+        #expect(
+            outcome.steps.suffix(1).map(\.stdout) == [
+                "psql -d postgres -v ON_ERROR_STOP=1\nCREATE DATABASE \"$erp\";\n"
+            ])
+    }
+
+    @Test(arguments: ["kubectl exec -it a -- sh", "kubectl debug node/pi3 -it --image=busybox"])
+    func aContainersShellLastsUntilExitAndIsStrict(_ opening: String) async throws {
+        let outcome = try await follow(
+            blocks(
+                "\(opening)\na=1", "echo $WHO $a\nexit\necho ${WHO-operator}", "\(opening)\nfalse\necho never"
+            ), Self.wide)
+        #expect(outcome.steps.map(\.stdout) == ["container 1\n", "operator\n", ""])
+        #expect(outcome.steps.map(\.exit) == [0, 0, 1])
     }
 
     @Test func execGetsATerminal() async throws {

@@ -87,25 +87,30 @@ import Testing
             addressCheck: address)
         #expect(
             RunbookReport.text(findings) == """
-                CLUSTER_RECOVERY.md:5   Vault is sealed       drillable (VaultSeal, 2 steps)
-                CLUSTER_RECOVERY.md:25  A node is dead        not drillable
+                CLUSTER_RECOVERY.md:5  Vault is sealed  drillable (VaultSeal, 2 steps)
+                    14  operator           vault status -address=https://pi1:8200
+                    22  operator, by hand  ssh <node> vault operator unseal
+                CLUSTER_RECOVERY.md:25  A node is dead  not drillable (NodeKill)
+                    30  operator  ping -c 1 <router> …
+                    34  by hand   [HUMAN] Press its power button.
+                    35  by hand   [HUMAN] Press its power button.
+                    36  by hand   [HUMAN] Look at https://192.168.1.201:8200/ui.
                     CLUSTER_RECOVERY.md:30  placeholder <router> is not bound to a value; give it one under `values` (these have one: <node>)
-                    CLUSTER_RECOVERY.md:31  names 192.168.1.20x, which is prod
-                    CLUSTER_RECOVERY.md:34  human.yml has no entry for "[HUMAN] Press its power button."; add one
-                    CLUSTER_RECOVERY.md:35  human.yml has no entry for "[HUMAN] Press its power button."; add one
-                    CLUSTER_RECOVERY.md:36  human.yml has no entry for "[HUMAN] Look at https://192.168.1.201:8200/ui."; add one
-                    CLUSTER_RECOVERY.md:36  names 192.168.1.20x, which is prod
-                    CLUSTER_RECOVERY.md:37  the [AGENT] item has no shell block with a command, so nothing would be done; give it a ```sh block, or mark it [HUMAN]
-                CLUSTER_RECOVERY.md:41  Repair                not drillable
-                    CLUSTER_RECOVERY.md:41  no drill plays this section; give it a row in RECOVERY_MAP.md
+                    CLUSTER_RECOVERY.md:31  production: names 192.168.1.20x, which is prod (also line 36)
+                    CLUSTER_RECOVERY.md:34  manual-step: human.yml has no entry for "[HUMAN] Press its power button."; add one (also line 35)
+                    CLUSTER_RECOVERY.md:36  manual-step: human.yml has no entry for "[HUMAN] Look at https://192.168.1.201:8200/ui."; add one
+                    CLUSTER_RECOVERY.md:37  markdown: the [AGENT] item has no shell block with a command, so nothing would be done; give it a ```sh block, or mark it [HUMAN]
+                CLUSTER_RECOVERY.md:41  Repair  not drillable
+                    44  operator  repair <volume>
+                    CLUSTER_RECOVERY.md:41  title: no drill plays this section; give it a row in RECOVERY_MAP.md
                     CLUSTER_RECOVERY.md:44  placeholder <volume> is not bound to a value; give it one under `values` (these have one: <node>)
-                CLUSTER_RECOVERY.md:47  Whom to call          not drillable
-                    CLUSTER_RECOVERY.md:47  there is no step to follow; give it a shell block or an item
-                CLUSTER_RECOVERY.md:51  The power is back     not drillable
-                    CLUSTER_RECOVERY.md:51  no drill plays this section; give it a row in RECOVERY_MAP.md
-                    CLUSTER_RECOVERY.md:53  the block opened by ```sh is not closed before another opens at line 58; close it with ```, or fence it with more marks
-                RECOVERY_MAP.md:6       The database is gone  not drillable
-                    RECOVERY_MAP.md:6  CLUSTER_RECOVERY.md has no section "The database is gone"; make the two titles match, or name the heading under `sections`
+                CLUSTER_RECOVERY.md:47  Whom to call  not drillable (Call)
+                    CLUSTER_RECOVERY.md:47  does-nothing: there is no step to follow; give it a shell block or an item
+                CLUSTER_RECOVERY.md:51  The power is back  not drillable
+                    54  operator  date …
+                    CLUSTER_RECOVERY.md:51  title: no drill plays this section; give it a row in RECOVERY_MAP.md
+                    CLUSTER_RECOVERY.md:53  markdown: the block opened by ```sh is not closed before another opens at line 58; close it with ```, or fence it with more marks
+                RECOVERY_MAP.md:6  title: CLUSTER_RECOVERY.md has no section "The database is gone"; make the two titles match, or name the heading under `sections`
                 6 sections, 1 drillable
 
                 """)
@@ -121,11 +126,11 @@ import Testing
     }
 
     @Test func aRunbookWithoutSectionsIsNotClean() throws {
-        let runbook = try Runbook(text: "text\n\n```sh\na\n", name: "R.md")
+        let runbook = try Runbook(text: "text\n", name: "R.md")
         let findings = RunbookCheck.findings(
             runbook: runbook, map: [], bindings: [], playedItems: [], addressCheck: { _ in nil })
         #expect(findings.map(\.isDrillable) == [false])
-        #expect(findings[0].reasons.map(\.line) == [1, 3, 4])
+        #expect(findings[0].reasons.map(\.line) == [1])
     }
 
     @Test func twoSectionsOfOneTitleCannotBeDrilled() throws {

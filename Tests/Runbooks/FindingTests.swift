@@ -42,7 +42,7 @@ import Testing
         arguments: [
             ("ssh pi1 sudo journalctl -fu vault", .endless), ("watch vault status", .endless),
             ("kubectl -n tools get pods -w | grep vault", .endless),
-            ("docker compose -f a.yml logs -f", .endless),
+            ("ssh pi1 docker compose -f a.yml logs -f", .endless),
             ("ping pi1", .endless), ("sudo systemctl stop k3s", .login), ("mkfs.ext4 /dev/sda1", .login),
             ("while true; do date; done", .endless),
             ("kubectl port-forward svc/a 80", .endless),
@@ -71,12 +71,13 @@ import Testing
 
     @Test(arguments: [
         "ssh pi1 sudo timeout 5 journalctl -f", "ping -c1 pi1", "kubectl apply -f a.yml",
-        "docker compose -f a.yml logs",
+        "ssh pi1 docker compose -f a.yml logs",
         "rm -f a",
         "kubectl get pods -owide", "vault operator unseal \"$key\"", "ls | while read -r a; do :; done",
         "psql -XAtqc 'SELECT 1'", "echo 1 | psql", "# put the machine in place of <host>\ndate",
         "sort <in >out",
-        "docker inspect -f '{{.State}}{{end}}' a", "psql -c \"SELECT to_char(now(), 'YYYY-MM-DD')\"",
+        "docker -H ssh://pi1 inspect -f '{{.State}}{{end}}' a",
+        "psql -c \"SELECT to_char(now(), 'YYYY-MM-DD')\"",
         "curl https://shop.lab.test http://localhost:80", "echo see https://example.org", "(exit 0)",
         "false || exit 1",
         "kubectl exec a -- curl http://vault:8200", "cat <<EOF\nnano\nSealed: true\nEOF",

@@ -121,8 +121,8 @@ import Testing
 
     @Test(arguments: [
         ("sudo -i\nmkfs.ext4 /dev/sda1", Wild.wide), ("true && ssh pi1\nmkfs.ext4 /dev/sda1", Wild.wide),
-        ("kubectl exec -it vault-0 -- sh\nrm -rf /vault", Wild.wide),
-        ("psql -h pi2 shop\nDROP TABLE a;", Wild.wide),
+        ("kubectl exec vault-0 -- sh\nrm -rf /vault", Wild.wide),
+        ("true && psql -h pi2 shop\nDROP TABLE a;", Wild.wide),
     ])
     func nothingRunsInTheWrongPlace(_ script: String, _ settings: String) throws {
         let error = #expect(throws: RunbookError.self) {

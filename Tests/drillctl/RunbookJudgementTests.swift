@@ -25,12 +25,7 @@ import Testing
 
         let lenient = try await RunbookProject(schema: 1, Self.service)
         #expect(try await lenient.objections("validate").isEmpty)
-        let checkout = Checkout(path: lenient.program.ownCheckout)
-        let environment = try DrillEnvironment(
-            checkout: checkout, profile: checkout.profile(named: "shop", environment: [:]),
-            provider: Providers.named("containers")
-        ) { _ in }
-        let plan = try await environment.judgedPlan(drill: "Down", case: "stopped")
+        let plan = try await lenient.plan()
         #expect(plan.notes == refused.map { $0 + " (`schema: 2` would not start the drill)" })
     }
 

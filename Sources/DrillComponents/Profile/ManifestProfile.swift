@@ -115,9 +115,12 @@ package struct ManifestProfile: Profile {
     ) {
         var own = manifest.runbook
         own.replacedAddresses = manifest.replacedAddresses
-        guard let other else { return ("\(manifest.files.folder)/\(own.path)", own) }
+        let path = "\(manifest.files.folder)/\(own.path)"
+        guard let other else { return (path, own) }
         let file = URL(filePath: other)
-        guard ["yml", "yaml"].contains(file.pathExtension) else { return (other, own) }
+        guard ["yml", "yaml"].contains(file.pathExtension) else {
+            return (other, own.lent(from: path, to: other))
+        }
         let files = ProfileFiles(folder: file.deletingLastPathComponent().path)
         let document = try YAMLNode(contentsOf: other)
         var settings = try files.runbook(document.anyMapping().require("runbook"), near: document)

@@ -4,6 +4,7 @@ import DrillManifest
 import Evidence
 import Machines
 import Operator
+import Runbooks
 
 /// The lab that a manifest describes, in one sandbox.
 struct ManifestSystem: SystemUnderTest {
@@ -39,7 +40,9 @@ struct ManifestSystem: SystemUnderTest {
                 stores: entry.allowedLoss, productionInterval: profile.manifest.production.backupEvery
             ) { try await found.backup.run(in: testbed) }
         }
-        scenario.lossNotice = entry.mustReport.map(Scenario.LossNotice.init)
+        if profile.runbookSettings.mustReport {
+            scenario.lossNotice = entry.mustReport.map(Scenario.LossNotice.init)
+        }
         scenario.expect = { try await found.expect.wait(in: testbed, within: settle) }
         scenario.healsItself = one.healsItself
         return scenario

@@ -10,7 +10,7 @@ package import Runbooks
 /// They are listed inside the sandbox, which works on any provider and includes what the plays have installed. The list
 /// is kept in the secret store, the one folder that every checkpoint has as plain files.
 struct ProgramList {
-    private static let folders = ["/tools", "/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin"]
+    private static let folders = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin"]
     private static let (operatorMark, machineMark) = ("operator ", "machine ")
 
     /// The file's name, which tells this profile's list from those of other images, tools and provisioners.
@@ -28,7 +28,8 @@ struct ProgramList {
         ]
         var lines: Set<String> = []
         for machine in [nil] + testbed.sandbox.machines.keys.map(Optional.some) {
-            let paths = try await testbed.output(of: list + Self.folders, on: machine, timeout: .seconds(60))
+            let folders = machine == nil ? ["/tools"] : Self.folders
+            let paths = try await testbed.output(of: list + folders, on: machine, timeout: .seconds(60))
             let mark = machine == nil ? Self.operatorMark : Self.machineMark
             lines.formUnion(paths.split(separator: "\n").map { "\(mark)\($0)\n" })
         }
@@ -36,7 +37,7 @@ struct ProgramList {
     }
 
     /// The list of the newest checkpoint; nil if none is built.
-    func read(from cache: Cache) -> (operator: ProgramSet, machines: ProgramSet)? {
+    func read(from cache: Cache) -> (tools: [String], machines: ProgramSet)? {
         let files = FileManager.default
         let lists = ["checkpoint", "provisioned"].flatMap { kind in
             ((try? files.contentsOfDirectory(atPath: "\(cache.root)/\(kind)")) ?? []).compactMap { entry in
@@ -49,13 +50,12 @@ struct ProgramList {
         guard let newest = lists.max(by: { $0.1 < $1.1 }), let text = try? SharedPath(newest.0).text() else {
             return nil
         }
-        func programs(_ mark: String) -> ProgramSet {
-            ProgramSet(
-                paths: text.split(separator: "\n").filter { $0.hasPrefix(mark) }.map {
-                    String($0.dropFirst(mark.count))
-                })
+        func paths(after mark: String) -> [String] {
+            text.split(separator: "\n").filter { $0.hasPrefix(mark) }.map { String($0.dropFirst(mark.count)) }
         }
-        return (programs(Self.operatorMark), programs(Self.machineMark))
+        return (
+            paths(after: Self.operatorMark + "/tools/"), ProgramSet(paths: paths(after: Self.machineMark))
+        )
     }
 }
 
@@ -67,7 +67,14 @@ extension ManifestProfile: CheckableProfile {
         profile.variables = Set(operatorSide.environment.keys)
         profile.refusesEveryFinding = manifest.schema.refusesEveryFinding
         let programs = cache.flatMap(ProgramList(of: manifest).read)
-        (profile.operatorPrograms, profile.machinePrograms) = (programs?.operator, programs?.machines)
+        let named = manifest.tools.filter { $0.users.contains(.operator) }.map(\.programs)
+        let tools = programs?.tools ?? (named.contains(nil) ? nil : named.flatMap { $0 ?? [] })
+        profile.operatorPrograms = tools.map(ProgramSet.operatorSide)
+        profile.machinePrograms = programs?.machines
+        profile.labFolder = manifest.files.folder
+        for drill in manifest.drills {
+            for one in drill.cases { profile.mustReport[drill.name, default: [:]][one.name] = one.mustReport }
+        }
         return profile
     }
 }

@@ -95,11 +95,15 @@ extension DrillEnvironment {
             throw RunbookError(
                 obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: next)])
         }
-        let lines = notPlayed.compactMap(\.line).map(String.init).joined(separator: ", ")
-        return judgement.tolerated.map { "\($0) (`schema: 2` would not start the drill)" }
-            + notPlayed.prefix(1).map {
-                "\($0.file): not played: line\(notPlayed.count == 1 ? "" : "s") \(lines); `drillctl runbook check` says why"
-            }
+        var notes = judgement.tolerated.map { "\($0) (`schema: 2` would not start the drill)" }
+        if !runbook.mustReport, cases.contains(where: { known.mustReport[$0.drill]?[$0.name] != nil }) {
+            notes.append("`mustReport: false`: the section was not asked to report the loss")
+        }
+        if !notPlayed.isEmpty {
+            let lines = notPlayed.compactMap(\.line).map { String($0) }.joined(separator: ", ")
+            notes.append("\(runbook.name): not played: line \(lines); `drillctl runbook check` says why")
+        }
+        return notes
     }
 
     /// The plan of a case whose section the check accepts, with the check's notes.

@@ -23,6 +23,10 @@ public struct CheckedProfile {
 
     /// Whether every finding keeps a drill from starting, and not only a step that would be typed in the wrong place.
     package var refusesEveryFinding = false
+    /// The words that a step must print, by drill and case.
+    package var mustReport: [String: [String: String]] = [:]
+    /// The folder of this host that the operator has as `~/lab`.
+    package var labFolder: String?
     var networks: [LabNetwork] = []
 
     /// A profile of which nothing is known.
@@ -62,6 +66,14 @@ public struct ProgramSet: Sendable, Hashable {
             guard let slash = path.lastIndex(of: "/") else { continue }
             folders[Self.merged(path[..<slash]), default: []].insert(String(path[slash...].dropFirst()))
         }
+    }
+
+    /// What the operator's side has on every host, and these tools.
+    package static func operatorSide(tools: some Sequence<String>) -> ProgramSet {
+        let names = String(decoding: PackageResources.operator_programs_txt, as: UTF8.self).lines
+            .filter { !$0.hasPrefix("#") }.flatMap { $0.split(separator: " ") }
+        return ProgramSet(
+            paths: names.flatMap { ["/usr/bin/\($0)", "/usr/sbin/\($0)"] } + tools.map { "/tools/\($0)" })
     }
 
     /// Adds what a folder of this host holds, which the sandbox sees at `place`; a missing folder holds nothing.

@@ -1,5 +1,7 @@
 /// Checks which sections of a runbook can be drilled, without starting a machine.
 public enum RunbookCheck {
+    static let noDrill = "no drill plays this section; give it a row in RECOVERY_MAP.md"
+
     /// A finding for every section that has steps or is named in the map, in the order of the lines, without notes.
     ///
     /// - Parameters:
@@ -47,7 +49,8 @@ public enum RunbookCheck {
         profile.networks = runbook.builder.rules.settings.networks
         let checker = Checker(runbook: runbook, map: map, profile: profile, chosen: chosen)
         let (plays, missing) = checker.plays()
-        guard chosen == nil else { return plays.map(checker.played) + missing }
+        let unused = checker.unusedSettings(blocking: plays.flatMap(\.rows).map(\.drill))
+        guard chosen == nil else { return plays.map(checker.played) + missing + unused }
         var covered = Set(plays.flatMap(\.labels).flatMap(\.lines))
         var others: [SectionFinding] = []
         for section in runbook.sections where !covered.contains(section.line) {
@@ -60,7 +63,7 @@ public enum RunbookCheck {
                 Label(title: section.title, lines: section.line...last, level: section.level))
         }
         return checker.preamble() + (plays.map(checker.played) + others).sorted { $0.line < $1.line }
-            + missing
+            + missing + unused
     }
 }
 
@@ -133,13 +136,15 @@ private struct Checker {
                 + "or name the heading under `sections`",
             suggest: .entry(of: "sections", key: row.drill, value: nearest?.title ?? "HEADING"))
         return SectionFinding(
-            file: row.file, title: row.section, line: row.line, drills: [row.drill], findings: [finding])
+            file: row.file, title: row.section, line: row.line, drills: [row.drill], findings: [finding],
+            part: .missing)
     }
 
     func played(_ play: Play) -> SectionFinding {
         let cases = play.rows.flatMap { chosen?[$0.drill] ?? $0.cases }
         var result = check(play.labels, cases: cases, drills: play.rows.map(\.drill))
         result.add(play.findings)
+        result.demands = play.rows.flatMap { demands(of: $0, on: result.steps) }
         if result.runs.contains(where: \.isEmpty) {
             let which = result.stepCount == 0 ? "" : " in one of its cases"
             result.add([
@@ -151,15 +156,58 @@ private struct Checker {
         return result
     }
 
+    /// What a step must print in the cases of a row.
+    private func demands(of row: RecoveryMap.Row, on steps: [Step]) -> [String] {
+        let wanted = profile.mustReport[row.drill] ?? [:]
+        return Set(wanted.values).sorted().map { words in
+            let cases = wanted.filter { $0.value == words }.keys.sorted().joined(separator: "; ")
+            guard builder.rules.settings.mustReport else {
+                return "\(row.drill) would want `\(words)` printed, which `mustReport: false` waives"
+            }
+            let isThere = steps.contains { $0.block?.script.has(words) == true }
+            return "\(row.drill) fails unless a step prints `\(words)` in: \(cases)"
+                + (isThere ? "" : ". No step has that text; `mustReport: false` waives it")
+        }
+    }
+
+    /// A finding for each value and host that matches nothing, in the file that has it.
+    func unusedSettings(blocking drills: [String]) -> [SectionFinding] {
+        Dictionary(grouping: UnusedSettings(in: builder.outline, rules: builder.rules).problems, by: \.file)
+            .sorted { $0.key < $1.key }.map { file, problems in
+                let findings = problems.map {
+                    Finding(.undrillable, .setting, line: $0.line ?? 1, $0.message)
+                }.inOrder
+                return SectionFinding(
+                    file: file, title: "(settings)", line: findings[0].line, drills: drills,
+                    findings: findings,
+                    part: .settings)
+            }
+    }
+
+    /// A note on the first heading whose prose is in no known language.
+    private func notUnderstood(_ labels: [Label]) -> [Finding] {
+        let wording = builder.rules.wording
+        let notes = labels.compactMap { label -> Finding? in
+            let prose = builder.outline.prose.on(label.lines, by: \.line).filter { !$0.isTable }.prefix(40)
+            let texts = prose.map { one in one.code.reduce(one.text) { $0.replacing($1, with: "") } }
+            guard let first = prose.first, !wording.understands(texts.joined(separator: " ")) else {
+                return nil
+            }
+            return Finding(
+                .note, .undecided, line: first.line,
+                "this prose was not understood, so no warning, choice or place in it is noticed; read the plan "
+                    + "with care, or add its language under `words`")
+        }
+        return Array(notes.prefix(1))
+    }
+
     /// A heading that no drill plays; nothing if there is nothing to do under it.
     func unplayed(_ label: Label) -> [SectionFinding] {
         var result = check([label], cases: namedCases(in: [label]).map(\.name), drills: [])
         guard result.stepCount > 0 || !result.findings.isEmpty else { return [] }
         if map != nil, result.stepCount > 0 || !result.reasons.isEmpty {
             result.add([
-                Finding(
-                    .undrillable, .title, line: label.line,
-                    "no drill plays this section; give it a row in RECOVERY_MAP.md")
+                Finding(.undrillable, .title, line: label.line, RunbookCheck.noDrill)
             ])
         }
         return [result]
@@ -185,9 +233,10 @@ private struct Checker {
         }
         var result = SectionFinding(
             file: runbook.name, title: title, line: labels[0].line, drills: drills, findings: [],
-            runs: sections.map(\.steps), variables: Set(builder.rules.settings.values.compactMap(\.variable)),
+            cases: names.compactMap(\.self), runs: sections.map(\.steps), order: labels.map(\.lines),
+            variables: Set(builder.rules.settings.values.compactMap(\.variable)),
             accepted: builder.rules.accepted)
-        result.add(findings)
+        result.add(findings + (result.stepCount > 0 ? notUnderstood(labels) : []))
         return result
     }
 
@@ -216,7 +265,7 @@ private struct Checker {
         return [
             SectionFinding(
                 file: runbook.name, title: "(before the first heading)", line: 1, drills: [],
-                findings: findings.inOrder)
+                findings: findings.inOrder, part: .preamble)
         ]
     }
 }

@@ -1,5 +1,16 @@
 /// Whether one section can be drilled, and if not, why.
 public struct SectionFinding: Sendable, Hashable {
+    /// What the findings are about.
+    enum Part: Sendable {
+        case section
+        /// The text before the first heading.
+        case preamble
+        /// A row of the map that finds no section.
+        case missing
+        /// Settings that match nothing.
+        case settings
+    }
+
     /// The file that `line` refers to: the runbook, or the map if the runbook has no such section.
     public let file: String
     /// The section's title.
@@ -10,8 +21,15 @@ public struct SectionFinding: Sendable, Hashable {
     public let drills: [String]
     /// All that was found, by line, notes included.
     public package(set) var findings: [Finding]
+    var part = Part.section
+    /// The cases, if they differ in their steps.
+    var cases: [String] = []
     /// The steps of each case, as far as cases differ.
     var runs: [[Step]] = []
+    /// The lines of its headings, in the order in which they are played.
+    var order: [ClosedRange<Int>] = []
+    /// What its drills demand of its output, in sentences.
+    var demands: [String] = []
     /// The variables that the settings give a value.
     var variables: Set<String> = []
 
@@ -22,7 +40,10 @@ public struct SectionFinding: Sendable, Hashable {
     public var steps: [Step] {
         guard runs.count > 1 else { return runs.first ?? [] }
         var seen: Set<Step> = []
-        return runs.joined().filter { seen.insert($0).inserted }.sorted { $0.position < $1.position }
+        func rank(_ step: Step) -> (Int, Int) {
+            (order.firstIndex { $0.contains(step.position) } ?? 0, step.position)
+        }
+        return runs.joined().filter { seen.insert($0).inserted }.sorted { rank($0) < rank($1) }
     }
 
     /// How many steps it has.

@@ -10,6 +10,7 @@ struct StepCheck {
     /// Whether the operator's shell may have left its home, or made files in it.
     private var hasMoved = false
     private var hasSourced = false
+    private var hostCheck = HostCheck()
 
     init(section: Section, profile: CheckedProfile) {
         self.section = section
@@ -58,6 +59,10 @@ struct StepCheck {
         let script = ShellScript(block.script)
         let lines = block.script.lines
         let production = checkProduction(block.numberedLines)
+        for (host, line) in hostCheck.hosts(in: block)
+        where !profile.has(host: host) && !production.contains(where: { $0.has(host) }) {
+            reportHost(host, line: line)
+        }
         defined.formUnion(script.functions)
         for command in script.commands {
             let offset = script.line(at: command.range.lowerBound)
@@ -66,9 +71,6 @@ struct StepCheck {
             let calls = Call.all(in: command)
             for call in calls {
                 checkProgram(call, line: line, isOnMachine: isOnMachine || call.place == .host)
-            }
-            for host in Self.hosts(in: command, calls: calls) where !profile.has(host: host) {
-                if !production.contains(where: { $0.has(host) }) { reportHost(host, line: line) }
             }
             if !isLogin { checkHabits(of: command, calls: calls, in: script, step: step, line: line) }
             remember(command, in: script, isOnMachine: isOnMachine)
@@ -111,17 +113,22 @@ struct StepCheck {
 
     // MARK: Programs
 
+    /// What the operator's side has besides his home; nothing else of a host or a machine is there.
+    private static let systemFolders = [
+        "/usr/", "/bin/", "/sbin/", "/tools/", "/safe/", "/etc/", "/tmp/", "/dev/", "/home/operator/",
+    ]
+
     private mutating func checkProgram(_ call: Call, line: Int, isOnMachine: Bool) {
         let program = call.program.text
-        guard call.program.isLiteral, call.place != .container, !program.isEmpty, !program.hasPrefix("~"),
+        guard call.program.isLiteral, call.place != .container, !program.isEmpty,
             !defined.contains(program)
         else { return }
-        let isRelative = program.has("/") && !program.hasPrefix("/")
-        let takesScript = Call.shells.contains(program) || program == "source" || program == "."
-        if let path = isRelative ? program : takesScript ? call.arguments.first : nil, !isOnMachine {
+        let isOwn = program.has("/") && !program.begins(withAnyOf: Self.systemFolders)
+        let takesScript = Call.shells.contains(program) || ["source", ".", "python3"].contains(program)
+        if let path = isOwn ? program : takesScript ? call.arguments.first : nil, !isOnMachine {
             checkScript(path, line: line)
         }
-        guard !isRelative, !Vocabulary.builtins.contains(program) else { return }
+        guard !isOwn, !Vocabulary.builtins.contains(program) else { return }
         guard let programs = isOnMachine ? profile.machinePrograms : profile.operatorPrograms else {
             guard profile.lacking.contains(call.name) else { return }
             return report(
@@ -129,28 +136,50 @@ struct StepCheck {
         }
         guard programs.has(program) == false else { return }
         let side = isOnMachine ? "on the machines" : "on the operator's side"
-        let fix =
+        let (fix, suggestion): (String, Finding.Suggestion) =
             if programs.has(call.name) == true {
-                "it is there as `\(call.name)`, so give the path that value under `values`"
+                (
+                    "it is there as `\(call.name)`, so give the path that value under `values`",
+                    .entry(of: "values", key: program, value: call.name)
+                )
             } else if !isOnMachine, profile.machinePrograms?.has(program) == true {
-                "the machines have it, so say `on: MACHINE` if it is typed there"
+                (
+                    "the machines have it, so say `on: MACHINE` if it is typed there",
+                    .rule(.block, line: line, "on: MACHINE")
+                )
             } else {
-                "add it to the profile's \(isOnMachine ? "`image` or " : "")`tools`, or say `run: never`"
+                (
+                    "add it to the profile's \(isOnMachine ? "`image` or " : "")`tools`, or say `run: never`",
+                    .rule(.command, line: line, "run: never")
+                )
             }
         findings.append(
             Finding(
                 hasSourced && !program.has("/") ? .note : .undrillable, .missingProgram, line: line,
                 "`\(program)` is not \(side); \(fix)",
-                suggest: programs.has(call.name) == true
-                    ? .entry(of: "values", key: program, value: call.name)
-                    : .rule(.command, line: line, "run: never")))
+                suggest: suggestion))
     }
 
     private mutating func checkScript(_ written: String, line: Int) {
-        guard written.utf8.first?.isOne(of: "-/~") == false, !written.has(anyOf: ["$", "\u{1}"]) else {
-            return
+        guard !written.begins(withAnyOf: ["-"] + Self.systemFolders), !written.has(anyOf: ["$", "\u{1}"])
+        else { return }
+        guard !written.hasPrefix("/") else {
+            return report(
+                .missingProgram, line,
+                "`\(written)` is not on the operator's side; say `on: MACHINE` if it is typed there",
+                suggest: .rule(.block, line: line, "on: MACHINE"))
         }
-        let path = written.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
+        let path = written.split(separator: "/").filter { $0 != "." && $0 != "~" }.joined(separator: "/")
+        if path.hasPrefix("lab/") {
+            guard let folder = profile.labFolder,
+                !FileManager.default.fileExists(atPath: folder + path.dropFirst(3))
+            else { return }
+            return report(
+                .missingProgram, line,
+                "`\(written)` is not among the profile's files; add it, or correct the path")
+        }
+        // A step has written it.
+        guard !section.source.has(anyOf: [">" + written, "> " + written]) else { return }
         let exists = FileManager.default.fileExists(atPath: "\(section.context.folder)/\(path)")
         let isListed = section.context.files.contains { path == $0 || path.hasPrefix($0 + "/") }
         guard !exists || !isListed else { return }
@@ -181,8 +210,7 @@ struct StepCheck {
                 return nil
             }
             let own = lines[first...].prefix(50).first { profile.addressCheck(String($0.text)) == message }
-            let host = ShellScript(command).commands.flatMap { Self.hosts(in: $0, calls: Call.all(in: $0)) }
-                .first(where: message.has)
+            let host = HostCheck.hosts(in: command).first(where: message.has)
             report(
                 .production, (own ?? lines[first]).line, message,
                 suggest: host.map { .entry(of: "hosts", key: $0, value: "MACHINE") })
@@ -196,48 +224,6 @@ struct StepCheck {
             .unknownHost, line,
             "\(host) is not a machine of the lab; say under `hosts` which one it means\(network)",
             suggest: .entry(of: "hosts", key: host, value: "MACHINE"))
-    }
-
-    /// The hosts that a command would reach, but for the local one and those inside a cluster.
-    private static func hosts(in command: ShellScript.Command, calls: [Call]) -> [String] {
-        let onlyMention = ["echo", "printf", "grep", "sed", "awk", "jq"]
-        var hosts = command.assignments.flatMap { Self.hosts(inWord: $0.text) }
-        for call in calls where call.place != .container && !onlyMention.contains(call.name) {
-            // The name in such a URL is not looked up.
-            if call.has("--unix-socket", "--resolve", "--connect-to") { continue }
-            let words = call.arguments.map { ShellScript.Word(text: $0, range: 0..<0) }
-            let operands = call.ownArguments.filter { !$0.hasPrefix("-") }
-            switch call.name {
-            case "ssh": hosts += SSHCommand([call.program] + words[...]).destination.map { [$0.text] } ?? []
-            case "scp", "rsync":
-                hosts += operands.filter { $0.has(":") }.map { String($0.prefix { $0 != ":" }) }
-            case "ping": hosts += words[...].afterOptions(taking: "cwWis").prefix(1).map(\.text)
-            case "psql", "pg_dump", "pg_restore", "pg_isready":
-                hosts += call.arguments.drop { $0 != "-h" }.dropFirst().prefix(1)
-            // What the others run is a call of its own.
-            case _ where call.program.range == calls.last?.program.range || call.isKubectl:
-                hosts += call.ownArguments.flatMap(Self.hosts(inWord:))
-            default: break
-            }
-        }
-        return hosts.map(\.withoutUser).filter { host in
-            host.utf8.first?.isWord == true && host.utf8.allSatisfy { $0.isWord || $0.isOne(of: ".-") }
-                && !["localhost", "0.0.0.0"].contains(host) && !host.hasPrefix("127.")
-                && !host.hasSuffix(".svc") && !host.hasSuffix(".cluster.local") && !StandIn.isOne(host[...])
-        }
-    }
-
-    /// The host of a URL, or an IPv4 address that is the word or its value.
-    private static func hosts(inWord word: String) -> [String] {
-        if word.has("://") {
-            return word.matches(
-                of: /(?:https?|ssh|git|postgres(?:ql)?|tcp):\/\/(?:[^\/@\s]*@)?([^\/:\s,?"]+)/
-            ).map { String($0.1) }
-        }
-        guard word.utf8.count(where: { $0.isOne(of: ".") }) == 3,
-            let match = word.wholeMatch(of: /(?:[\w-]+=)?(\d+\.\d+\.\d+\.\d+)(?::\d+)?/)
-        else { return [] }
-        return [String(match.1)]
     }
 
     // MARK: What needs a person
@@ -261,12 +247,12 @@ struct StepCheck {
         } else if !section.findings.on(line...line, by: \.line).contains(where: {
             $0.weight == .refused || $0.kind == .login
         }),
-            !command.isInSubshell, calls.contains(where: \.opensShell)
+            !command.isInSubshell, calls.last?.opensShell == true
         {
             report(
                 .needsPerson, line,
                 "\(text) opens a prompt, and the lines after it would not be typed there; give it its command as an argument",
-                suggest: never, weight: .blocking)
+                suggest: never, weight: Call.shells.contains(calls[0].name) ? .undrillable : .blocking)
         }
         if step.logins.isEmpty, calls.contains(where: { $0.place == .here && $0.administers }),
             !hasLogin(before: line)
@@ -275,6 +261,14 @@ struct StepCheck {
                 .login, line,
                 "\(text) is typed on the operator's side, which has no root and no services; say `on: MACHINE`",
                 suggest: .rule(.block, line: line, "on: MACHINE"), weight: .blocking)
+        }
+        if step.logins.isEmpty, let engine = calls.first(where: { $0.place == .here && $0.needsEngine }),
+            profile.operatorPrograms?.has(engine.name) != false, !hasLogin(before: line), !hasEngine
+        {
+            report(
+                .login, line,
+                "`\(engine.name)` is typed on the operator's side, which runs no containers; say `on: MACHINE`",
+                suggest: .rule(.block, line: line, "on: MACHINE"))
         }
         if words == ["exit"] || words == ["exit", "0"], !command.isInSubshell, !hasLogin(before: line) {
             report(
@@ -302,6 +296,11 @@ struct StepCheck {
         } else if calls.contains(where: { $0.neverEnds || $0.forwardsPort }) {
             report(.endless, line, "\(text) never ends; set `watch` to bound it", suggest: watch)
         }
+    }
+
+    /// Whether the operator's `docker` is told of an engine elsewhere.
+    private var hasEngine: Bool {
+        profile.variables.contains("DOCKER_HOST") || section.source.has("DOCKER_HOST")
     }
 
     /// Whether a doubt about the place is named already, so that the lines after it need none of their own.

@@ -12,6 +12,7 @@ struct LoginTracker {
     private(set) var findings: [Finding] = []
     private let setting: ValueSetting
     private let isWide: Bool
+    private let isStrict: Bool
     /// The hosts in prompts that are the operator's own computer.
     private let operatorHosts: Set<String>
 
@@ -24,84 +25,117 @@ struct LoginTracker {
     /// The logins that only a prompt has shown, by host; they hold for the prompt's line alone.
     private var implied: [String: Login] = [:]
     private var wasDisconnected = false
-    /// Whether nothing has been typed since the last login.
-    private var isFresh = false
+    /// The program that is being typed into.
+    private var session: ProgramSession?
+    private var doubts = PlaceDoubts()
 
-    init(_ entries: [StepPlan.Entry], setting: ValueSetting, isWide: Bool, operatorHosts: Set<String>) {
-        self.setting = setting
-        self.isWide = isWide
-        self.operatorHosts = operatorHosts
+    init(
+        _ entries: [StepPlan.Entry], setting: ValueSetting, isWide: Bool, isStrict: Bool,
+        operatorHosts: Set<String>
+    ) {
+        (self.setting, self.isWide, self.isStrict, self.operatorHosts) = (
+            setting, isWide, isStrict, operatorHosts
+        )
         for entry in entries { follow(entry) }
+        endSession()
+        findings += doubts.findings
     }
 
     private mutating func follow(_ entry: StepPlan.Entry) {
-        guard let written = entry.step.block else { return steps.append(entry.step) }
-        let block = setting.applied(to: written)
-        move(to: entry.rule.on, for: block)
-        let script = ShellScript(block.script)
-        guard isWide || entry.rule.on != nil || entry.rule.run == .always || !logins.isEmpty else {
-            nameLogins(in: script, of: block)
-            return add(entry.step, block: block, logins: [])
+        guard let written = entry.step.block else {
+            session?.isInterrupted = true
+            return steps.append(entry.step)
         }
-        if logins.count > base, let login = logins.last {
-            note(
-                block.firstLine,
-                "still typed \(Self.place(logins)): no `exit` since line \(login.line); "
-                    + "if not, say `on: operator`")
-        }
-        if script.statements.isEmpty { return add(entry.step, block: block, logins: []) }
-        let (scriptLines, writtenLines) = (block.script.lines, block.written?.lines)
-        let all =
-            script.statements[0].lines.lowerBound...script.statements.map(\.lines.upperBound).reduce(0, max)
-        for part in parts(of: script, block: block, entry: entry) {
-            var step = entry.step
-            // What ssh exits with when the machine goes down under it
-            if part.disconnects { step.expectedExits.insert(255) }
-            add(
-                step,
-                block: part.lines == all ? block : block.part(part.lines, of: scriptLines, writtenLines),
-                logins: part.logins)
+        if entry.rule.on != nil, entry.rule.on != place { endSession() }
+        var rest: Block? = setting.applied(to: written)
+        while let block = rest {
+            if session != nil {
+                guard let offset = session?.take(block, of: entry, operatorHosts: operatorHosts) else {
+                    return
+                }
+                endSession()
+                rest = block.rest(from: offset)
+            } else if entry.isQueries {
+                return findings.append(
+                    Finding(
+                        .note, .notRun, line: block.firstLine, "not run: no database's client is open here"))
+            } else {
+                rest = typeIn(block, of: entry)
+            }
         }
     }
 
-    /// Cuts a block at each login, `exit` and change of prompt; those lines are in no part.
-    private mutating func parts(of script: ShellScript, block: Block, entry: StepPlan.Entry) -> [Part] {
-        let (scriptLines, writtenLines) = (block.script.lines, block.written?.lines)
-        let comments = script.comments.map {
-            (line: block.firstLine + script.line(at: $0.lowerBound), text: script.text($0))
+    private mutating func endSession() {
+        guard var ended = session else { return }
+        session = nil
+        steps.insert(ended.end(), at: ended.index)
+        findings += ended.findings
+    }
+
+    /// Types a block into shells; if a command opens a program, returns the lines after it.
+    private mutating func typeIn(_ block: Block, of entry: StepPlan.Entry) -> Block? {
+        move(to: entry.rule.on, for: block)
+        let script = ShellScript(block.script)
+        guard isWide || entry.rule.on != nil || entry.rule.run == .always || !logins.isEmpty,
+            let first = script.statements.first
+        else {
+            questionLiteralReading(of: script, block: block, entry: entry)
+            add(entry.step, block: block, logins: [])
+            return nil
         }
-        let remarks = [(line: min(entry.step.line, block.firstLine), text: entry.step.item)] + comments
+        let opener = script.statements.lazy.compactMap { statement in
+            script.only(in: statement).flatMap { Program($0, in: script) }.map {
+                (statement: statement, program: $0)
+            }
+        }.first
+        let all = first.lines.lowerBound...script.statements.map(\.lines.upperBound).reduce(0, max)
+        let before = script.statements.prefix { $0.commands != opener?.statement.commands }
+        for part in parts(before, of: script, block: block, entry: entry) {
+            var step = entry.step
+            // What ssh exits with when the machine goes down under it
+            if part.disconnects { step.expectedExits.insert(255) }
+            add(step, block: part.lines == all ? block : block.part(part.lines), logins: part.logins)
+        }
+        guard let (statement, program) = opener else { return nil }
+        let opening = block.part(statement.lines)
+        var step = entry.step
+        step.logins = shell(for: entry.prompts[opening.firstLine], line: opening.firstLine, block: block)
+        doubts.typed(
+            script.commands[statement.commands], at: opening.firstLine, in: entry, logins: step.logins)
+        session = ProgramSession(program, opening: opening, as: step, index: steps.count, isStrict: isStrict)
+        return block.rest(from: statement.lines.upperBound + 1)
+    }
+
+    /// Cuts statements at each login, `exit` and change of prompt; those lines are in no part.
+    private mutating func parts(
+        _ statements: ArraySlice<ShellScript.Statement>, of script: ShellScript, block: Block,
+        entry: StepPlan.Entry
+    ) -> [Part] {
+        let (scriptLines, writtenLines) = (block.script.lines, block.written?.lines)
         var parts: [Part] = []
-        var (isCut, lastLine) = (true, -1)
-        for statement in script.statements {
+        var isCut = true
+        for statement in statements {
             let offset = statement.lines.lowerBound
             let line = block.firstLine + offset
-            defer { lastLine = block.firstLine + statement.lines.upperBound }
             let current = shell(for: entry.prompts[line], line: line, block: block)
             let written = writtenLines?[offset] == scriptLines[offset] ? nil : writtenLines?[offset]
             if let command = script.only(in: statement),
                 changeShell(by: command, in: script, of: block, written: written)
             {
+                doubts.shellChanged(at: line, in: entry)
                 isCut = true
                 continue
             }
             let commands = script.commands[statement.commands]
-            let isPlaced = entry.rule.on != nil || entry.prompts[line]?.host != nil
-            if !isPlaced, commands.last?.words.first?.text != "ssh" {
-                questionPlace(remarks.on(lastLine...max(lastLine, line), by: \.line), at: line)
-            }
+            doubts.typed(commands, at: line, in: entry, logins: current)
             refuseOtherShells(in: commands, of: script, line: line)
-            isFresh = false
             wasDisconnected = !current.isEmpty && commands.flatMap(Call.all).contains(where: \.stopsMachine)
             let first = !isCut && parts.last?.logins == current ? parts.removeLast().lines.lowerBound : offset
             parts.append(
                 Part(lines: first...statement.lines.upperBound, logins: current, disconnects: wasDisconnected)
             )
             isCut = wasDisconnected
-            if wasDisconnected {
-                logins = Array(logins.prefix(base))
-                note(line, "the login ends with the machine; what follows is typed \(Self.place(logins))")
-            }
+            if wasDisconnected { logins = Array(logins.prefix(base)) }
         }
         return parts
     }
@@ -131,10 +165,9 @@ struct LoginTracker {
         if let host = prompt.host, place == nil {
             if operatorHosts.contains(host) {
                 if promptHost != host {
-                    note(
-                        line,
+                    let message =
                         "the prompt's `\(host)` is taken for the operator's side; if not, name it under `hosts`"
-                    )
+                    findings.append(Finding(.note, .login, line: line, message))
                 }
                 (logins, current) = ([], [])
             } else if logins.isEmpty || host != promptHost ?? host {
@@ -142,7 +175,6 @@ struct LoginTracker {
                     separator: "@")
                 let login = implied[destination] ?? ssh(to: destination, line: line, like: block)
                 (implied[destination], logins, current) = (login, [], [login])
-                if login.line == line { note(line, "typed \(Self.place(current)), as the prompt says") }
             }
             promptHost = host
         }
@@ -187,54 +219,41 @@ struct LoginTracker {
         } else {
             logins += entered
         }
-        (promptHost, wasDisconnected, isFresh) = (nil, false, true)
-        note(line, "what follows is typed \(Self.place(logins)), until `exit`")
+        (promptHost, wasDisconnected) = (nil, false)
         return true
     }
 
     /// The standard reading runs the lines after a login on the operator's side, which nobody means.
-    private mutating func nameLogins(in script: ShellScript, of block: Block) {
+    private mutating func questionLiteralReading(of script: ShellScript, block: Block, entry: StepPlan.Entry)
+    {
         for statement in script.statements {
+            let line = block.firstLine + statement.lines.lowerBound
+            doubts.typed(script.commands[statement.commands], at: line, in: entry, logins: [])
             guard let command = script.only(in: statement),
-                !Login.entered(by: command, in: script, block: { _ in block }).isEmpty
+                Login.isOne(command, in: script) || Program(command, in: script) != nil
             else { continue }
             findings.append(
                 Finding(
-                    .blocking, .login, line: block.firstLine + statement.lines.lowerBound,
+                    .blocking, .login, line: line,
                     "\(script.text(command.range).quoted) has no command, so the next lines would run on the "
                         + "operator's side; set `reading: wide`", suggest: .setting("reading", "wide")))
         }
     }
 
-    /// Refuses shells that cannot be followed: a container's, a database's, or one entered in the middle of a line.
+    /// Refuses shells that cannot be followed: one that is entered in the middle of a line, or that reads no input.
     private mutating func refuseOtherShells(
         in commands: ArraySlice<ShellScript.Command>, of script: ShellScript, line: Int
     ) {
         for command in commands {
-            let isLogin = !Login.entered(by: command, in: script) {
-                Block(file: "", language: "", script: $0, firstLine: 0, lastLine: 0)
-            }.isEmpty
-            guard isLogin || Call.all(in: command).contains(where: \.opensShell) else { continue }
+            guard Login.isOne(command, in: script) || Call.all(in: command).last?.opensShell == true else {
+                continue
+            }
             findings.append(
                 Finding(
                     .refused, .needsPerson, line: line,
                     "\(script.text(command.range).quoted) opens a prompt, and the lines after it would not be typed "
                         + "there; give it its command as an argument, or say `run: never`",
                     suggest: .rule(.command, line: line, "run: never")))
-        }
-    }
-
-    /// Words such as "On the master node" say that a line belongs elsewhere, but not which machine that is.
-    private mutating func questionPlace(_ remarks: ArraySlice<(line: Int, text: String)>, at line: Int) {
-        for remark in remarks where Wording.namesPlace(remark.text) {
-            let fits = Wording.isOperatorSide(remark.text) ? logins.isEmpty : isFresh && !logins.isEmpty
-            guard !fits else { continue }
-            findings.append(
-                Finding(
-                    .blocking, .login, line: remark.line,
-                    "\(remark.text.quoted) names a place, and line \(line) is typed \(Self.place(logins)); "
-                        + "say `on: MACHINE` or `on: operator`",
-                    suggest: .rule(.block, line: line, "on: MACHINE")))
         }
     }
 
@@ -246,26 +265,5 @@ struct LoginTracker {
 
     private static func root(after logins: [Login]) -> Login {
         Login(kind: .user("root", isLoginShell: true), line: logins.last?.line ?? 0)
-    }
-
-    private mutating func note(_ line: Int, _ message: String) {
-        findings.append(Finding(.note, .login, line: line, message))
-    }
-
-    private static func place(_ logins: [Login]) -> String {
-        guard let host = logins.compactMap(\.host).last else { return "on the operator's side" }
-        return "on \(host)" + (logins.last?.user.map { " as \($0)" } ?? "")
-    }
-}
-
-extension Block {
-    /// Some of its lines, counted from 0, as a block of their own.
-    fileprivate func part(_ lines: ClosedRange<Int>, of script: [String], _ written: [String]?) -> Block {
-        func text(_ all: [String]) -> String { all[lines].map { $0 + "\n" }.joined() }
-        let before = written.map(text)
-        return Block(
-            file: file, language: language, script: text(script), firstLine: firstLine + lines.lowerBound,
-            lastLine: firstLine + lines.upperBound, written: before == text(script) ? nil : before,
-            settled: settled)
     }
 }

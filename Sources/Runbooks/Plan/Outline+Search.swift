@@ -84,7 +84,12 @@ extension Outline {
         let lines = Self.list(found.map(\.lowerBound))
         guard !found.isEmpty else {
             let place = rule.under.map { " under \"\($0)\"" } ?? ""
-            throw failure("\(name) has no \(what)\(place); quote it as it stands now, or remove this entry")
+            let nearest = nearest(rule.subject, to: rule.text).map {
+                " (the nearest is \($0.text.quoted) at line \($0.line))"
+            }
+            throw failure(
+                "\(name) has no \(what)\(place)\(nearest ?? ""); quote it as it stands now, or remove this entry"
+            )
         }
         guard found.count == 1 || rule.nth != nil else {
             throw failure(
@@ -95,6 +100,21 @@ extension Outline {
                 "\(name) has a \(what) only at \(found.count == 1 ? "line" : "lines") \(lines); lower `nth`")
         }
         return match
+    }
+
+    /// The line of a kind that has most of a text, letter group by letter group; nil if none has half of it.
+    private func nearest(_ subject: StepRule.Subject, to text: String) -> (text: String, line: Int)? {
+        let candidates: [(text: String, line: Int)] =
+            switch subject {
+            case .heading: labels.map { ($0.title, $0.line) }
+            case .prose: prose.map { ($0.text, $0.line) }
+            case .block, .command:
+                blocks.flatMap { block in zip(block.lines, block.firstLine...).map { ($0, $1) } }
+            }
+        let letters = Array(text.lowercased().prefix(100))
+        let groups = letters.indices.dropLast(2).map { String(letters[$0...$0 + 2]) }
+        let scored = candidates.map { ($0, groups.count(where: $0.text.lowercased().has)) }
+        return scored.filter { $0.1 > 0 && $0.1 * 2 >= groups.count }.max { $0.1 < $1.1 }?.0
     }
 
     /// What a comment is about: what it is part of, or else the next heading, paragraph or block.

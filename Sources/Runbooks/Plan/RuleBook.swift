@@ -10,6 +10,7 @@ struct RuleBook: Sendable {
     }
 
     private(set) var settings: RunbookSettings
+    let wording: Wording
     /// The headings that a drill or a title of the map plays, in order.
     private(set) var played: [String: [Label]] = [:]
     private(set) var placed: [Placed] = []
@@ -21,14 +22,17 @@ struct RuleBook: Sendable {
     /// Places the rules; throws if one of the manifest fits nothing, since it may be all that holds a block back.
     init(_ settings: RunbookSettings, for outline: Outline) throws(RunbookError) {
         self.settings = settings
+        wording = Wording(adding: settings.languages)
         var problems: [RunbookProblem] = []
         for directive in outline.directives { read(directive, in: outline) }
         for entry in settings.played {
-            played[entry.name] = entry.headings.compactMap { title in
-                let found = outline.labels(titled: title)
-                if found.count != 1 { problems.append(entry.origin.problem(outline.mismatch(title, found))) }
-                return found.first
+            let found = entry.headings.map {
+                outline.isOneSection ? outline.headings : outline.labels(titled: $0)
             }
+            let misses = zip(entry.headings, found).filter { $1.count != 1 }
+            problems += misses.map { entry.origin.problem(outline.mismatch($0, $1)) }
+            guard misses.isEmpty, !outline.isOneSection || !settings.isBorrowed else { continue }
+            played[entry.name] = outline.isOneSection ? outline.headings : Array(found.joined())
         }
         for anchored in settings.rules {
             do throws(RunbookError) {
@@ -38,7 +42,7 @@ struct RuleBook: Sendable {
                 problems += error.problems
             }
         }
-        guard problems.isEmpty else { throw RunbookError(problems) }
+        guard problems.isEmpty || settings.isBorrowed else { throw RunbookError(problems) }
         for one in placed.sorted(by: { $0.lines.count > $1.lines.count }) {
             for line in one.lines {
                 if one.subject == .command {
@@ -74,6 +78,7 @@ struct RuleBook: Sendable {
         if settings.reading != .standard { said.append("reading \(settings.reading.rawValue)") }
         if settings.shell != .strict { said.append("shell \(settings.shell.rawValue)") }
         if let watch = settings.watch { said.append("watch \(watch.components.seconds)") }
+        if !settings.mustReport { said.append("mustReport false") }
         said += settings.files.sorted().map { "file \($0.delimited)" }
         let values = settings.values.filter { $0.variable != nil || text.has(anyOf: $0.spellings) }.map(
             \.canonical)
@@ -97,7 +102,7 @@ struct RuleBook: Sendable {
         do throws(YAMLError) {
             let node = try YAMLNode(parsing: directive.text, file: outline.name)
             let fields = try node.mapping(keys: StepRule.keys + ["plays", "values", "hosts"])
-            try add(fields)
+            try add(fields, at: Origin(file: outline.name, line: directive.line))
             let rule = try StepRule(fields)
             let subject = outline.subject(of: directive)
             if rule != StepRule() {
@@ -121,14 +126,18 @@ struct RuleBook: Sendable {
     }
 
     /// Adds a comment's values and hosts; the manifest has the last word, since profiles may share a runbook.
-    private mutating func add(_ fields: YAMLMapping) throws(YAMLError) {
+    private mutating func add(_ fields: YAMLMapping, at origin: Origin) throws(YAMLError) {
         for entry in try fields["values"]?.entries() ?? []
         where !settings.values.contains(where: { $0.key == entry.key }) {
-            settings.values.append(try PlaceholderValue(entry))
+            var value = try PlaceholderValue(entry)
+            value.origin = origin
+            settings.values.append(value)
         }
         for entry in try fields["hosts"]?.entries() ?? []
         where !settings.hosts.contains(where: { $0.written == entry.key }) {
-            settings.hosts.append(try HostAlias(entry))
+            var host = try HostAlias(entry)
+            host.origin = origin
+            settings.hosts.append(host)
         }
     }
 }

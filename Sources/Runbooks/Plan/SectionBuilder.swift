@@ -54,7 +54,7 @@ struct SectionBuilder: Sendable {
         let entries = labels.flatMap { plan.entries.on($0.lines, by: \.step.position) }
         let tracker = LoginTracker(
             entries.compactMap { chosen($0, for: name) }, setting: setting,
-            isWide: rules.settings.reading == .wide,
+            isWide: rules.settings.reading == .wide, isStrict: context.shell == .strict,
             operatorHosts: operatorHosts)
         var findings = labels.flatMap { label in
             plan.findings.on(label.lines, by: \.line).filter { finding in
@@ -117,11 +117,12 @@ struct SectionBuilder: Sendable {
     }
 
     private func standIns(in block: Block) -> [Finding] {
-        block.standIns.map { text, line, isCertain in
-            Finding(
-                isCertain || rules.settings.reading == .wide ? .refused : .undrillable, .placeholder,
-                line: line,
-                Placeholder.unbound(text) + (isCertain ? "" : ", or itself if it is meant as it stands"),
+        block.standIns(wording: rules.wording).map { text, line, likelihood in
+            let isRefused = likelihood == .certain || likelihood == .likely && rules.settings.reading == .wide
+            return Finding(
+                isRefused ? .refused : .undrillable, .placeholder, line: line,
+                Placeholder.unbound(text)
+                    + (likelihood == .certain ? "" : ", or itself if it is meant as it stands"),
                 suggest: .entry(of: "values", key: text, value: "VALUE"))
         }
     }
@@ -131,7 +132,7 @@ struct SectionBuilder: Sendable {
         let prompts = plan.entries.flatMap { $0.prompts.sorted { $0.key < $1.key }.map(\.value) }.filter {
             $0.host != nil
         }
-        var hosts = Set(prompts.compactMap(\.host)).filter(Wording.isOperatorSide)
+        var hosts = Set(prompts.compactMap(\.host)).filter(HostAlias.isOperatorSide)
         if let first = prompts.first?.host,
             prompts.contains(where: { $0.host == first && $0.typed.hasPrefix("ssh ") })
         {

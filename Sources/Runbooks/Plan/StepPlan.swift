@@ -6,6 +6,16 @@ struct StepPlan: Sendable {
         let rule: StepRule
         /// The prompts by their line in the runbook.
         var prompts: [Int: Prompt] = [:]
+        /// The line of its fence, or of its paragraph.
+        let line: Int
+        /// Whether its block is for a database's client, and never for a shell.
+        var isQueries = false
+        /// The comments of its block that say something.
+        var comments: [Remark] = []
+        /// The last title or paragraph that names a place for it.
+        var place: Remark?
+
+        var isMarked: Bool { Mark(step.item) != nil }
     }
 
     private(set) var entries: [Entry] = []
@@ -15,6 +25,8 @@ struct StepPlan: Sendable {
     private let isWide: Bool
     /// The manual step that each line belongs to, by the line of its rule's subject.
     private var manualLines: [Int: Int] = [:]
+    /// Whether the last block that is typed has opened a database's client.
+    private var takesQueries = false
 
     init(_ outline: Outline, rules: RuleBook) {
         self.outline = outline
@@ -28,7 +40,9 @@ struct StepPlan: Sendable {
         for prose in outline.prose { plan(prose) }
         planItemsWithoutBlocks(manual: manual)
         entries.sort { $0.step.position < $1.step.position }
-        for label in outline.labels { question(label) }
+        let remarks = Remark.all(in: outline, wording: rules.wording)
+        for remark in remarks { notePlace(of: remark) }
+        findings += Doubts(about: entries, remarks: remarks, in: outline, rules: rules).findings
         findings += outline.preformatted.map {
             Finding(
                 .note, .notRun, line: $0, "not run: an HTML `<pre>`; put it in a fence if it holds commands")
@@ -57,7 +71,12 @@ struct StepPlan: Sendable {
         // `run: always` for a heading or a paragraph settles its warning, and does not make commands of its output.
         let isChosen = rules.placed.on(block.line...block.line, by: \.lines.lowerBound)
             .contains { $0.subject == .block && ($0.rule.run == .always || $0.rule.on != nil) }
-        let reading = BlockReading(block, isChosen: isChosen)
+        if takesQueries, BlockReading.isQueries(block) {
+            add(block, lines: block.lines, rule: rule)
+            entries[entries.count - 1].isQueries = true
+            return
+        }
+        let reading = BlockReading(block, isChosen: isChosen, wording: rules.wording)
         let isReadWidely = isWide || isChosen || rule.run == .always
         let isFence = outline.shellFences.contains(block.firstLine)
         guard isReadWidely ? reading.nature == .commands : isFence else { return leaveOut(block, reading) }
@@ -74,13 +93,20 @@ struct StepPlan: Sendable {
         }
         let lines = isReadWidely ? reading.lines : block.lines
         let prompts = isReadWidely ? reading.prompts.map { (block.firstLine + $0.key, $0.value) } : []
-        add(
-            block.item, rule: rule, at: block.line,
-            block: Block(
-                file: outline.name, language: block.language, script: lines.map { $0 + "\n" }.joined(),
-                firstLine: block.firstLine, lastLine: block.lastLine),
-            prompts: Dictionary(uniqueKeysWithValues: prompts))
-        question(block, lines: lines, rule: rule)
+        add(block, lines: lines, rule: rule, prompts: Dictionary(uniqueKeysWithValues: prompts))
+        let script = ShellScript(lines.joined(separator: "\n"))
+        takesQueries =
+            isReadWidely && script.commands.flatMap(Call.all).contains { $0.takesQueries && $0.opensShell }
+        question(block, script: script, lines: lines, rule: rule)
+    }
+
+    private mutating func add(
+        _ block: CodeBlock, lines: [String], rule: StepRule, prompts: [Int: Prompt] = [:]
+    ) {
+        let typed = Block(
+            file: outline.name, language: block.language, script: lines.map { $0 + "\n" }.joined(),
+            firstLine: block.firstLine, lastLine: block.lastLine)
+        add(block.item, rule: rule, at: block.line, block: typed, prompts: prompts)
     }
 
     private mutating func leaveOut(_ block: CodeBlock, _ reading: BlockReading) {
@@ -121,9 +147,8 @@ struct StepPlan: Sendable {
         }
     }
 
-    /// Asks about a block that runs, where its words say that it might not be meant to.
-    private mutating func question(_ block: CodeBlock, lines: [String], rule: StepRule) {
-        let script = ShellScript(lines.joined(separator: "\n"))
+    /// Asks about a block that runs, where its fence or its form says that it might not be meant to.
+    private mutating func question(_ block: CodeBlock, script: ShellScript, lines: [String], rule: StepRule) {
         if script.statements.isEmpty {
             let hasPrompts = lines.contains { Prompt(root: $0) != nil }
             report(
@@ -134,22 +159,11 @@ struct StepPlan: Sendable {
                 suggest: .rule(.block, line: block.line, hasPrompts ? "on: MACHINE" : "run: never"))
         }
         guard !rule.decides, Mark(block.item.item) == nil else { return }
-        // A title is asked about by itself.
-        let isTitle = !outline.labels.on(block.item.line...block.item.line, by: \.line).isEmpty
-        let leadIn = isTitle ? "" : block.leadIn
-        if Wording.forbids(leadIn + " " + (block.info ?? "")) {
+        if let info = block.info, rules.wording.cues(in: info).isCertain(.warning) {
             report(
                 doubt, .doNotRun, block.line,
-                "the text warns against this block; say `run: never` or `run: always`",
+                "its fence excludes this block; say `run: never` or `run: always`",
                 suggest: .rule(.block, line: block.line, "run: never"))
-        } else if Wording.isAlternative(leadIn) {
-            report(
-                doubt, .alternative, block.line, Self.alternative(block.leadIn),
-                suggest: .rule(.block, line: block.line, "cases: [CASE]"))
-        } else if Wording.isCondition(block.leadIn) {
-            report(
-                .note, .alternative, block.line,
-                "the block runs whether or not \(block.leadIn.quoted) holds; `cases` can limit it")
         }
         if isWide, lines.prefix(3).contains(where: { $0.hasPrefix("#!") }) {
             report(
@@ -158,48 +172,16 @@ struct StepPlan: Sendable {
                     + "say `run: always` or `run: never`",
                 suggest: .rule(.block, line: block.line, "run: never"))
         }
-        for comment in script.comments { question(comment: comment, in: script, of: block) }
     }
 
-    private mutating func question(comment: Range<Int>, in script: ShellScript, of block: CodeBlock) {
-        let (text, offset) = (script.text(comment), script.line(at: comment.lowerBound))
-        let next = script.statements.partitionPoint { $0.lines.upperBound >= offset }
-        guard next < script.statements.count else { return }
-        let (line, command) = (
-            block.firstLine + offset, block.firstLine + script.statements[next].lines.lowerBound
-        )
-        guard !rules.rule(forCommandAt: command).decides else { return }
-        if Wording.forbids(text) {
-            report(
-                doubt, .doNotRun, line,
-                "the comment warns against this command; say `run: never` or `run: always`",
-                suggest: .rule(.command, line: command, "run: never"))
-        } else if Wording.isAlternative(text), next > 0, line != command {
-            report(
-                doubt, .alternative, line, Self.alternative(text),
-                suggest: .rule(.command, line: command, "cases: [CASE]"))
+    /// Hands a remark that names a place to the entries that it holds for; a mere mention displaces no other.
+    private mutating func notePlace(of remark: Remark) {
+        let isMention = !remark.namesPlace && remark.cues.has(.mention) && remark.position != .apart
+        guard remark.namesPlace || isMention else { return }
+        for index in entries.on(isMention ? remark.subject : remark.reach, by: \.step.position).indices
+        where !isMention || !entries[index].isMarked && entries[index].place?.namesPlace != true {
+            entries[index].place = remark
         }
-    }
-
-    private mutating func question(_ label: Label) {
-        guard entries.on(label.lines, by: \.step.position).contains(where: { !$0.rule.decides }) else {
-            return
-        }
-        if Wording.forbids(label.title) {
-            report(
-                doubt, .doNotRun, label.line,
-                "the title warns against what follows; say `run: never` or `run: always`",
-                suggest: .rule(.heading, line: label.line, "run: never"))
-        } else if label.isLaterTab || Wording.isAlternative(label.title) {
-            report(
-                doubt, .alternative, label.line, Self.alternative(label.title),
-                suggest: .rule(.heading, line: label.line, "cases: [CASE]"))
-        }
-    }
-
-    private static func alternative(_ text: String) -> String {
-        "\(text.quoted) reads like an alternative, and would run after the one before it; "
-            + "give each its `cases`, or say `run: never` or `run: always`"
     }
 
     // MARK: Prose
@@ -224,21 +206,37 @@ struct StepPlan: Sendable {
                     lastLine: prose.line)
                 add(Self.item(prose.text, line: prose.line), rule: rule, at: prose.line, block: block)
             }
-        } else if let command = commands.first, !(prose.isMarked && hasBlock) {
+        } else if let command = commands.first ?? typed.first(where: { isAnnounced($0, in: prose) }),
+            !(prose.isMarked && hasBlock)
+        {
             report(
                 .note, .inlineCommand, prose.line,
                 "not played: the inline command \(command.quoted)"
                     + (hasBlock
                         ? "; put it in a block if it is a step" : "; if it is a step, say `run: always`"),
                 suggest: hasBlock ? nil : .rule(.prose, line: prose.line, "run: always"))
-        } else if !hasBlock, !prose.isMarked, !prose.isReference, rule.manual == nil,
-            prose.isNumbered || Wording.isInstruction(prose.text)
-        {
+        } else if !prose.isMarked, !prose.isReference, rule.manual == nil, isStep(prose, hasBlock: hasBlock) {
             report(
                 .note, .proseStep, prose.line,
                 "not played: \(prose.text.quoted) has no command; if a person does it, say `manual`",
                 suggest: .rule(.prose, line: prose.line, "manual: {minutes: 5}"))
         }
+    }
+
+    /// Whether it tells a person to do something that no block does.
+    private func isStep(_ prose: Prose, hasBlock: Bool) -> Bool {
+        let cues = rules.wording.cues(in: prose.text)
+        guard hasBlock else { return prose.isNumbered || cues.has(.instruction) || cues.has(.byHand) }
+        return cues.has(.byHand) && !prose.text.hasSuffix(":")
+    }
+
+    /// Whether a text in backquotes is a command of an unknown program, by its options or by the words before it.
+    private func isAnnounced(_ code: String, in prose: Prose) -> Bool {
+        guard Vocabulary.mayBeCommand(code), let start = prose.text.firstRange(of: code)?.lowerBound else {
+            return false
+        }
+        let before = prose.text[..<start].replacing("<code>", with: "").split(separator: " ").suffix(2)
+        return code.has(" -") || rules.wording.cues(in: before.joined(separator: " ")).has(.command)
     }
 
     private mutating func planItemsWithoutBlocks(manual: [RuleBook.Placed]) {
@@ -286,6 +284,7 @@ struct StepPlan: Sendable {
             line: manualLines[line] ?? item.line,
             block: block, expectedExits: item.expectedExits, manual: rule.manual,
             watch: rule.watch ?? rules.settings.watchTime)
-        entries.append(Entry(step: step, rule: rule, prompts: prompts))
+        let comments = block.map { Remark.comments(in: $0, wording: rules.wording) } ?? []
+        entries.append(Entry(step: step, rule: rule, prompts: prompts, line: line, comments: comments))
     }
 }

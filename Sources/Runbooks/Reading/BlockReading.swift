@@ -16,10 +16,8 @@ struct BlockReading {
         "console", "shell-session", "shellsession", "sh-session", "bash-session", "terminal", "shell-console",
     ]
     private static let unnamed: Set<String> = ["", "text", "txt", "plain", "plaintext", "none"]
-    private static let announcesOutput = [
-        " output ", " prints ", " should see ", " will see ", " looks like ", " look like ",
-        " something like ",
-        " expected ", " shows ", " returns ",
+    private static let queries: Set<String> = [
+        "sql", "psql", "pgsql", "postgres", "postgresql", "mysql", "redis",
     ]
 
     private(set) var nature = Nature.commands
@@ -31,7 +29,7 @@ struct BlockReading {
     private(set) var doubtful: [Int] = []
 
     /// Reads a block; `isChosen` if the author has said that it runs.
-    init(_ block: CodeBlock, isChosen: Bool) {
+    init(_ block: CodeBlock, isChosen: Bool, wording: Wording = Wording()) {
         lines = block.lines
         let language = block.language
         let isShell = Self.shells.contains(language)
@@ -49,17 +47,32 @@ struct BlockReading {
         if isPasted || hasRootPrompts && (isChosen || Self.sessions.contains(language)) {
             readSession(block.lines, startsAsRoot: !isPasted)
         } else if !isChosen {
-            let isAnnounced = block.leadIn.suffix(80).description.words.has(anyOf: Self.announcesOutput)
-            nature = hasRootPrompts && !isShell ? .unclear : Self.nature(of: statements, isShell, isAnnounced)
+            let cues = wording.cues(in: String(block.leadIn.suffix(80)))
+            nature = hasRootPrompts && !isShell ? .unclear : Self.nature(of: statements, isShell, cues)
         }
     }
 
-    private static func nature(of statements: [String], _ isShell: Bool, _ isAnnounced: Bool) -> Nature {
+    /// Whether a block reads like what is typed into a database's client.
+    static func isQueries(_ block: CodeBlock) -> Bool {
+        if queries.contains(block.language) { return true }
+        guard sessions.contains(block.language) || unnamed.contains(block.language),
+            let first = block.lines.first(where: { !$0.trimmed.isEmpty })?.trimmed, Prompt(first) == nil
+        else { return false }
+        return Program.query(after: first) != nil || first.hasPrefix("\\")
+            || block.lines.contains { $0.hasSuffix(";") }
+    }
+
+    private static func nature(of statements: [String], _ isShell: Bool, _ cues: Wording.Cues) -> Nature {
+        let isAnnounced = cues.isCertain(.output)
         let commands = statements.filter { Vocabulary.isCommand($0) }
         let isPrinted = statements.contains { Vocabulary.isOutput($0) }
         if isShell { return commands.isEmpty && isAnnounced && isPrinted ? .unclear : .commands }
-        if commands.isEmpty { return isAnnounced || isPrinted || statements.isEmpty ? .output : .unclear }
-        let isPlain = commands.count == statements.count && !commands.allSatisfy(Vocabulary.isAssignment)
+        let onlyAssigns = commands.allSatisfy(Vocabulary.isAssignment)
+        if onlyAssigns, cues.has(.output) { return .output }
+        if commands.isEmpty {
+            return isPrinted || statements.allSatisfy(Vocabulary.isPath) ? .output : .unclear
+        }
+        let isPlain = commands.count == statements.count && !onlyAssigns
         return isPlain && !isAnnounced ? .commands : .unclear
     }
 
@@ -73,9 +86,12 @@ struct BlockReading {
         var isRoot = startsAsRoot
         lines = written.map { _ in "" }
         var index = 0
+        var takesQueries = false
         while index < written.count {
             guard let prompt = Prompt(written[index]) ?? (isRoot ? Prompt(root: written[index]) : nil) else {
-                if Vocabulary.isCommand(written[index]) && !Vocabulary.isAssignment(written[index])
+                if takesQueries, Program.query(after: written[index]) != nil {
+                    lines[index] = written[index]
+                } else if Vocabulary.isCommand(written[index]) && !Vocabulary.isAssignment(written[index])
                     || Prompt(root: written[index]) != nil
                 {
                     doubtful.append(index)
@@ -88,7 +104,11 @@ struct BlockReading {
             lines.replaceSubrange(index..<index + typed.count, with: typed)
             index += typed.count
             let script = ShellScript(typed.joined(separator: "\n"))
-            isRoot = prompt.isRoot || script.commands.contains { Login.becomesRoot(by: $0) }
+            let program = script.commands.last.flatMap { Program($0, in: script) }
+            takesQueries = program?.isShell == false
+            isRoot =
+                prompt.isRoot || program?.isShell == true
+                || script.commands.contains(where: Login.becomesRoot)
         }
     }
 

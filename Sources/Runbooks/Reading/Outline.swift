@@ -44,7 +44,7 @@ struct Prose: Sendable {
     let text: String
     /// Its own lines, and those of its list item and of the blocks that follow it.
     var lines: ClosedRange<Int>
-    /// What it has in backquotes.
+    /// What it has in backquotes, or in `<code>`.
     let code: [String]
     /// Whether it begins a numbered item or a task.
     let isNumbered: Bool
@@ -52,6 +52,7 @@ struct Prose: Sendable {
     let isReference: Bool
     let isMarked: Bool
     let isBold: Bool
+    let isTable: Bool
 
     var line: Int { lines.lowerBound }
 }
@@ -93,6 +94,8 @@ struct Outline: Sendable {
     let problems: [RunbookProblem]
     /// The first lines of the blocks that run under the standard reading.
     let shellFences: Set<Int>
+    /// Whether the file has blocks and no heading, so that its name is the title of its only section.
+    let isOneSection: Bool
 
     init(text: String, name: String, reading: RunbookSettings.Reading) {
         let source = SourceText(text)
@@ -114,7 +117,11 @@ struct Outline: Sendable {
         directives = wide.directives
         preformatted = wide.preformatted
         problems = exact.problems
-        labels = (Self.labels(of: exact.headings, and: wide.prose, in: source) + layout.labels)
+        isOneSection = exact.headings.isEmpty && !blocks.isEmpty
+        let fileName = name.split(separator: "/").last ?? ""
+        let title = String(fileName[..<(fileName.lastIndex(of: ".") ?? fileName.endIndex)])
+        let headings = isOneSection ? [.init(title: title, level: 1, line: 1)] : exact.headings
+        labels = (Self.labels(of: headings, and: wide.prose, in: source) + layout.labels)
             .sorted { $0.line < $1.line }
     }
 
@@ -128,7 +135,7 @@ struct Outline: Sendable {
         let titles =
             headings + prose.filter(\.isBold).map { .init(title: $0.text, level: boldLevel, line: $0.line) }
         var nextLine = [Int](repeating: source.lines.count + 1, count: boldLevel + 1)
-        return titles.sorted { $0.line > $1.line }.map { title in
+        return titles.sorted { ($0.line, $0.level) > ($1.line, $1.level) }.map { title in
             var last = nextLine[title.level] - 1
             // Blank lines at the end are left out, so that adding a section does not change the digest of the one before.
             while last > title.line, source.isBlank(last) { last -= 1 }

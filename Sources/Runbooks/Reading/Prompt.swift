@@ -7,11 +7,17 @@ struct Prompt: Sendable {
     /// What was typed after it.
     let typed: String
 
-    /// Reads `$ `, `❯ `, `pi@pi1:~$ `, `[root@db ~]# `, `me@mac ~ % ` and `(venv) $ `; a bare `# ` may be a comment.
+    /// Reads `$ `, `❯ `, `pi@pi1:~$ `, `[root@db ~]# `, `pi2$ `, `me@mac ~ % `, `(venv) $ ` and a container's `/ # `.
+    ///
+    /// A bare `# ` may be a comment.
     init?(_ line: String) {
         let text = line.drop { $0 == " " }
         if let sign = text.first, "$%❯➜".contains(sign), text.dropFirst().first ?? " " == " " {
             typed = String(text.dropFirst().drop { $0 == " " })
+            return
+        }
+        if let short = Prompt(short: text) {
+            self = short
             return
         }
         guard
@@ -24,6 +30,26 @@ struct Prompt: Sendable {
         else { return nil }
         (user, host) = (match.1.map(String.init), match.2.map(String.init))
         isRoot = match.3 == "#" || user == "root"
+        typed = String(text.dropFirst(match.0.count))
+    }
+
+    /// Reads a prompt without a user.
+    ///
+    /// `uptime # a comment` has a space before its `#`, and `echo $ a` is a command.
+    private init?(short text: Substring) {
+        let head = String(text.prefix(60))
+        guard head.has(anyOf: ["$ ", "# "]),
+            let match = head.prefixMatch(
+                of:
+                    /(?:\/ [$#]|\/[\w\/.-]+ \$|([A-Za-z][\w.-]*)(?::[~\/][^\s$#]*)?(#| ?\$)) +(?=[a-z.\/~]|[A-Z_]+=)/
+            ),
+            match.2 != " $" || !Vocabulary.isCommand(match.1 ?? "")
+        else { return nil }
+        // A shell that knows no host shows its own name and version.
+        host = match.1.map(String.init).flatMap {
+            $0.prefixMatch(of: /(?:ba|z)?sh(?:-\d|$)/) == nil ? $0 : nil
+        }
+        isRoot = host != nil && match.2 == "#"
         typed = String(text.dropFirst(match.0.count))
     }
 

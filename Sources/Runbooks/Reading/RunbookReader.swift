@@ -163,6 +163,9 @@ struct RunbookReader {
         let start = written.drop { $0.isWhitespace || $0 == ">" }
         let next = document.nodes[parent.end...].first?.line ?? source.lines.count + 1
         var code = document.nodes[index..<node.end].filter { $0.kind == .code }.map(\.literal)
+        if text.has(anyOf: ["</code>", "</kbd>", "</tt>"]) {
+            code += text.matches(of: /<(?:code|kbd|tt)>([^<]+)</).map { String($0.1) }
+        }
         // A command without a fence, or indented too little for a block below a list item, is a paragraph.
         if code.isEmpty, !beginsItem, Vocabulary.isCommand(Prompt(String(start))?.typed ?? String(start)) {
             code = [start.trimmed]
@@ -175,7 +178,8 @@ struct RunbookReader {
                 isMarked: Mark(text) != nil || !openItems.isEmpty,
                 isBold: node.parent == 0 && index + 1 < node.end && document.nodes[index + 1].kind == .strong
                     && text.hasPrefix(document.text(of: index + 1))
-                    && text.count <= document.text(of: index + 1).count + 1))
+                    && text.count <= document.text(of: index + 1).count + 1,
+                isTable: node.kind == .table))
     }
 
     /// Extends each paragraph over the blocks that follow it.

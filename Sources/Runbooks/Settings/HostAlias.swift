@@ -7,10 +7,17 @@ struct HostAlias: Sendable, Hashable {
 
     let written: String
     let machine: String
+    var origin: Origin
 
     init(_ entry: YAMLMapping.Entry) throws(YAMLError) {
         written = try Self.destination(entry.keyNode)
         machine = try Self.destination(entry.value)
+        origin = Origin(entry.keyNode)
+    }
+
+    /// Whether a prompt's host is named like a person's own computer.
+    static func isOperatorSide(_ host: String) -> Bool {
+        host.lowercased().has(anyOf: ["laptop", "workstation", "desktop", "macbook", "localhost"])
     }
 
     /// A host, perhaps with a user or a port, that a shell takes as one word.

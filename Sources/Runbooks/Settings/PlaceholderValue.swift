@@ -18,9 +18,11 @@ package struct PlaceholderValue: Sendable, Hashable {
     package let spellings: [String]
     /// The shell variable that it sets.
     package let variable: String?
+    var origin: Origin
 
     init(_ entry: YAMLMapping.Entry) throws(YAMLError) {
         key = entry.key
+        origin = Origin(entry.keyNode)
         guard !key.allSatisfy({ $0.isWhitespace || $0 == "`" }), !key.contains(where: \.isNewline) else {
             throw entry.keyNode.error("a key is a placeholder as the runbook spells it, on one line")
         }

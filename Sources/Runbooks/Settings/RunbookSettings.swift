@@ -44,6 +44,11 @@ public struct RunbookSettings: Sendable, Hashable {
     var hosts: [HostAlias] = []
     var rules: [StepRule.Anchored] = []
     var networks: [LabNetwork] = []
+    var languages: [Language] = []
+    /// Whether a step must print what a case has under `mustReport`.
+    package private(set) var mustReport = true
+    /// Whether they were written for another runbook, so that what fits nothing in this one is no mistake.
+    package private(set) var isBorrowed = false
     /// The machines' addresses, by those of production that they replace; they are the lab's and no section's.
     package var replacedAddresses: [String: String] = [:]
 
@@ -58,6 +63,7 @@ public struct RunbookSettings: Sendable, Hashable {
         }
         let fields = try node.mapping(keys: [
             "path", "reading", "shell", "watch", "files", "sections", "values", "hosts", "networks", "steps",
+            "mustReport", "words",
         ])
         path = try fields["path"]?.string() ?? path
         reading = try fields["reading"]?.choice("reading", of: Reading.self) ?? reading
@@ -68,12 +74,32 @@ public struct RunbookSettings: Sendable, Hashable {
         values = try (fields["values"]?.entries() ?? []).map(PlaceholderValue.init)
         hosts = try (fields["hosts"]?.entries() ?? []).map(HostAlias.init)
         networks = try (fields["networks"]?.oneOrMany() ?? []).map(LabNetwork.init)
+        languages = try (fields["words"]?.entries() ?? []).map(Language.init)
+        mustReport = try fields["mustReport"]?.bool() ?? mustReport
         rules = try (fields["steps"]?.list() ?? []).map(StepRule.Anchored.init)
     }
+
+    /// The settings for a Markdown file that is drilled in place of their own.
+    ///
+    /// An edited copy, which still has most of the headings, is held to all of them. Any other file takes those that fit.
+    package func lent(from own: String, to other: String) -> RunbookSettings {
+        func titles(_ path: String) -> Set<String> {
+            let text = (try? FileText.read(path)) ?? ""
+            return Set(Outline(text: text, name: path, reading: reading).headings.map(\.title))
+        }
+        let ownTitles = titles(own)
+        var settings = self
+        settings.isBorrowed = ownTitles.intersection(titles(other)).count * 2 <= ownTitles.count
+        return settings
+    }
+
+    /// Whether `sections` says which headings a drill plays.
+    package var namesSections: Bool { !played.isEmpty }
 
     /// Takes over what the profile's own settings say about the lab, which holds for any runbook.
     package mutating func inheritLab(from own: RunbookSettings) {
         networks += own.networks
+        languages += own.languages
         replacedAddresses = own.replacedAddresses
     }
 

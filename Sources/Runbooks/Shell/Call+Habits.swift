@@ -44,7 +44,7 @@ extension Call {
     /// Whether it asks for a terminal, and complains or fails without one.
     var wantsTerminal: Bool {
         if name == "ssh" { return arguments.prefix(4).contains { $0 == "-t" || $0 == "-tt" } }
-        guard isKubectl || isDocker, has("exec", "run", "attach") else { return false }
+        guard isKubectl || isDocker, has("exec", "run", "attach", "debug") else { return false }
         return has("-it", "-ti", "-t", "--tty")
     }
 
@@ -59,10 +59,44 @@ extension Call {
         if Self.shells.contains(name) {
             return arguments.allSatisfy { ["-l", "-i", "--login"].contains($0) }
         }
-        return ["psql", "mysql", "mariadb"].contains(name) && !arguments.contains { $0.has("$") }
+        let operands = arguments.map { ShellScript.Word(text: $0, range: 0..<0) }[...].afterOptions(
+            taking: "ahnpsu")
+        if name == "chroot" { return operands.count == 1 }
+        if name == "redis-cli" { return operands.isEmpty && !arguments.begin(withAnyOf: ["--"]) }
+        if isKubectl, has("rsh") {
+            return operands.drop { $0.text != "rsh" }.dropFirst().afterOptions(taking: "cn").count == 1
+        }
+        if isKubectl { return has("debug") && wantsTerminal && !arguments.contains("--") }
+        return takesQueries && !arguments.contains { $0.has("$") }
             && !arguments.begin(withAnyOf: ["--command", "--file", "--list", "--execute", "--version"])
             && !arguments.contains { $0.prefixMatch(of: /-[A-Za-z]*[cfleV]/) != nil }
     }
+
+    /// Whether it is a database's client.
+    var takesQueries: Bool { ["psql", "mysql", "mariadb", "redis-cli"].contains(name) }
+
+    /// Whether what it runs can read what it is given.
+    var passesInputOn: Bool {
+        if name == "ssh" { return !arguments.contains("-n") }
+        return !isKubectl && !isDocker || hasFlag("i") || has("--stdin", "--interactive", "compose", "rsh")
+            || name == "docker-compose"
+    }
+
+    /// Whether it takes its work to another machine, or into a container, by itself.
+    var goesElsewhere: Bool {
+        place != .here || ["ssh", "scp", "rsync", "ansible", "ansible-playbook", "talosctl"].contains(name)
+            || opensShell
+    }
+
+    /// Whether it talks to a service, which may be on any machine.
+    var isClient: Bool {
+        isKubectl || takesQueries || name.hasPrefix("pg_")
+            || ["curl", "wget", "vault", "bao", "helm", "flux", "argocd", "git", "ping", "nc", "dig"]
+                .contains(name)
+    }
+
+    /// Whether it needs a container engine on the computer where it is typed.
+    var needsEngine: Bool { isDocker && !has("-H", "--host", "--context", "--remote") }
 
     /// What it asks a person for; nil if nothing.
     var question: String? {

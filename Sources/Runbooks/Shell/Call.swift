@@ -5,7 +5,7 @@ struct Call {
         case here
         /// Behind `ssh`.
         case host
-        /// Inside a container, whose programs and names the check cannot know.
+        /// Inside a container or a chroot, whose programs and names the check cannot know.
         case container
     }
 
@@ -17,7 +17,7 @@ struct Call {
     var isBounded = false
 
     /// The program's name without its folder.
-    var name: String { program.text.split(separator: "/").last.map(String.init) ?? "" }
+    var name: String { program.text.lastName }
 
     /// Programs that run the rest of their arguments, with the options of theirs that take a value.
     private static let wrappers = [
@@ -53,6 +53,8 @@ struct Call {
             (inner, place) = (parse(SSHCommand(words).remote), .host)
         } else if shells.contains(call.name), let flag = rest.firstIndex(where: { $0.text.isFlag("c") }) {
             inner = parse(rest[(flag + 1)...].prefix(1))
+        } else if call.name == "chroot" {
+            (inner, place) = (run(rest.afterOptions(taking: "").dropFirst()), .container)
         } else if let words = call.containerCommand(rest) {
             (inner, place) = (run(words), .container)
         }
@@ -79,10 +81,15 @@ struct Call {
     func hasFlag(_ letter: Character) -> Bool { ownArguments.contains { $0.isFlag(letter) } }
 
     private func containerCommand(_ rest: ArraySlice<ShellScript.Word>) -> ArraySlice<ShellScript.Word>? {
-        guard isKubectl || isDocker, let verb = rest.firstIndex(where: { ["exec", "run"].contains($0.text) })
+        guard isKubectl || isDocker,
+            let verb = rest.firstIndex(where: { ["exec", "run", "debug"].contains($0.text) })
         else { return nil }
         if let dashes = rest.firstIndex(where: { $0.text == "--" }) { return rest[(dashes + 1)...] }
-        guard rest[verb].text == "exec" else { return nil }
+        guard rest[verb].text == "exec" else {
+            // Where the image's name ends cannot be told without knowing every option.
+            return Self.shells.contains(rest.last?.text.lastName ?? "")
+                ? rest.suffix(1) : nil
+        }
         let valued = isKubectl ? "nc" : "euw"
         return rest[(verb + 1)...].afterOptions(taking: valued).dropFirst().afterOptions(taking: valued)
     }
@@ -129,6 +136,9 @@ extension String {
     func isFlag(_ letter: Character) -> Bool {
         hasPrefix("-") && count <= 5 && dropFirst().allSatisfy(\.isLetter) && contains(letter)
     }
+
+    /// A path's last name.
+    var lastName: String { split(separator: "/").last.map(String.init) ?? "" }
 
     /// The host of `user@host`.
     var withoutUser: String { split(separator: "@").last.map(String.init) ?? self }

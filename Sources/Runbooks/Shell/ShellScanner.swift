@@ -31,6 +31,7 @@ struct ShellScanner {
     private(set) var statements: [(range: Range<Int>, commands: Range<Int>)] = []
     private(set) var comments: [Range<Int>] = []
     private(set) var functions: Set<String> = []
+    private(set) var loops: [[ShellScript.Word]] = []
 
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
@@ -195,6 +196,7 @@ struct ShellScanner {
     }
 
     private mutating func endCommand(_ list: inout List) {
+        if list.isHeader, !list.command.words.isEmpty { loops.append(list.command.words) }
         if list.start != nil, !list.isHeader {
             list.command.isInSubshell = nesting > 0 || list.parentheses > 0
             list.command.hasInput =

@@ -50,6 +50,8 @@ struct ShellScript {
     let comments: [Range<Int>]
     /// The names of the functions that it defines.
     let functions: Set<String>
+    /// The words after each `for`: the variable, `in` and its values.
+    let loops: [[Word]]
     private let lineStarts: [Int]
 
     init(_ script: String) {
@@ -66,6 +68,7 @@ struct ShellScript {
         commands = scanner.commands
         comments = scanner.comments
         functions = scanner.functions
+        loops = scanner.loops
         statements = scanner.statements.map { range, commands in
             let first = Self.line(at: range.lowerBound, starts)
             return Statement(

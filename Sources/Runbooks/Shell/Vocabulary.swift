@@ -47,6 +47,19 @@ enum Vocabulary {
             || word.contains("/") && first.isLetter && !word.hasSuffix(".sh")
     }
 
+    /// Whether a line is the path of a file or folder that does not look like a program's.
+    static func isPath(_ line: String) -> Bool {
+        let text = line.trimmed
+        return text.begins(withAnyOf: ["/", "~/"]) && !text.has(anyOf: [" ", "bin/", ".sh", ".py"])
+    }
+
+    /// Whether a text has the form of a command of any program: a name in lower case, and arguments.
+    static func mayBeCommand(_ text: String) -> Bool {
+        let name = text.utf8.prefix { !$0.isBlank }
+        return name.count < text.utf8.count && name.first.map { $0.isLowerCase || $0.isOne(of: "/") } == true
+            && name.allSatisfy { $0.isLowerCase || $0.isDigit || $0.isOne(of: "-_./") }
+    }
+
     /// Whether a line is an entry of a crontab.
     static func isCrontab(_ line: String) -> Bool {
         let fields = line.split(maxSplits: 5, whereSeparator: \.isWhitespace)

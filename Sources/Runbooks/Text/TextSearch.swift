@@ -33,6 +33,7 @@ extension String {
 }
 
 extension UInt8 {
+    var isASCII: Bool { self < 0x80 }
     var isUpperCase: Bool { self >= 0x41 && self <= 0x5A }
     var isLowerCase: Bool { self >= 0x61 && self <= 0x7A }
     var isLetter: Bool { isUpperCase || isLowerCase }

@@ -13,6 +13,8 @@ struct RunbookCheckInput {
     /// The profile's rows of the map; nil if there is no map.
     let rows: [RecoveryMap.Row]?
     let profile: CheckedProfile
+    /// What the author wants to know, as the kind of file tells.
+    let question: CheckAnswer.Question
 
     /// Judges every section.
     func judgement() async throws -> RunbookJudgement {
@@ -52,7 +54,11 @@ struct RunbookCheckInput {
         let own = described?.runbookSettings ?? RunbookSettings()
         var tried = beside?.settings
         tried?.inheritLab(from: own)
-        runbook = try Runbook(contentsOf: markdown, settings: tried ?? own)
+        let lent = path == nil ? own : described.map { own.lent(from: $0.runbookPath, to: markdown) } ?? own
+        runbook = try Runbook(contentsOf: markdown, settings: tried ?? lent)
+        question =
+            tried?.namesSections == true
+            ? .drillsWithSections : path == nil && tried == nil ? .everyDrill : .everySection
 
         let near = folder.map { "\($0)/RECOVERY_MAP.md" }.flatMap {
             FileManager.default.fileExists(atPath: $0) ? $0 : nil

@@ -11,15 +11,17 @@ struct RunbookCommand: ParsableCommand {
     /// Checks which sections of a runbook can be drilled, without starting a machine.
     struct Check: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Tell which sections of a runbook can be drilled, and why not.",
+            abstract: "Show what a drill would do with a runbook, and what keeps it from starting.",
             discussion: """
                 Starts no machine and runs no step, so it is fit for any runbook, also one of prod, and it \
-                needs no checkout. For each section it names, by line and with the fix: what would not be \
-                played or would run in the wrong place, programs and hosts that the profile lacks, addresses \
-                of prod, syntax errors, placeholders and variables without a value, and commands that never \
-                end or need a person. docs/runbooks.md explains the settings that it asks for.
+                needs no checkout. For each section it prints the plan: each step with its line and where it \
+                will be typed, what will not be run, and the findings, each with its fix. docs/runbooks.md \
+                explains the settings that it asks for.
 
-                Exits 0 when every section is drillable, 1 when one is not, 2 when a file cannot be read.
+                Without a file it checks the section of every drill; with a Markdown file, every section in \
+                it; with a YAML file that has `sections`, the sections that drills play.
+
+                Exits 0 when all of those are drillable, 1 when one is not, 2 when a file cannot be read.
 
                 Example:
                   $ drillctl runbook check ~/lab/CLUSTER_RECOVERY.md
@@ -49,19 +51,26 @@ struct RunbookCommand: ParsableCommand {
         func run() async throws {
             let input = try RunbookCheckInput(path: path, profile: profile, manifest: manifest, map: map)
             let judgement = try await input.judgement()
-            let (sections, notChecked) = (judgement.sections, judgement.notChecked)
+            let answer = CheckAnswer(judgement.sections, to: input.question)
+            let notChecked = judgement.notChecked
             if json {
-                print(try RunbookReport.json(sections, notChecked: notChecked), terminator: "")
+                print(
+                    try RunbookReport.json(answer.sections, notChecked: answer.asides + notChecked),
+                    terminator: "")
             } else if suggest {
                 show(
-                    Suggestions.yaml(for: sections, of: input.runbook)
+                    Suggestions.yaml(for: answer.sections, of: input.runbook)
                         + notChecked.map { "# \($0)\n" }.joined())
             } else {
-                show(RunbookReport.text(sections) + notChecked.map { "\($0)\n" }.joined())
+                let startsAnyway = judgement.obstacles.isEmpty && !judgement.tolerated.isEmpty
+                let schema =
+                    startsAnyway
+                    ? ["under `schema: 1` the drills still start, with these findings as notes"] : []
+                show(
+                    RunbookReport.text(answer.sections)
+                        + (answer.asides + schema + notChecked).map { "\($0)\n" }.joined())
             }
-            guard sections.contains(where: \.isDrillable), sections.allSatisfy(\.reasons.isEmpty) else {
-                throw ExitStatus.no
-            }
+            if !answer.isYes { throw ExitStatus.no }
         }
 
         /// The runbook may be anybody's, so control characters, which a terminal would obey, are replaced by spaces.

@@ -1,3 +1,4 @@
+import DrillKit
 import Foundation
 import Testing
 
@@ -37,6 +38,16 @@ struct RunbookProject {
         var git = program
         git.path = "/usr/bin/git"
         try #require(try await git.run(["init", "--quiet"]).exit == 0)
+    }
+
+    /// The plan of its case, as a drill gets it.
+    func plan() async throws -> DrillPlan {
+        let checkout = Checkout(path: program.ownCheckout)
+        let environment = try DrillEnvironment(
+            checkout: checkout, profile: checkout.profile(named: "shop", environment: [:]),
+            provider: Providers.named("containers")
+        ) { _ in }
+        return try await environment.judgedPlan(drill: "Down", case: "stopped")
     }
 
     /// The lines about the runbook that a command prints as its answer or its error.

@@ -1,0 +1,48 @@
+/// The part of a check that its author has asked for; the rest takes a line.
+package struct CheckAnswer: Sendable {
+    /// What is asked.
+    package enum Question: Sendable {
+        /// Whether every drill of the profile can play its section.
+        case everyDrill
+        /// Whether the drills that find a section in this file can play it.
+        case drillsWithSections
+        /// Whether every section of this file could be played.
+        case everySection
+    }
+
+    /// The sections that were asked about.
+    package let sections: [SectionFinding]
+    /// A sentence each for the sections and the drills that were not.
+    package let asides: [String]
+
+    package init(_ all: [SectionFinding], to question: Question) {
+        func isAsked(_ section: SectionFinding) -> Bool {
+            switch section.part {
+            case .settings: true
+            case .missing: question == .everyDrill
+            case .preamble: question != .drillsWithSections && !section.reasons.isEmpty
+            case .section: question == .everySection || !section.drills.isEmpty
+            }
+        }
+        sections = all.filter(isAsked).map { section in
+            var section = section
+            // Whether each section has a drill is what `map check` says.
+            section.findings.removeAll { $0.message == RunbookCheck.noDrill }
+            return section
+        }
+        let others = all.filter { !isAsked($0) }
+        let undrilled = others.filter { $0.part == .section && $0.stepCount > 0 }.map {
+            "\($0.title) (line \($0.line))"
+        }
+        let missing = others.filter { $0.part == .missing }.flatMap(\.drills)
+        asides =
+            (undrilled.isEmpty ? [] : ["no drill plays: \(undrilled.joined(separator: "; "))"])
+            + (missing.isEmpty
+                ? [] : ["no section for \(missing.joined(separator: ", ")); `sections` names one"])
+    }
+
+    /// Whether all that was asked for can be drilled.
+    package var isYes: Bool {
+        sections.contains(where: \.isDrillable) && sections.allSatisfy(\.reasons.isEmpty)
+    }
+}

@@ -1,0 +1,59 @@
+/// Asks where a command is typed, when words such as "On the master node" name a place that the command is not in.
+struct PlaceDoubts {
+    private(set) var findings: [Finding] = []
+    /// The lines of the remarks that have been followed, or asked about.
+    private var settled: Set<Int> = []
+    /// Whether nothing has been typed since the last login.
+    private var isFresh = false
+
+    /// A login or an `exit` does what the words before it say.
+    mutating func shellChanged(at line: Int, in entry: StepPlan.Entry) {
+        settled.formUnion(entry.remarks(aboutPlaceOf: line).map(\.line))
+        isFresh = true
+    }
+
+    /// Takes the commands of the statement that is typed next.
+    mutating func typed(
+        _ commands: ArraySlice<ShellScript.Command>, at line: Int, in entry: StepPlan.Entry, logins: [Login]
+    ) {
+        let remarks = entry.remarks(aboutPlaceOf: line).filter { !settled.contains($0.line) }
+        // Setting a variable only prepares the command that the words mean.
+        guard commands.contains(where: { !$0.words.isEmpty && $0.words[0].text != "export" }) else { return }
+        defer { isFresh = false }
+        guard !remarks.isEmpty else { return }
+        let calls = commands.flatMap(Call.all)
+        let isPlaced = entry.rule.on != nil || entry.prompts[line]?.host != nil
+        for remark in remarks {
+            let lasts = remark.cues.has(.everything) || remark.position == .title || remark.position == .apart
+            if !remark.namesPlace || !lasts || !isPlaced && !remark.cues.has(.everything) {
+                settled.insert(remark.line)
+            }
+            guard !isPlaced, !fits(remark, calls: calls, logins: logins, lasts: lasts) else { continue }
+            settled.insert(remark.line)
+            let isCertain = remark.isCertain(.place) && !entry.isMarked
+            findings.append(
+                Finding(
+                    isCertain ? .blocking : .undrillable, .login, line: remark.line,
+                    "\(remark.text.quoted) names a place, and line \(line) is typed \(logins.place); "
+                        + "say `on: MACHINE` or `on: operator`",
+                    suggest: remark.position == .title
+                        ? .rule(.heading, line: remark.line, "on: MACHINE")
+                        : .rule(.block, line: line, "on: MACHINE")))
+            return
+        }
+    }
+
+    private func fits(_ remark: Remark, calls: [Call], logins: [Login], lasts: Bool) -> Bool {
+        if calls.contains(where: \.goesElsewhere) { return true }
+        guard remark.namesPlace else { return !logins.isEmpty || calls.contains(where: \.isClient) }
+        if remark.cues.has(.operator) { return logins.isEmpty }
+        return !logins.isEmpty && (isFresh || lasts)
+    }
+}
+
+extension StepPlan.Entry {
+    /// The last comment that names a place for a line, and the last prose that does.
+    fileprivate func remarks(aboutPlaceOf line: Int) -> [Remark] {
+        [comments.last { $0.namesPlace && $0.reach.contains(line) }, place].compactMap(\.self)
+    }
+}

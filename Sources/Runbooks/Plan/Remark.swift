@@ -1,0 +1,105 @@
+/// A title, a paragraph or a comment, with what it says and the lines that it speaks of.
+struct Remark: Sendable {
+    enum Position: Sendable {
+        case title
+        /// The paragraph right above its blocks.
+        case leadIn
+        /// A paragraph that is further away, or below.
+        case apart
+        case comment
+    }
+
+    let line: Int
+    let text: String
+    let cues: Wording.Cues
+    let position: Position
+    /// The lines of the blocks that it speaks of, or of the command.
+    let subject: ClosedRange<Int>
+    /// The lines for which a place that it names holds.
+    let reach: ClosedRange<Int>
+    /// The commands that it quotes.
+    var quotes: [String] = []
+    /// Whether it quotes a command that opens a shell, as in "Log in with `ssh pi2`".
+    var quotesLogin = false
+
+    var namesPlace: Bool { cues.has(.place) || quotesLogin }
+
+    /// Whether a cue is beyond doubt, by its words and by where they are.
+    func isCertain(_ cue: Cue) -> Bool {
+        cues.isCertain(cue) && (position != .apart || cue == .place && cues.has(.everything))
+    }
+}
+
+extension Remark {
+    /// The titles and paragraphs that say something about blocks, in the order of the lines.
+    static func all(in outline: Outline, wording: Wording) -> [Remark] {
+        let titles = outline.labels.filter { !outline.blocks.on($0.lines, by: \.line).isEmpty }.map { label in
+            Remark(
+                line: label.line, text: label.title, cues: wording.cues(in: label.title), position: .title,
+                subject: label.lines, reach: label.lines)
+        }
+        let headings = outline.headings
+        let paragraphs = outline.prose.indices.compactMap {
+            Remark(paragraph: $0, of: outline, headings: headings, wording: wording)
+        }
+        return (titles + paragraphs).filter { !$0.cues.isEmpty || $0.quotesLogin }.sorted {
+            $0.line < $1.line
+        }
+    }
+
+    /// The comments of a block that say something, each about the command that it ends or precedes.
+    static func comments(in block: Block, wording: Wording) -> [Remark] {
+        let script = ShellScript(block.script)
+        return script.comments.compactMap { comment in
+            let (text, offset) = (script.text(comment), script.line(at: comment.lowerBound))
+            let cues = wording.cues(in: text)
+            var index = script.statements.partitionPoint { $0.lines.upperBound >= offset }
+            let isBelow = cues.has(.above) && !cues.has(.alternative) || index == script.statements.count
+            if isBelow, index > 0, script.statements[index...].first?.lines.contains(offset) != true {
+                index -= 1
+            }
+            guard !cues.isEmpty, index < script.statements.count else { return nil }
+            let lines = script.statements[index].lines
+            let subject = block.firstLine + lines.lowerBound...block.firstLine + lines.upperBound
+            return Remark(
+                line: block.firstLine + offset, text: text, cues: cues, position: isBelow ? .apart : .comment,
+                subject: subject, reach: subject.lowerBound...max(subject.upperBound, block.lastLine))
+        }
+    }
+
+    private init?(paragraph index: Int, of outline: Outline, headings: [Label], wording: Wording) {
+        let prose = outline.prose[index]
+        let title = outline.labels.on(prose.line...prose.line, by: \.line).first?.title
+        guard !prose.isTable, !prose.isReference, title != prose.text else { return nil }
+        let after = headings.partitionPoint { $0.line > prose.line }
+        let heading = headings[..<after].last
+        let end = max(prose.line, (headings[after...].first?.line ?? outline.source.lines.count + 1) - 1)
+        let nextProse = outline.prose[(index + 1)...].first?.line ?? .max
+        let below = outline.blocks.on(prose.line...end, by: \.line)
+        let own = below.prefix { $0.line < nextProse }
+        let before = outline.blocks.on((heading?.line ?? 0)...prose.line, by: \.line).last
+
+        let said = Mark(prose.text).map { String($0.item.drop { $0 != "]" }) } ?? prose.text
+        let cues = wording.cues(in: said)
+        let whole = prose.line...max(end, heading?.lines.upperBound ?? outline.source.lines.count)
+        let looksBack =
+            cues.has(.above) && !cues.has(.alternative) && (own.isEmpty || !prose.text.hasSuffix(":"))
+        if let before, looksBack || below.isEmpty && cues.has(.warning) {
+            (position, subject) = (.apart, before.line...before.lastLine)
+            reach = subject
+        } else if let first = own.first, let last = own.last {
+            (position, subject) = (title == nil ? .leadIn : .apart, first.line...last.lastLine)
+            reach = cues.has(.everything) ? whole : subject
+        } else {
+            position = .apart
+            subject = below.first.map { $0.line...$0.lastLine } ?? prose.line...prose.line
+            reach = cues.has(.everything) ? whole : prose.line...end
+        }
+        (line, text, self.cues) = (prose.line, prose.text, cues)
+        quotes = prose.code.filter { $0.has(" ") && Vocabulary.isCommand($0) }
+        quotesLogin = quotes.contains { quote in
+            let script = ShellScript(quote)
+            return script.commands.contains { Login.isOne($0, in: script) || Program($0, in: script) != nil }
+        }
+    }
+}

@@ -1,0 +1,97 @@
+import Foundation
+import StrictYAML
+
+/// What a sentence may say about the commands near it; the raw values are the keys of a language's table.
+enum Cue: String, Sendable, CaseIterable {
+    /// They are typed somewhere: "On the master node:".
+    case place
+    /// It only names a machine: "Free the disk on pi2".
+    case mention
+    /// That place is the operator's own computer.
+    case `operator`
+    /// It holds for all that follows.
+    case everything
+    /// It speaks of the block before it.
+    case above
+    case warning
+    /// They are a second way to do the same.
+    case alternative
+    /// It labels one of several ways, if another label is near: "For workers:".
+    case variant
+    case condition
+    /// A person is to do something.
+    case instruction
+    /// A person is to do something that no command does, so a block below it is another step.
+    case byHand
+    /// A command in backquotes follows.
+    case command
+    /// What follows is output.
+    case output
+    /// It only looks like a place or a label: "For example:".
+    case unless
+}
+
+/// The table of one language.
+struct Language: Sendable, Hashable {
+    /// A row of words, of which some may vary.
+    struct Phrase: Sendable, Hashable {
+        let cue: Cue
+        /// For each position, the words or signs that may be there.
+        let parts: [Set<String>]
+        /// Whether it leaves no doubt.
+        let isCertain: Bool
+    }
+
+    /// Its frequent words, by which it is recognised.
+    let common: Set<String>
+    /// Words that may precede a sentence without changing it.
+    let fillers: Set<String>
+    let machines: Set<String>
+    /// Beginnings of words that ask to be replaced, in lower case.
+    let placeholders: [String]
+    /// The phrases by their first word.
+    private(set) var phrases: [String: [Phrase]] = [:]
+
+    /// Those that come with the program.
+    static let builtIn: [Language] = {
+        let text = String(decoding: PackageResources.languages_yml, as: UTF8.self)
+        do { return try YAMLNode(parsing: text, file: "languages.yml").entries().map(Language.init) } catch {
+            preconditionFailure("the program's own table cannot be read: \(error)")
+        }
+    }()
+
+    init(_ entry: YAMLMapping.Entry) throws(YAMLError) {
+        let fields = try entry.value.mapping(
+            keys: ["common", "fillers", "machines", "placeholders"] + Cue.allCases.map(\.rawValue))
+        func words(_ key: String) throws(YAMLError) -> [String] {
+            try fields[key]?.string().lowercased().split(whereSeparator: \.isWhitespace).map(String.init)
+                ?? []
+        }
+        common = Self.withPlainSpellings(try words("common"))
+        fillers = Self.withPlainSpellings(try words("fillers"))
+        machines = Self.withPlainSpellings(try words("machines"))
+        placeholders = try words("placeholders")
+        for cue in Cue.allCases {
+            for line in try fields[cue.rawValue]?.string().lines ?? [] {
+                let written = line.split(separator: " ")
+                let parts = written.filter { $0 != "!" }.map { part in
+                    Self.withPlainSpellings(
+                        part.split(separator: "|").map {
+                            ["MACHINE", "NAME", "WORD"].contains($0) ? String($0) : $0.lowercased()
+                        })
+                }
+                let phrase = Phrase(cue: cue, parts: parts, isCertain: written.last == "!")
+                for first in parts.first ?? [] { phrases[first, default: []].append(phrase) }
+            }
+        }
+    }
+
+    /// The words, also as they are typed without accents; "à" and "où" would become other words.
+    private static func withPlainSpellings(_ words: [String]) -> Set<String> {
+        Set(
+            words
+                + words.filter { $0.count > 2 }.map {
+                    $0.folding(options: .diacriticInsensitive, locale: nil)
+                })
+    }
+}

@@ -1,0 +1,133 @@
+/// Finds the phrases of some languages in prose.
+///
+/// They only make the check ask. Where a step is typed is never decided by them.
+struct Wording: Sendable {
+    /// The cues of a text.
+    struct Cues: Sendable {
+        fileprivate var found: [Cue: Bool] = [:]
+
+        var isEmpty: Bool { found.isEmpty }
+
+        func has(_ cue: Cue) -> Bool { found[cue] != nil }
+        func isCertain(_ cue: Cue) -> Bool { found[cue] == true }
+    }
+
+    /// A word in lower case, or a sign; `^` and `$` stand at the ends of a sentence.
+    private struct Token {
+        let text: String
+        var isCapitalised = false
+
+        var isWord: Bool { text.first.map { $0.isLetter || $0.isNumber } == true }
+        var isNumber: Bool { text.allSatisfy { $0.isNumber || $0 == "." } }
+
+        /// Whether it looks like `pi2`, `pi2.home` or an address.
+        var isHost: Bool {
+            let name = text.prefix { $0 != "." }
+            return name.count > 2 && name.first?.isLetter == true && name.last?.isNumber == true
+                || LabNetwork.isAddress(text)
+        }
+    }
+
+    /// What is said about a block is said early, and a file may have megabytes.
+    private static let longest = 1_000
+    /// How many words `*` stands for at most.
+    private static let widestGap = 6
+
+    let languages: [Language]
+
+    /// The built-in languages, and those of the settings.
+    init(adding more: [Language] = []) { languages = Language.builtIn + more }
+
+    func cues(in text: String) -> Cues {
+        let sentences = Self.sentences(of: text)
+        var cues = Cues()
+        for (index, written) in sentences.enumerated() {
+            let scores = languages.map { language in written.count { language.common.contains($0.text) } }
+            for (language, score) in zip(languages, scores) {
+                var phrases = Self.phrases(of: language, in: Self.withoutFillers(written, of: language))
+                // "On" begins a place in English, and any sentence in French.
+                if score != scores.max() || phrases.contains(where: { $0.cue == .unless }) {
+                    phrases.removeAll { [.place, .mention, .variant].contains($0.cue) }
+                }
+                if index > 0 { phrases.removeAll { [.instruction, .condition].contains($0.cue) } }
+                for phrase in phrases {
+                    let isOpening = phrase.parts[0] == ["^"]
+                    cues.found[phrase.cue] =
+                        cues.isCertain(phrase.cue) || phrase.isCertain && (index == 0 || !isOpening)
+                }
+            }
+        }
+        return cues
+    }
+
+    /// Whether a text is in one of the languages, or too short to tell.
+    func understands(_ text: String) -> Bool {
+        let words = Self.sentences(of: text).joined().filter { $0.text.first?.isLetter == true }
+        // Some scripts have no spaces.
+        let isLong = words.count >= 6 || words.contains { $0.text.utf8.count > 2 * max(8, $0.text.count) }
+        return !isLong
+            || languages.contains { language in
+                words.count { language.common.contains($0.text) } * 12 >= words.count
+            }
+    }
+
+    private static func phrases(of language: Language, in sentence: [Token]) -> [Language.Phrase] {
+        sentence.indices.flatMap { start in
+            (language.phrases[sentence[start].text] ?? []).filter {
+                matches($0.parts.dropFirst(), sentence[(start + 1)...], language)
+            }
+        }
+    }
+
+    private static func matches(
+        _ parts: ArraySlice<Set<String>>, _ tokens: ArraySlice<Token>, _ language: Language
+    ) -> Bool {
+        guard let part = parts.first else { return true }
+        guard let token = tokens.first else { return false }
+        if part.contains("?") || part.contains("*") {
+            let gap = tokens.prefix(part.contains("?") ? 1 : widestGap).prefix(while: \.isWord).count
+            return (0...gap).contains { matches(parts.dropFirst(), tokens.dropFirst($0), language) }
+        }
+        let fits =
+            part.contains(token.text) || part.contains("WORD") && token.isWord
+            || part.contains("MACHINE") && (language.machines.contains(token.text) || token.isHost)
+            || part.contains("NAME") && token.isCapitalised
+        return fits && matches(parts.dropFirst(), tokens.dropFirst(), language)
+    }
+
+    /// The sentence without the numbers and fillers with which it, or a clause of it, begins.
+    private static func withoutFillers(_ sentence: [Token], of language: Language) -> [Token] {
+        sentence.reduce(into: []) { kept, token in
+            let opens = kept.last?.text == "^" || kept.last?.text == ","
+            let isFiller = token.isNumber || token.text == "," || language.fillers.contains(token.text)
+            if !opens || !isFiller { kept.append(token) }
+        }
+    }
+
+    private static func sentences(of text: String) -> [[Token]] {
+        var sentences: [[Token]] = []
+        var (sentence, word): ([Token], String) = ([], "")
+        let characters = Array(text.prefix(longest)) + [".", " "]
+        for (character, next) in zip(characters, characters.dropFirst()) {
+            let isInName = character == "." && !word.isEmpty && (next.isLetter || next.isNumber)
+            if character.isLetter || character.isNumber || isInName {
+                word.append(character)
+                continue
+            }
+            if !word.isEmpty {
+                sentence.append(
+                    Token(text: word.lowercased(), isCapitalised: word.first?.isUppercase == true))
+                word = ""
+            }
+            if ".!?:;—".contains(character), next == " " || next == "." {
+                if sentence.contains(where: { !$0.isNumber }) {
+                    sentences.append([Token(text: "^")] + sentence + [Token(text: "$")])
+                }
+                sentence = []
+            } else if let sign = character.unicodeScalars.first, "(),❌⛔🚫✗✘☠".unicodeScalars.contains(sign) {
+                sentence.append(Token(text: String(sign)))
+            }
+        }
+        return sentences
+    }
+}
