@@ -55,6 +55,12 @@ public struct SecretStore: Sendable {
 
     /// The keys and values in a line of a file such as `.env`, `.my.cnf`, `.netrc`, `.pgpass` or `.git-credentials`.
     private static func settings(in line: Substring) -> [(key: String, value: String)] {
+        // The store is read after every step, and these expressions are too slow for each line of a long file.
+        let hasMark = line.utf8.contains { $0 == UInt8(ascii: "=") || $0 == UInt8(ascii: "@") }
+        guard hasMark || line.utf8.count(where: { $0 == UInt8(ascii: ":") }) > 3 || line.contains("password")
+        else {
+            return []
+        }
         // Where the form says that it is a password, no key does.
         let passwords = [
             line.firstMatch(of: /(?:^|\s)password\s+"?([^\s"=]+)/)?.1,

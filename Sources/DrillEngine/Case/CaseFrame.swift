@@ -11,16 +11,19 @@ struct CaseFrame: Sendable {
     private let system: any SystemUnderTest
     private let draft: VerdictDraft
     private let sleep = HostSleep()
+    private let store: FolderChanges
 
     /// Enters the beginning of a case in its run's evidence.
     init(_ verdict: Verdict, on system: any SystemUnderTest, draft: VerdictDraft) throws {
         (begun, self.system, self.draft) = (verdict, system, draft)
+        store = FolderChanges(in: system.sandbox.safe)
         secrets = try draft.profile.secrets(in: system.sandbox.safe)
         evidence = try draft.run.beginCase(verdict, redactor: Redactor(secrets))
     }
 
     /// Has the journal redact the secrets that the sandbox has by now.
     @Sendable func learnSecrets() {
+        guard store.hasChanged() else { return }
         // A section may leave anything in the secret store, and what cannot be read there is no reason to lose a verdict.
         try? evidence.journal.learn(draft.profile.secrets(in: system.sandbox.safe))
     }

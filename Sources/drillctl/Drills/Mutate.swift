@@ -39,6 +39,7 @@ struct Mutate: AsyncParsableCommand {
         }
         let runnable = chosen.filter { environment.skipping($0) == nil }
         guard !runnable.isEmpty else { throw DrillError("there is no case to mutate on this provider") }
+        try await environment.judge(runnable)
         let (parts, resumes) = (Set(only.isEmpty ? MutationRun.Part.allCases : only), !new)
         let report = try await Interrupt.guarding("the mutations") {
             try await MutationRun(environment.prepare(), cases: runnable, parts: parts, resumes: resumes)
