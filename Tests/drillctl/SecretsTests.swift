@@ -34,7 +34,11 @@ import Testing
     @Test("Tells file, line and name, and never the secret")
     func tells() async throws {
         _ = try FakeCheckpoint(in: program)
-        try run(saying: "said \(FakeCheckpoint.token)")
+        // A case that is killed misses the search at its end.
+        let run = try EvidenceStore(root: URL(filePath: "\(program.scratch)/evidence")).openRun(
+            RunRecord(), signedBy: nil)
+        try run.beginCase(Verdict(drill: "VaultSeal", case: "operator seal"), redactor: .none)
+            .journal.record(.note(.init("said \(FakeCheckpoint.token)")))
         let ended = try await program.run(["secrets", "\(program.scratch)/evidence"])
         #expect(ended.exit == 1 && !ended.out.contains(FakeCheckpoint.token))
         try expectGolden(plain(ended.out), "secrets-found")

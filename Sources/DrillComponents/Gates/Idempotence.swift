@@ -67,7 +67,10 @@ struct Idempotence: GateComponent {
         }
         guard exit == 0, output.unfinished.isEmpty else {
             let why = output.unfinished.isEmpty ? ["exit status \(exit)"] : output.unfinished
-            let seen = "\(why.joined(separator: ", ")): \(PlaybookFailures(in: log).details)"
+            // A verdict's reason has only the first line.
+            let failures = PlaybookFailures(in: log)
+            let seen =
+                "\(why.joined(separator: ", "))\(failures.summary.map { ": \($0)" } ?? "")\n\(failures.details)"
             return [Verdict.Check(name: name, holds: false, seen: seen)] + tasks
         }
         guard !output.recap.isEmpty else {

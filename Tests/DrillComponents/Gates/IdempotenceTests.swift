@@ -101,12 +101,12 @@ struct IdempotenceTests {
     ])
     func aPlayThatDoesNotEndIsNoPass(counts: String, exit: Int, why: String) {
         let log = "TASK [Start] **********\nfatal: [web]: FAILED! => {\"msg\": \"no\"}\n"
-        #expect(
-            checks(log + Self.recap("web      : ok=0    changed=0    \(counts)"), exit: exit) == [
-                .init(
-                    name: "site.yml", holds: false,
-                    seen: "\(why): TASK [Start] fatal: [web]: FAILED! => {\"msg\": \"no\"}")
-            ])
+        let found = checks(log + Self.recap("web      : ok=0    changed=0    \(counts)"), exit: exit)
+        #expect(found.map(\.name) == ["site.yml"] && found.map(\.holds) == [false])
+        // By the recap of the last case, a play has rescued that task.
+        let task = exit == 250 ? "" : ": the task \"Start\" failed on web: no"
+        #expect(found.first?.seen.hasPrefix("\(why)\(task)\n") == true)
+        #expect(found.first?.seen.hasSuffix("fatal: [web]: FAILED! => {\"msg\": \"no\"}") == true)
     }
 
     @Test func aRunOnNoHostIsNoPass() {
