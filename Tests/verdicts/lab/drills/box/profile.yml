@@ -4,6 +4,8 @@ root: ../..
 production: {networks: [192.0.2.1], backupEvery: 24h}
 machines:
   box: {memory: 512MiB}
+# The tutorial's user, so that both have one image.
+image: {user: deploy}
 provision:
   - ansible: {playbook: site.yml, inventory: drills/box/inventory.yml}
   - run: echo the-first-password >/safe/password
