@@ -17,6 +17,12 @@ struct BriefTests {
                 && brief.contains("no such host; pods: coredns is in a crash loop; erp: "))
     }
 
+    @Test func `the first part is kept whole beside long ones`() {
+        let cause = String(repeating: "crash loop ", count: 15)
+        let noise = String(repeating: "rpc error ", count: 180)
+        #expect("\(cause); \(noise); \(noise)".brief.hasPrefix("\(cause); rpc error"))
+    }
+
     @Test func `of many parts the first are kept`() {
         let brief = (1...40).map { "probe \($0): no answer" }.joined(separator: "; ").brief
         #expect(brief.hasPrefix("probe 1: no answer; ") && brief.hasSuffix("probe 5: no answer; …"))
