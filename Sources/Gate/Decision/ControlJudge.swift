@@ -19,9 +19,9 @@ struct ControlJudge: Sendable {
         guard let checks = checks[row.profile], !checks.healsItself(drill: row.drill, case: name) else {
             return nil
         }
-        if let trouble = troubles.first {
+        if let error = troubles.first {
             return Obstacle(
-                words: "the evidence of its control does not verify: \(trouble)", remedy: .restoreControls)
+                words: "the evidence of its control does not verify: \(error)", remedy: .restoreControls)
         }
         let own = controls.filter { $0.profile == row.profile && $0.drill == row.drill && $0.case == name }
         guard let last = own.last else { return .control("it was never seen to fail with an empty section") }
