@@ -50,7 +50,7 @@ struct ContainerRuntime: Runtime {
         try await withThrowingTaskGroup { group in
             for case let machine as ContainerMachine in machines {
                 group.addTask {
-                    try await machine.shutDown(deadline: .seconds(180))
+                    try await machine.switchOff(within: .seconds(180))
                     try await machine.freezeFiles(into: folder)
                 }
             }

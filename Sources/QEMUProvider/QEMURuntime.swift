@@ -133,7 +133,7 @@ struct QEMURuntime: Runtime {
             for machine in machines {
                 group.addTask {
                     switch strength {
-                    case .disks: try await machine.shutDown(deadline: .seconds(120))
+                    case .disks: try await machine.switchOff(within: .seconds(600))
                     case .disksAndMemory: try await machine.save(state: "/frozen/\(machine.name).state")
                     }
                 }

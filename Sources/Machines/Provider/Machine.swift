@@ -1,3 +1,4 @@
+import Boundary
 import Foundation
 
 /// One running or stopped node of a sandbox.
@@ -116,6 +117,24 @@ extension Machine {
     public func restart(deadline: Duration) async throws {
         try await shutDown(deadline: deadline)
         try await powerOn(deadline: deadline)
+    }
+
+    /// Switches the machine off so that its disk can be kept: in good order, or else by cutting its power.
+    ///
+    /// A node with an attached network volume may take minutes to shut down, or never end.
+    package func switchOff(within deadline: Duration) async throws {
+        do {
+            // So that a cut loses nothing that the plays wrote.
+            _ = try await run(["sync"], input: nil, deadline: deadline)
+        } catch let error as ControlError where error.kind == .timedOut {
+            // It waits for a volume whose server is gone. The shutdown flushes the other disks too.
+        }
+        do {
+            try await shutDown(deadline: deadline)
+        } catch is WaitError {
+            BringUp.report("  \(name) had not shut down after \(deadline.inWords), so its power was cut")
+            try await cutPower()
+        }
     }
 
     /// Freezes the machine, until ``resume()`` or until its power is cut.

@@ -23,6 +23,11 @@ public final class BringUp: Sendable {
     /// What the step that a task belongs to is waiting for.
     private final class Obstacle: Sendable { let words = Mutex<String?>(nil) }
     @TaskLocal private static var obstacle: Obstacle?
+    /// Who reports the step that a task belongs to.
+    @TaskLocal private static var current: BringUp?
+
+    /// Reports one line, if the task belongs to a step.
+    static func report(_ line: String) { current?.note(line) }
 
     /// Has the running step, if there is one, say with its next report what it is waiting for.
     package static func noteObstacle(_ words: String) {
@@ -47,7 +52,9 @@ public final class BringUp: Sendable {
         }
         defer { heartbeat.cancel() }
         do {
-            let result = try await Self.$obstacle.withValue(obstacle) { try await body() }
+            let result = try await Self.$obstacle.withValue(obstacle) {
+                try await Self.$current.withValue(self) { try await body() }
+            }
             let taken = start.duration(to: clock.now)
             timings.record(name, taken)
             say("\(name): done in \(taken.inWords)")
