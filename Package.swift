@@ -105,7 +105,10 @@ let package = Package(
         module("DrillEngine", engineParts + [subprocess]),
         .target(
             name: "DrillComponents", dependencies: engineParts + ["DrillEngine", subprocess],
-            resources: [.embedInCode("Tools/install.py"), .embedInCode("Services/services.py")],
+            resources: [
+                "Tools/install.py", "Services/services.py", "Downloads/resolver.sh", "Downloads/haproxy.cfg",
+                "Downloads/tunnel.lua",
+            ].map { .embedInCode($0) },
             swiftSettings: strict),
         .target(
             name: "ProjectSetup", dependencies: engineParts + ["DrillEngine", "DrillComponents", yams],
@@ -176,7 +179,7 @@ let package = Package(
             path: "Tests/drillctl",
             exclude: ["Golden", "Support/drills-stand-in.py"], swiftSettings: strict),
         tests("DrillEngine", engineParts + ["QEMUProvider"]),
-        tests("DrillComponents", engineParts + ["DrillEngine"]),
+        tests("DrillComponents", engineParts + ["DrillEngine", "ContainerProvider"]),
         tests("ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", "Gate"]),
         tests("DrillKit", ["Runbooks", "Evidence", "Ledger", "Operator", "Machines", "Boundary"]),
     ],

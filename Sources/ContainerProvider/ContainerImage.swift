@@ -62,7 +62,8 @@ package struct ContainerImage: Sendable {
 
         func server(over debian: CacheEntry) async throws -> CacheEntry {
             try await changes(
-                "server", by: PackageResources.server_sh, [LabPlan.gateway], over: debian,
+                "server", by: PackageResources.server_sh, [LabPlan.gateway, LabPlan.operatorAddress],
+                over: debian,
                 step: "give the image a server's settings")
         }
 

@@ -2,7 +2,7 @@ import Foundation
 public import StrictYAML
 
 extension ProfileManifest {
-    /// What plays may download from while the lab is provisioned (docs/downloads.md).
+    /// What the lab may download from while it is provisioned, and what also during drills (docs/downloads.md).
     public struct DownloadsEntry: Sendable {
         /// One item of `hosts` or `mirrors`.
         public struct Source: Sendable {
@@ -23,21 +23,55 @@ extension ProfileManifest {
         public let hosts: [Source]
         /// The servers that may also be at a private or loopback address.
         public let mirrors: [Source]
+        /// Those of ``hosts`` that stay reachable when the lab is built.
+        package let duringDrills: [Source]
 
-        init(_ node: YAMLNode, production: Production) throws {
-            let keys = try node.mapping(keys: ["hosts", "mirrors"])
-            hosts = try keys["hosts"]?.oneOrMany().map(Self.host) ?? []
-            mirrors = try keys["mirrors"]?.oneOrMany().map(Self.mirror) ?? []
-            guard !(hosts + mirrors).isEmpty else {
+        /// What is left of it during drills; nil if nothing.
+        package var forDrills: DownloadsEntry? {
+            duringDrills.isEmpty ? nil : DownloadsEntry(duringDrills: duringDrills)
+        }
+
+        private init(duringDrills: [Source]) {
+            (hosts, mirrors, self.duringDrills) = (duringDrills, [], duringDrills)
+        }
+
+        init(_ node: YAMLNode, production: Production, schema: Schema) throws {
+            let keys = try node.mapping(keys: ["hosts", "mirrors", "duringDrills"])
+            if let node = keys["duringDrills"], !schema.hasResolver {
+                throw node.error("`duringDrills` needs the sandbox's resolver, and so `schema: 2`")
+            }
+            func items(_ key: String) -> [YAMLNode] { keys[key]?.oneOrMany() ?? [] }
+            func isApt(_ item: YAMLNode) -> Bool {
+                schema.hasResolver && (try? item.string()) == HostSet.apt.rawValue
+            }
+            guard !(items("hosts") + items("mirrors") + items("duringDrills")).isEmpty else {
                 throw node.error("name at least one of `hosts` or `mirrors`, or leave the key out")
             }
-            for source in hosts + mirrors {
-                for name in production.names
-                where try Regex(Self.expression(for: name)).wholeMatch(in: source.host) != nil {
+            duringDrills = try items("duringDrills").flatMap { try Self.hosts($0, schema: schema) }
+            hosts = try items("hosts").flatMap { try Self.hosts($0, schema: schema) } + duringDrills
+            // The image has come from these servers, so one that is private is as good as a listed mirror.
+            let apt = (items("hosts") + items("duringDrills")).filter(isApt)
+            mirrors =
+                try items("mirrors").map(Self.mirror)
+                + apt.prefix(1).flatMap { node in
+                    AptServer.all().map {
+                        Source(host: $0.host, ports: $0.port.map { [$0] } ?? Self.defaultPorts, node: node)
+                    }
+                }
+            // What this host's apt uses is no mistake of the manifest's, and the proxy refuses it.
+            for source in hosts + mirrors where !isApt(source.node) {
+                for name in production.names where Self.matches(name, source.host) {
                     throw source.node.error(
                         "`\(source.host)` is production's (`\(name)`), which no sandbox may reach")
                 }
             }
+        }
+
+        /// Whether a name is among those that a name with wildcards stands for.
+        package static func matches(_ pattern: String, _ name: String) -> Bool {
+            fnmatch(
+                pattern.lowercased().trimmingCharacters(in: CharacterSet(charactersIn: ". ")),
+                name.lowercased(), 0) == 0
         }
 
         /// The regular expression for a name with wildcards, which Swift and POSIX read alike.
@@ -54,13 +88,16 @@ extension ProfileManifest {
             return "^\(parts.joined())$"
         }
 
-        private static func host(_ node: YAMLNode) throws -> Source {
+        /// The one host that an item names, or those of a set, whose name has no dot.
+        private static func hosts(_ node: YAMLNode, schema: Schema) throws -> [Source] {
             let host = try node.string(
                 matching: /(?![0-9.]+$)[A-Za-z0-9*_-]+(?:\.[A-Za-z0-9*_-]+)*/,
                 "a name such as `get.k3s.io` or `*.docker.io` (an address or a port belongs under `mirrors`)"
             ).lowercased()
             guard host != hostLoopback else { throw node.error("`\(host)` belongs under `mirrors`") }
-            return try source(host, ports: defaultPorts, at: node)
+            let isSet = schema.hasResolver && host != "localhost" && !host.contains { ".*".contains($0) }
+            let names = isSet ? try node.choice("set of hosts", of: HostSet.self).hosts : [host]
+            return try names.map { try source($0, ports: defaultPorts, at: node) }
         }
 
         private static func mirror(_ node: YAMLNode) throws -> Source {

@@ -25,7 +25,7 @@ extension ProfileManifest {
     public struct MachineEntry: Sendable {
         /// Its host name.
         public let name: String
-        /// Further names that lead to it.
+        /// Further names that lead to it; one that begins with `*.` stands for all names below the rest.
         public let aliases: [String]
         /// The addresses in production for which its own is put into the files that a sandbox gets.
         public let replaces: [String]
@@ -36,7 +36,7 @@ extension ProfileManifest {
         /// Its further disks.
         public let disks: [Disk]
 
-        static func all(in node: YAMLNode) throws -> [MachineEntry] {
+        static func all(in node: YAMLNode, schema: Schema) throws -> [MachineEntry] {
             let entries = try node.entries()
             guard (1...64).contains(entries.count) else { throw node.error("name 1 to 64 machines") }
             var taken = Set(entries.map(\.key))
@@ -47,7 +47,11 @@ extension ProfileManifest {
                     "a host name of at most 15 small letters, digits and hyphens, and not `all`")
                 let keys = try entry.value.mapping(keys: ["aliases", "cpus", "memory", "disks", "replaces"])
                 let aliases = try (keys["aliases"]?.oneOrMany() ?? []).map { node in
-                    let alias = try node.string(matching: /[A-Za-z0-9][A-Za-z0-9.-]*/, "a host name")
+                    let alias = try node.string(
+                        matching: /(?:\*\.)?[A-Za-z0-9][A-Za-z0-9.-]*/, "a host name, or `*.` and a domain")
+                    guard schema.hasResolver || !alias.hasPrefix("*") else {
+                        throw node.error("a wildcard needs the sandbox's resolver, and so `schema: 2`")
+                    }
                     guard taken.insert(alias).inserted else {
                         throw node.error("`\(alias)` is taken already")
                     }

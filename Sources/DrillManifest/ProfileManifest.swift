@@ -92,10 +92,11 @@ public struct ProfileManifest: Sendable {
         }
         provider = try keys["provider"]?.choice("provider", among: Self.providers) ?? Self.providers[0]
         production = try Production(keys.require("production"))
-        machines = try MachineEntry.all(in: keys.require("machines"))
+        machines = try MachineEntry.all(in: keys.require("machines"), schema: schema)
         image = try keys["image"].map(Image.init) ?? Image()
         tools = try keys["tools"]?.list().map(Tool.init) ?? []
-        downloads = try keys["downloads"].map { [production] in try DownloadsEntry($0, production: production)
+        downloads = try keys["downloads"].map { [production, schema] in
+            try DownloadsEntry($0, production: production, schema: schema)
         }
         provision = keys["provision"]?.oneOrMany() ?? []
         afterBoot = keys["afterBoot"]?.oneOrMany() ?? []

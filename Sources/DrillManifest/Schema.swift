@@ -16,6 +16,11 @@ extension ProfileManifest {
         /// manifest's memory and processors among its facts.
         package var hasStockServers: Bool { self != .one }
 
+        /// Whether the sandbox has a resolver, so that downloads go by name and need no proxy settings.
+        ///
+        /// Wildcards among `aliases`, sets of hosts and `duringDrills` come with it.
+        package var hasResolver: Bool { self != .one }
+
         /// Whether a folder with a `galaxy.yml` is that collection to the plays, in place of a release of it.
         package var findsOwnCollections: Bool { self != .one }
 

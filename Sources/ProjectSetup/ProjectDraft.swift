@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Foundation
 import Runbooks
@@ -43,9 +44,7 @@ struct ProjectDraft {
 
             \(image)
 
-            # Plays reach nothing outside the sandbox, unless you list it here.
-            # downloads:
-            #   hosts: [deb.debian.org, pypi.org, files.pythonhosted.org]
+            \(downloads)
 
             \(ansible)
 
@@ -139,6 +138,21 @@ struct ProjectDraft {
             "# Remove those that come from the source at \($0), and list it under `downloads`."
         }
         return Self.mapping("image", lines)
+    }
+
+    private var downloads: String {
+        let found = DownloadedHosts(by: lab.tasks, installsK3s: lab.installs.k3s)
+        let others = found.others.filter { !hosts.flatMap(\.aliases).contains($0) }
+        var lines = ["# Plays reach nothing outside the sandbox, unless you list it here."]
+        lines +=
+            found.sets.isEmpty
+            ? ["# downloads:", "#   hosts: [apt, github, pypi.org, files.pythonhosted.org]"]
+            : ["downloads:", "  hosts: \(Self.list(found.sets.map(\.rawValue)))"]
+        if !others.isEmpty {
+            lines.append(
+                "# Your plays also name these. Add those that are not production's: \(Self.list(others))")
+        }
+        return lines.joined(separator: "\n")
     }
 
     private var ansible: String {

@@ -32,6 +32,13 @@ struct CauseTests {
                 + "system/app is Running and not Ready, system/web is ImagePullBackOff and not Ready")
     }
 
+    @Test(arguments: ["Job", "ReplicaSet"])
+    func `a pod that failed counts unless it was an attempt of a Job`(owner: String) throws {
+        let json =
+            #"{"metadata": {"name": "a", "ownerReferences": [{"kind": "\#(owner)"}]}, "status": {"phase": "Failed"}}"#
+        #expect(try JSONDecoder().decode(Pod.self, from: Data(json.utf8)).hasEnded == (owner == "Job"))
+    }
+
     @Test func `an error that hits every Application is told once`() throws {
         let applications = try ["erp", "vault"].map { name in
             let json =

@@ -132,6 +132,27 @@ struct DraftTests {
         #expect(try repository.profile().manifest.image.packages == ["python3-cryptography"])
     }
 
+    @Test func wellKnownHostsAreListedAndOthersOnlyNamed() async throws {
+        let repository = try UsersRepository(with: [
+            "site.yml": """
+            - hosts: all
+              vars: {release: "https://github.com/helm/helm/releases"}
+              tasks:
+                - get_url: {url: "{{ release }}/helm.tgz", dest: /tmp}
+                - command: docker run quay.io/prometheus/node-exporter
+                - uri: {url: "https://api.shop.example/deploy", method: POST}
+                - copy: {content: "see https://ghcr.io/docs", dest: /etc/motd}
+
+            """
+        ])
+        try await repository.initialize()
+        let manifest = try repository.profile().manifest
+        #expect(manifest.downloads?.hosts.map(\.host) == HostSet.github.hosts + HostSet.quay.hosts)
+        #expect(
+            try String(contentsOfFile: "\(manifest.folder)/profile.yml", encoding: .utf8).contains(
+                "not production's: [api.shop.example]"))
+    }
+
     @Test(arguments: [("k3s", 2048), ("longhorn", 4096)])
     func k3sAndLonghornGetVMs(role: String, memoryMB: Int) async throws {
         let repository = try UsersRepository(with: [
@@ -141,6 +162,7 @@ struct DraftTests {
         try await repository.initialize()
         let profile = try repository.profile()
         #expect(profile.plan.playsNeedVMs && profile.manifest.machines.map(\.memoryMB) == [memoryMB])
+        #expect(profile.manifest.downloads?.hosts.map(\.host) == (role == "k3s" ? HostSet.k3s.hosts : nil))
         #expect(try await repository.check().problems == [])
     }
 }

@@ -3,7 +3,7 @@ struct MadeEtc {
     /// The host's folder that holds the files.
     var folder: String
 
-    init(folder: String, hosts: [String: String]) throws {
+    init(folder: String, hosts: [String: String], asksResolver: Bool = false) throws {
         self.folder = folder
         try HostFiles.makePrivateFolder(folder)
         let names = hosts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)\n" }.joined()
@@ -16,8 +16,9 @@ struct MadeEtc {
             """,
             "group": "root:x:0:\noperator:x:1000:\nnogroup:x:65534:\n",
             "hosts": "127.0.0.1 localhost\n::1 localhost\n" + names,
-            // Files only: a name that is not listed here has no address, and no resolver is ever asked.
-            "nsswitch.conf": "passwd: files\ngroup: files\nshadow: files\nhosts: files\nservices: files\n",
+            // There is no resolv.conf, so DNS means the loopback inside, where the sandbox's own resolver listens.
+            "nsswitch.conf":
+                "passwd: files\ngroup: files\nshadow: files\nhosts: files\(asksResolver ? " dns" : "")\nservices: files\n",
             // The plays' guard (refuse_prod.py) knows a sandbox by this file: no variable can hide a mount.
             "drill-sandbox":
                 "This is inside a drill's sandbox. Nothing here may touch prod, whatever is meant.\n",

@@ -45,7 +45,8 @@ public final class Namespace: Sendable {
             throw BoundaryError.prodName(name: name, address: address, prod: prod)
         }
         try HostFiles.makePrivateFolder(layout.statusFolder)
-        let etc = try MadeEtc(folder: layout.statusFolder + "/etc", hosts: layout.hosts)
+        let etc = try MadeEtc(
+            folder: layout.statusFolder + "/etc", hosts: layout.hosts, asksResolver: layout.asksResolver)
         let lifeline = try await Lifeline.start(layout, etc: etc, deadline: deadline)
         return Namespace(layout: layout, lifeline: lifeline, etc: etc)
     }

@@ -39,6 +39,8 @@ public struct NamespaceLayout: Sendable {
     ///
     /// They exist in a user namespace around the sandbox's own, so nobody inside can take one.
     package var machineIDs: SubordinateIDs?
+    /// Whether a name that is not among `hosts` is asked of DNS, and so of whoever listens on the loopback inside.
+    package var asksResolver = false
 
     /// Describes a namespace; nothing is made before `Namespace.open`.
     public init(

@@ -4,7 +4,7 @@
 public enum WallRule: String, Sendable, Codable, CaseIterable {
     /// The sandbox has its own network, whose only interfaces are loopback and its segment.
     case network = "no-route"
-    /// Names come from a table made for the sandbox; no resolver is asked.
+    /// Names come from a table made for the sandbox; no resolver outside is asked.
     case names = "made-names"
     /// Variables are made, not inherited.
     case environment = "made-environment"

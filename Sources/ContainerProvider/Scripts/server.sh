@@ -1,7 +1,9 @@
 #!/bin/bash
-# server.sh GATEWAY: makes the files in ./root those of a stock server, whose packages they have already.
+# server.sh GATEWAY RESOLVER: makes the files in ./root those of a stock server, whose packages they have already.
 # `machine.py with-root` runs it.
 set -euo pipefail
+
+echo "nameserver $2" >root/etc/resolv.conf
 
 cd root/etc/systemd/system
 # shutdown(8), and so Ansible's `reboot`, asks logind.

@@ -17,6 +17,8 @@ struct AnsiblePlaybook: Provisioner {
 
     /// The name of the sandbox's log with the output of all playbooks, without secrets.
     static let fullLog = "plays"
+    /// Only for a play that hangs: one that installs a cluster may rightly wait for more than an hour in all.
+    private static let timeout = Duration.seconds(4 * 3600)
     /// The output of the one that runs, in the operator's home.
     private static let log = ".ansible.log"
 
@@ -50,14 +52,16 @@ struct AnsiblePlaybook: Provisioner {
             ] + arguments
         let ended = Mutex(false)
         let reported = Mutex(0)
-        async let reporting: Void = eventually("the plays end", within: .seconds(7200), every: .seconds(1)) {
+        async let reporting: Void = eventually(
+            "the plays end", within: Self.timeout * testbed.slowdown * 2, every: .seconds(1)
+        ) {
             let plays = Self.plays(in: (try? log.text()) ?? "")
             for play in plays.dropFirst(reported.withLock { $0 }) { progress.note("  \(play)") }
             reported.withLock { $0 = plays.count }
             if !ended.withLock({ $0 }) { throw NotYet("they still run") }
         }
         let output = try await testbed.with { $0.environment.merge(PlaybookOutput.settings) { $1 } }.run(
-            command, timeout: .seconds(3600))
+            command, timeout: Self.timeout)
         ended.withLock { $0 = true }
         try await reporting
         let secrets = (try? Redactor(SecretStore(folder: testbed.sandbox.safe).secrets())) ?? .none
@@ -91,7 +95,7 @@ struct AnsiblePlaybook: Provisioner {
     func run(with options: [String], in testbed: Testbed) async throws -> (exit: Int, log: String) {
         let output = try await testbed.with { $0.environment.merge(PlaybookOutput.settings) { $1 } }.run(
             ["sh", "-c", #"umask 022; exec ansible-playbook "$@" 2>&1"#, "sh"] + options + arguments,
-            timeout: .seconds(3600))
+            timeout: Self.timeout)
         return (output.exit, output.stdout + output.stderr)
     }
 

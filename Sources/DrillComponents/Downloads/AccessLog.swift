@@ -1,11 +1,13 @@
 import DrillEngine
 
-/// squid's log of requests, in the format that ``SquidConfiguration`` sets.
+/// squid's log of requests, in the format that ``SquidConfiguration`` sets, and the names that never got so far.
 struct AccessLog {
     /// The requests, summed up by host, port and outcome.
     let record: DownloadRecord
 
-    init(_ text: String) {
+    /// - Parameter unresolved: Names that the sandbox's resolver refused, each with the rule that applies to it.
+    init(_ text: String, unresolved: [(name: String, rule: DownloadRule)] = []) {
+        let text = unresolved.map { "\($1.rawValue) 0 0 \(DownloadRule.dnsPort) \($0)\n" }.joined() + text
         var entries: [DownloadRecord.Entry] = []
         var places: [String: Int] = [:]
         // The last line may still be being written.

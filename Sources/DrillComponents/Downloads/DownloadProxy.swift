@@ -9,13 +9,8 @@ import Synchronization
 /// The way is: a port on the sandbox's segment, a Unix socket in its shared folder, squid. The relay inside holds a lock,
 /// and the part outside ends when that is released. So it cannot outlive the sandbox, which cannot outlive the runner.
 final class DownloadProxy: Sendable {
-    /// Where the sandbox finds it: a port of the operator's side.
-    static let address = "\(LabPlan.subnet).254:\(port)"
-    private static let port = 3128
-    private static let squid = "/usr/sbin/squid"
-
     private let folder: String
-    private let relay: NamespaceProcess
+    private let stopRelay: @Sendable () async -> Void
     private let outside: Task<Void, Never>
     private let ending: Ending
 
@@ -31,15 +26,16 @@ final class DownloadProxy: Sendable {
     ///   - folder: A new folder for its files, which the sandbox must not see.
     ///   - launcher: A prefix for the command outside, with which tests give it a network of their own.
     init(
-        configuration: String, for namespace: Namespace, shared: String, folder: String,
+        configuration: String, relay: DownloadRelay, for namespace: Namespace, shared: String, folder: String,
         launcher: [String] = []
     ) async throws {
-        try Self.checkInstalled()
+        try HostProgram.squid.checkInstalled()
         try HostFiles.makePrivateFolder(folder)
         try HostFiles.write(configuration, to: "\(folder)/squid.conf")
         try HostFiles.write(Self.script, to: "\(folder)/start.sh")
         self.folder = folder
-        relay = try await Self.startRelay(in: namespace, log: "\(folder)/relay.log")
+        let inside = try await relay.start(in: namespace, log: "\(folder)/relay.log")
+        stopRelay = { await relay.stop(inside, in: namespace) }
         let ending = Ending()
         self.ending = ending
         let command =
@@ -47,7 +43,7 @@ final class DownloadProxy: Sendable {
         outside = Task {
             let lastWords: String
             do {
-                let result = try await HostCommand.run(command, deadline: .seconds(86_400))
+                let result = try await HostCommand.run(command, deadline: .seconds(366 * 86_400))
                 // After the reason for a fatal error, squid prints statistics.
                 lastWords =
                     result.errorText.firstMatch(of: /FATAL: .*/).map { String($0.0) } ?? result.lastWords
@@ -67,47 +63,16 @@ final class DownloadProxy: Sendable {
         }
     }
 
-    /// The requests that have ended so far; after ``stop()``, all of them.
-    var log: AccessLog { AccessLog(HostFiles.text("\(folder)/access.log") ?? "") }
+    /// squid's lines for the requests that have ended so far; after ``stop()``, for all of them.
+    var log: String { HostFiles.text("\(folder)/access.log") ?? "" }
 
     /// What the part outside said last; nil while it runs.
     var lastWords: String? { ending.lastWords.withLock(\.self) }
 
     /// Ends it, open connections included, and waits until it is gone; this works in a cancelled task too.
     func stop() async {
-        await relay.kill()
+        await stopRelay()
         await outside.value
-    }
-
-    static func checkInstalled(at path: String = squid) throws {
-        guard !HostFiles.isExecutable(path) else { return }
-        let sudo = HostRequirements.sudo
-        throw DrillError(
-            "the manifest has `downloads`, which needs \(path), and this host has none",
-            next: "install it without its service: \(sudo)systemctl mask squid && "
-                + "\(sudo)apt-get install --no-install-recommends squid")
-    }
-
-    /// Starts the relay inside, which has its lock once it listens.
-    private static func startRelay(in namespace: Namespace, log: String) async throws -> NamespaceProcess {
-        let relay = try await namespace.start(
-            [
-                "flock", "--no-fork", "/sandbox/downloads.lock", "socat",
-                "TCP4-LISTEN:\(port),fork,reuseaddr,nodelay,backlog=128",
-                "UNIX-CONNECT:/sandbox/downloads.sock",
-            ], log: log)
-        do {
-            try await eventually("the download relay listens", within: .seconds(60)) {
-                if relay.exit != nil { throw Hopeless(relay.lastWords) }
-                let listeners = try await namespace.run(
-                    ["ss", "-Hltn", "sport = :\(port)"], deadline: .seconds(30))
-                if listeners.text.isEmpty { throw NotYet("nothing listens") }
-            }
-        } catch {
-            await relay.kill()
-            throw error
-        }
-        return relay
     }
 
     /// squid reads what strangers send, so of the host it gets only the network, the programs and the resolver's files.
@@ -140,7 +105,7 @@ final class DownloadProxy: Sendable {
         printf '%s\n' "exec 3<>/dev/tcp/127.0.0.1/$port" "printf 'PROXY TCP4 $from $to 1 1\r\n' >&3" \
             "exec socat STDIO FD:3" >connect.sh
 
-        \#(squid) -N -d0 -f squid.conf &
+        \#(HostProgram.squid.file) -N -d0 -f squid.conf &
         squid=$!
         socat UNIX-LISTEN:/sandbox/downloads.sock,fork,umask=077,backlog=128 'EXEC:bash -e connect.sh,nofork' &
         flock /sandbox/downloads.lock true &

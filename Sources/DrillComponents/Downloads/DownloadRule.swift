@@ -1,4 +1,5 @@
 import DrillManifest
+import Machines
 
 /// A reason for which the proxy refuses a request; its name stands in squid's log and in the evidence.
 enum DownloadRule: String, CaseIterable {
@@ -10,9 +11,12 @@ enum DownloadRule: String, CaseIterable {
     case privateAddress = "private-address"
     case unresolved
 
+    /// The port under which a name is recorded that the sandbox's resolver refused.
+    static let dnsPort = 53
+
     /// One sentence on a refused request: why, and the manifest's line that would allow it if there is one.
     func explanation(host: String, port: Int) -> String {
-        let refused = "refused \(host):\(port)"
+        let refused = port == Self.dnsPort ? "refused the name \(host)" : "refused \(host):\(port)"
         let hasDefaultPort = ProfileManifest.DownloadsEntry.defaultPorts.contains(port)
         let asMirror = #"mirrors: ["\#(host):\#(port)"]"#
         switch self {
@@ -26,6 +30,13 @@ enum DownloadRule: String, CaseIterable {
             return "\(refused): the address is link-local or reserved, which nothing allows"
         case .unresolved:
             return "\(refused): this host's resolver has no address for it"
+        case .unlisted where port == Self.dnsPort:
+            let line =
+                host == ProfileManifest.DownloadsEntry.hostLoopback
+                ? #"mirrors: ["\#(host):PORT"]"# : "hosts: [\(HostSet(having: host)?.rawValue ?? host)]"
+            return "\(refused): it is no machine's alias; to download from it, add under `downloads`: \(line)"
+        case .unlisted where host == LabPlan.operatorAddress:
+            return "refused a connection to port \(port): it named no host, as HTTP and TLS do"
         case .unlisted where host.contains(":"), .privateAddress where host.contains(":"):
             return "\(refused): an IPv6 server can be listed under `downloads` only by its name"
         case .privateAddress:

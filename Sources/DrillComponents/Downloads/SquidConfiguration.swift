@@ -8,6 +8,9 @@ struct SquidConfiguration {
     let productionNames: [String]
     let productionNetworks: [String]
 
+    /// All that it lists.
+    var sources: [ProfileManifest.DownloadsEntry.Source] { downloads.hosts + downloads.mirrors }
+
     /// `ProdAddresses.lab`, which is production whatever a manifest says.
     private static let builtInProduction = ["192.168.1.201", "192.168.1.202", "192.168.1.203"]
     /// Link-local (where clouds hand out credentials), unspecified, multicast, and IPv6 that is translated to IPv4.
@@ -55,7 +58,7 @@ struct SquidConfiguration {
             "acl tunnel method CONNECT", "acl http proto HTTP", "acl resolved dst all",
             #"acl literal dstdom_regex -n ^([0-9]{1,3}\.){3}[0-9]{1,3}$"#,
         ]
-        for (index, source) in (downloads.hosts + downloads.mirrors).enumerated() {
+        for (index, source) in sources.enumerated() {
             lines += [
                 Self.acl("name_\(index)", matching: source.host),
                 "acl port_\(index) port \(source.ports.map(String.init).joined(separator: " "))",

@@ -7,6 +7,9 @@ struct ObjectMeta: Decodable {
     let namespace: String?
     let deletionTimestamp: String?
     let annotations: [String: String]?
+    let ownerReferences: [Owner]?
+
+    struct Owner: Decodable { let kind: String }
 }
 
 /// One of an object's status conditions.
@@ -45,4 +48,5 @@ extension Testbed {
     }
 }
 
-private struct ObjectList<Item: Decodable>: Decodable { let items: [Item] }
+/// What the API answers for a kind of object.
+struct ObjectList<Item: Decodable>: Decodable { let items: [Item] }

@@ -22,6 +22,15 @@ struct Pod: Decodable {
         let lastState: State?
     }
 
+    struct Spec: Decodable {
+        struct Container: Decodable {
+            let image: String?
+            let imagePullPolicy: String?
+        }
+        let initContainers: [Container]?
+        let containers: [Container]?
+    }
+
     struct Problem {
         /// What the pod is, such as `in a crash loop`.
         let state: String
@@ -31,9 +40,28 @@ struct Pod: Decodable {
     }
 
     let metadata: ObjectMeta
+    let spec: Spec?
     let status: Status
 
     var name: String { "\(metadata.namespace ?? "")/\(metadata.name)" }
+
+    /// Whether it has completed, or is a Job's attempt that failed; neither is ever started again.
+    var hasEnded: Bool {
+        status.phase == "Succeeded"
+            || status.phase == "Failed" && metadata.ownerReferences?.contains { $0.kind == "Job" } == true
+    }
+
+    /// The hosts of the images with `imagePullPolicy: Always`.
+    var registriesAskedAtEveryStart: [String] {
+        ((spec?.initContainers ?? []) + (spec?.containers ?? [])).filter { $0.imagePullPolicy == "Always" }
+            .map {
+                let parts = ($0.image ?? "").split(separator: "/")
+                let isNamed =
+                    parts.count > 1 && (parts[0].contains { ".:".contains($0) } || parts[0] == "localhost")
+                let host = isNamed ? String(parts[0].prefix { $0 != ":" }) : "docker.io"
+                return host == "docker.io" ? "registry-1.docker.io" : host
+            }
+    }
 
     /// Why it is not ready; nil if it is.
     var problem: Problem? {
@@ -57,8 +85,11 @@ struct Pod: Decodable {
         }
         let unscheduled = status.conditions?.first { $0.type == "PodScheduled" && $0.status == "False" }?
             .message
+        let unpulled =
+            ["ErrImagePull", "ImagePullBackOff"].contains(reason) && !registriesAskedAtEveryStart.isEmpty
+            ? "`imagePullPolicy: Always` needs its registry under `downloads.duringDrills`" : nil
         return Problem(
             state: "\(reason ?? status.phase ?? "Pending") and not Ready",
-            detail: unscheduled.map { " (\($0))" } ?? "")
+            detail: (unscheduled ?? unpulled).map { " (\($0))" } ?? "")
     }
 }

@@ -1,7 +1,7 @@
 import DrillEngine
 import StrictYAML
 
-/// `kubernetes.pods-ready`: every pod that has not completed is Ready, and none is terminating.
+/// `kubernetes.pods-ready`: every pod that has not ended is Ready, and none is terminating.
 struct PodsReady: Probe, Component {
     static let keys = ["namespace"]
 
@@ -13,7 +13,7 @@ struct PodsReady: Probe, Component {
 
     func check(in testbed: Testbed) async throws -> String {
         let path = "/api/v1\(namespace.map { "/namespaces/\($0)" } ?? "")/pods"
-        let pods = try await testbed.list(Pod.self, at: path).filter { $0.status.phase != "Succeeded" }
+        let pods = try await testbed.list(Pod.self, at: path).filter { !$0.hasEnded }
         guard !pods.isEmpty else { throw NotYet("there is no pod\(namespace.map { " in \($0)" } ?? "")") }
         if let problems = Self.problems(of: pods) { throw NotYet(problems) }
         return "\(pods.count) Ready"

@@ -5,7 +5,7 @@ import Foundation
 import Machines
 
 /// How a manifest's machines are made, provisioned and brought back after a boot.
-struct ManifestLab: LabProfile {
+struct ManifestLab: ServedLab {
     let profile: ManifestProfile
     let plan: LabPlan
     /// The copy of a user's files that sandboxes see, which stays in the cache while this is held.
@@ -30,8 +30,15 @@ struct ManifestLab: LabProfile {
             diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0), forwards: [])
         plan.playsNeedVMs = !profile.needs.isEmpty
         plan.hasStockServers = profile.manifest.schema.hasStockServers
+        plan.hasResolver = profile.manifest.schema.hasResolver
         for (entry, machine) in zip(entries, machines) {
-            for alias in entry.aliases { plan.names[alias] = machine.address }
+            for alias in entry.aliases {
+                if alias.hasPrefix("*") {
+                    plan.wildcards[alias] = machine.address
+                } else {
+                    plan.names[alias] = machine.address
+                }
+            }
         }
         plan.production = profile.networks
         self.plan = plan
@@ -41,6 +48,10 @@ struct ManifestLab: LabProfile {
 
     var provisioningSettings: String { ProvisioningInputs(of: profile).settings }
     var provisioningInputs: [String: String] { ProvisioningInputs(of: profile).paths }
+
+    func serve(at site: Site) async throws -> any SiteService {
+        try await Downloads(of: manifest).serve(at: site)
+    }
 
     func provision(_ sandbox: Sandbox, progress: BringUp) async throws {
         let testbed = try profile.testbed(in: sandbox)
@@ -54,6 +65,7 @@ struct ManifestLab: LabProfile {
             try await OperatorHome.keep(in: testbed)
             try await testbed.output(of: ["chmod", "-R", "u=rwX,go=", "/safe"])
             try await waitUntilHealthy(sandbox, within: .seconds(300) * testbed.slowdown, progress: progress)
+            for line in await PullingPods(of: manifest).warnings(in: testbed) { progress.note(line) }
         }
     }
 
@@ -67,6 +79,7 @@ struct ManifestLab: LabProfile {
             if afterBoot { try await awaken(sandbox, progress: progress) }
             // Somebody is waiting, and the lab has had its minutes already: `settle` is enough.
             try await waitUntilHealthy(sandbox, within: .zero, progress: progress)
+            for line in await PullingPods(of: manifest).warnings(in: testbed) { progress.note(line) }
         }
     }
 

@@ -9,7 +9,7 @@ package import Runbooks
 import StrictYAML
 
 /// A profile that is all data: a folder with a `profile.yml`.
-package struct ManifestProfile: Profile {
+package struct ManifestProfile: DownloadingProfile {
     /// Its name in RECOVERY_MAP.md and in verdicts.
     package let name: String
     /// Its manifest.
@@ -131,6 +131,7 @@ package struct ManifestProfile: Profile {
         return ("\(files.folder)/\(settings.path)", settings)
     }
 
+    package var hostsDuringDrills: [String] { manifest.downloads?.duringDrills.map(\.host) ?? [] }
     package var folder: String { manifest.folder }
     package var profileFiles: ProfileFiles { manifest.files }
     /// Its machines, with their addresses.

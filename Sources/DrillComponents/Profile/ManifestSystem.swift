@@ -84,12 +84,23 @@ struct ManifestSystem: ProbedSystem {
                     awk '/^[^ ]/ { skip = $2 ~ /^(sshd|sudo|qemu-ga)\[/ } !skip' | tail -n 300
                 """#)
         async let ofServices = testbed.serviceLogs()
-        return await (ownLogs() + ofServices + ofMachines).map { log in
+        return await (ownLogs() + refusals() + ofServices + ofMachines).map { log in
             var log = log
             // PostgreSQL logs a statement that fails, also one that sets a leased password.
             log.text.replace(/(?i)(password +)'[^']*'/) { "\($0.1)[redacted:password]" }
             return log
         }
+    }
+
+    /// What the lab has asked for outside, and has not got.
+    private func refusals() async -> [JournalEntry.Logged] {
+        guard let lines = await (try? Downloads(of: profile.manifest))?.refusals(in: sandbox), !lines.isEmpty
+        else { return [] }
+        let hint = "During a drill, only the hosts under `downloads.duringDrills` are reached."
+        var log = JournalEntry.Logged(
+            machine: "the sandbox", text: (lines.suffix(50) + [hint]).joined(separator: "\n"))
+        log.of = "What was refused"
+        return [log]
     }
 
     /// What the manifest's own `logs` command prints, whatever its exit status.

@@ -62,8 +62,10 @@ struct OperatorSide: Sendable {
             try SharedPath("\(sandbox.folder)/mine").makeFolder()
             mounts.append(Mount(source: "\(sandbox.folder)/mine", target: "\(Self.home)/lab/mine"))
         }
+        var root = OperatorRoot(home: home, mounts: mounts, environment: environment)
+        if manifest.downloads?.forDrills != nil { PublicAuthorities(sandbox: sandbox.folder).add(to: &root) }
         return Testbed(
-            sandbox: sandbox, root: OperatorRoot(home: home, mounts: mounts, environment: environment),
+            sandbox: sandbox, root: root,
             workingFolder: "\(Self.home)/lab", slowdown: slowdown)
     }
 

@@ -63,7 +63,9 @@ extension ManifestProfile: CheckableProfile {
     /// Its hosts, its variables and, if a checkpoint is in the cache, its programs; nothing is built or fetched.
     package func checked(cache: Cache?) -> CheckedProfile {
         var profile = CheckedProfile()
-        profile.hosts = plan.machines.flatMap { [$0.name, $0.address] } + plan.names.keys
+        profile.hosts =
+            plan.machines.flatMap { [$0.name, $0.address] } + manifest.machines.flatMap(\.aliases)
+            + hostsDuringDrills
         profile.variables = Set(operatorSide.environment.keys)
         profile.refusesEveryFinding = manifest.schema.refusesEveryFinding
         let programs = cache.flatMap(ProgramList(of: manifest).read)

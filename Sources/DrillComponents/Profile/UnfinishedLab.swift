@@ -40,7 +40,8 @@ package actor UnfinishedLab {
             "`tools`": old.tools == new.tools && old.image?.programs == new.image?.programs,
             "`image`": image == new.image && old.plan.diskMB == new.plan.diskMB
                 && original.manifest.image.users == edited.manifest.image.users,
-            "`machines`": old.plan.machines == new.plan.machines && old.plan.hosts == new.plan.hosts,
+            "`machines`": old.plan.machines == new.plan.machines && old.plan.hosts == new.plan.hosts
+                && old.plan.wildcards == new.plan.wildcards,
             "`needs`": original.needs == edited.needs,
             "`production`": old.plan.production == new.plan.production,
         ]

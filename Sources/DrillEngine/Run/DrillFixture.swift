@@ -108,6 +108,11 @@ public struct DrillFixture: Sendable {
         record.provider = checkpoint.description.provider
         let limits = try checkpoint.limits + [LeftOutTasks(of: checkpoint)?.sentence].compactMap(\.self)
         record.providerLimits = limits.isEmpty ? nil : limits
+        // A change is applied to the lab of its base, so the hosts of both are reachable at some time.
+        let hosts = [environment, subject].flatMap {
+            ($0.profile as? any DownloadingProfile)?.hostsDuringDrills ?? []
+        }
+        record.reachableHosts = hosts.isEmpty ? nil : Set(hosts).sorted()
         record.profile = environment.profile.name
         record.wallLowered = try IsolationPolicy().isLowered
         record.shelf = shelf

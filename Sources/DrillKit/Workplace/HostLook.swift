@@ -35,7 +35,8 @@ struct HostLook {
     }
 
     private func find(_ program: String) -> String? {
-        path.split(separator: ":").map { "\($0)/\(program)" }
+        // Servers are started by their full path, which an ordinary user's PATH lacks.
+        (path.split(separator: ":") + ["/usr/sbin"]).map { "\($0)/\(program)" }
             .first { FileManager.default.isExecutableFile(atPath: $0) }
     }
 

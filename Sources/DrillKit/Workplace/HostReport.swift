@@ -36,8 +36,14 @@ public struct HostReport: Sendable {
                 ?? .good(finding.name, finding.seen)
         }
         let usesVMs = environment.provider.capabilities.contains(.ownKernel)
+        let (hasResolver, hasDownloads) = (profile.plan.hasResolver, profile.manifest.downloads != nil)
+        let servers = [
+            hasResolver ? ("dnsmasq", "the lab's names") : nil, hasDownloads ? ("squid", "downloads") : nil,
+            hasResolver && hasDownloads ? ("haproxy", "downloads") : nil,
+        ].compactMap(\.self)
         return HostReport(
-            checks: host.programs(HostLook.neededByManifests + (usesVMs ? HostLook.neededByVMs : []))
+            checks: host.programs(
+                HostLook.neededByManifests + servers + (usesVMs ? HostLook.neededByVMs : []))
                 + [await host.namespaces(withTap: usesVMs)] + ofProvider
                 + (usesVMs ? [host.tunnels, host.acceleration] : []) + host.resources + [host.checkpoint])
     }

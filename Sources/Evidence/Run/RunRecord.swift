@@ -23,6 +23,8 @@ public struct RunRecord: Codable, Sendable, Equatable {
     public var provider: String?
     /// What that provider cannot represent, one sentence each; absent if it names nothing.
     public var providerLimits: [String]?
+    /// The hosts outside the sandbox that stayed reachable during drills, with wildcards; absent if there were none.
+    public var reachableHosts: [String]?
     /// The lab's profile.
     public var profile: String?
     /// What stood in for parts of prod.

@@ -83,6 +83,8 @@ extension Verdict {
         public var substitutions: [Substitution]
         /// True if somebody lowered the wall on purpose; absent otherwise.
         public var wallLowered: Bool?
+        /// The hosts outside the sandbox that stayed reachable during drills, with wildcards; absent if there were none.
+        public var reachableHosts: [String]?
 
         /// Describes a sandbox; unknown values are `unknown`.
         public init(
@@ -103,6 +105,7 @@ extension Verdict {
                 accelerator: run.accelerator?.name ?? (run.provider == nil ? "unknown" : "none"),
                 profile: run.profile ?? "unknown", substitutions: run.substitutions)
             providerLimits = run.providerLimits
+            reachableHosts = run.reachableHosts
             wallLowered = run.wallLowered ? true : nil
         }
 

@@ -31,6 +31,12 @@ extension VerdictList {
         if verdicts.contains(where: { $0.sandbox.wallLowered == true }) {
             lines.append("DRILL_WALL=lowered was set: the gate accepts none of these verdicts")
         }
+        let reachable = Set(verdicts.flatMap { $0.sandbox.reachableHosts ?? [] }).sorted()
+        if !reachable.isEmpty {
+            lines.append(
+                "the lab could reach \(reachable.joined(separator: ", ").withoutControls): the gate accepts that only by a grant"
+            )
+        }
         let dirty = verdicts.count { $0.dirty && $0.finished != nil }
         if dirty > 0 {
             lines.append(

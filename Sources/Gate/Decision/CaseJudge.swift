@@ -131,6 +131,22 @@ struct CaseJudge {
             ]
         }
         return faults(of: found) + unfaithfulness(of: found, in: profile, for: classes)
+            + ungrantedHosts(of: found, for: classes)
+    }
+
+    /// Why a lab that reached hosts outside does not count: a CDN that such a host is on may also lead to prod.
+    private func ungrantedHosts(of verdict: ProvenVerdict, for classes: Set<ChangeClass>) -> [Obstacle] {
+        let valid = law.policy.grants.filter { $0.expires >= Day(now) }
+        let lacking = verdict.reachableHosts.filter { host in
+            let granted = valid.filter { $0.hosts.contains(host) }.flatMap(\.classes)
+            return granted.isEmpty || !classes.isSubset(of: granted)
+        }
+        guard !lacking.isEmpty else { return [] }
+        let hosts = lacking.map { $0.contains("*") ? "\"\($0)\"" : $0 }.joined(separator: ", ")
+        let words =
+            "run \(verdict.run) could reach hosts outside, which counts only by a grant in \(Law.policyFile) with "
+            + "`component: \(Policy.Grant.downloads)` and `hosts: [\(hosts)]`"
+        return [.init(words: words, remedy: .faithfulness)]
     }
 
     /// Why a passed verdict does not count, whatever the class.

@@ -39,6 +39,8 @@ struct ProvenVerdict: Sendable, Equatable {
     var signer: String?
     /// What stood in for parts of prod.
     var substitutions: [Substitution] = []
+    /// The hosts outside the sandbox that the lab could reach.
+    var reachableHosts: [String] = []
     /// Components that were not as the parity manifest declares.
     var drift: [String] = []
     /// Why the wall around the lab was not intact; nil if it was proven to be.

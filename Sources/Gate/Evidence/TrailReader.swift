@@ -94,6 +94,7 @@ struct TrailReader {
         proven.isTrusted = one.isTrusted
         proven.signer = one.signer?.id
         proven.substitutions = verdict.sandbox.substitutions
+        proven.reachableHosts = verdict.sandbox.reachableHosts ?? []
         proven.finished = verdict.finished?.date
         proven.drift = one.run?.observed.filter { $0.comparison == .drift }.map(\.component) ?? []
         proven.wallTrouble = Self.wallTrouble(one.run, verdict)

@@ -4,12 +4,17 @@ import StrictYAML
 
 /// Which evidence the gate accepts: `.gate/policy.yml`.
 struct Policy: Sendable {
-    /// A person's decision that a stand-in counts for some change classes, until a certain day.
+    /// A person's decision that a stand-in, or a lab that reaches some hosts, counts for some change classes, until a certain day.
     struct Grant: Sendable {
+        /// The `component` of a grant for hosts.
+        static let downloads = "downloads"
+
         /// The part of prod.
         let component: String
         /// The stand-in's name, with or without its version; nil if nothing stands in for the part.
         let standIn: String?
+        /// The hosts that a lab may reach during drills, as verdicts name them.
+        let hosts: [String]
         /// The classes that it counts for.
         let classes: [ChangeClass]
         /// The last day on which it is valid.
@@ -17,10 +22,14 @@ struct Policy: Sendable {
 
         init(_ node: YAMLNode) throws(YAMLError) {
             let fields = try node.mapping(keys: [
-                "component", "standIn", "classes", "reason", "owner", "expires",
+                "component", "standIn", "hosts", "classes", "reason", "owner", "expires",
             ])
             component = try fields.require("component").string()
             standIn = try fields["standIn"]?.string()
+            hosts = try fields["hosts"]?.strings() ?? []
+            if let node = fields["hosts"], component != Self.downloads {
+                throw node.error("`hosts` belongs to a grant with `component: \(Self.downloads)`")
+            }
             classes = try fields.require("classes").changeClasses()
             // Only people read these two, but a grant that nobody answers for must not count.
             for key in ["reason", "owner"] {

@@ -97,13 +97,14 @@ extension CheckpointBuilder {
             // If all sandboxes are being ended by now, this throws, and the `catch` below ends the new one too.
             try OpenSandboxes.checkMayBegin()
             try await Stages.measure(.forwards) { try await opened.offerForwards() }
+            let service = try await (profile as? any ServedLab)?.serve(at: opened)
             let machines = try await withThrowingTaskGroup(of: (any Machine).self) { group in
                 for spec in request.plan.machines {
                     group.addTask { try await request.runtime.start(spec, at: opened, from: request.source) }
                 }
                 return try await group.reduce(into: []) { $0.append($1) }
             }
-            return Sandbox(claim: claim, site: opened, request: request, machines: machines)
+            return Sandbox(claim: claim, site: opened, request: request, machines: machines, service: service)
         } catch {
             let explained = Disk.explaining(error, at: runs.folder(of: id))
             let opened = site

@@ -14,6 +14,10 @@ public struct LabPlan: Sendable {
     public var diskMB: Int
     /// Further names with their addresses: machines' aliases, and addresses that move from one machine to another.
     public var names: [String: String] = [:]
+    /// Names such as `*.apps.lab`, with their addresses; only a resolver knows them.
+    package var wildcards: [String: String] = [:]
+    /// Whether the sandbox has a resolver at ``operatorAddress``, which machines and the operator's side ask.
+    package var hasResolver = false
     /// Production's networks, such as `203.0.113.0/24`; if nil, those of `plays/prod-networks.txt` in the folder.
     public var production: [String]?
     /// The folder with the tools for the machines' image, if they are for another processor than the operator's.
@@ -40,6 +44,9 @@ public struct LabPlan: Sendable {
 
     /// The first three parts of every address on a sandbox's segment.
     public static let subnet = "10.77.0"
+
+    /// The address of the operator's side, where the sandbox's own services listen too.
+    package static let operatorAddress = "\(subnet).254"
 
     /// Where the default route of a stock server leads: nothing has this address.
     package static let gateway = "\(subnet).253"

@@ -18,6 +18,8 @@ public final class Sandbox: Sendable {
     /// What made them.
     public let provider: any Provider
     package let site: Site
+    /// What the profile runs for its machines, if anything.
+    package let service: (any SiteService)?
     /// The host's folder with the operator's tools; inside the namespace it is `/tools`.
     public let tools: String
     private let claim: Claim
@@ -25,7 +27,8 @@ public final class Sandbox: Sendable {
     private let keeps: [CacheEntry]
 
     init(
-        claim: Claim, site: Site, request: SiteRequest, machines: [any Machine]
+        claim: Claim, site: Site, request: SiteRequest, machines: [any Machine],
+        service: (any SiteService)? = nil
     ) {
         self.id = claim.lease.id
         self.folder = site.folder
@@ -33,6 +36,7 @@ public final class Sandbox: Sendable {
         self.namespace = site.namespace
         self.provider = request.runtime.provider
         self.site = site
+        self.service = service
         self.tools = request.tools
         self.keeps = request.runtime.image + request.source.stages
         self.machines = Dictionary(uniqueKeysWithValues: machines.map { ($0.name, $0) })
@@ -84,7 +88,10 @@ public final class Sandbox: Sendable {
     ///
     /// It runs in its own task, so that it also works for a test that exceeded its time, whose task is cancelled.
     public func close() async {
-        await Task { [namespace, claim] in await claim.end(namespace) }.value
+        await Task { [namespace, claim, service] in
+            await service?.stop()
+            await claim.end(namespace)
+        }.value
         OpenSandboxes.remove(id)
     }
 }

@@ -50,13 +50,11 @@ package struct Site: Sendable {
             statusFolder: folder,
             prod: try plan.production.map { try ProdAddresses(networks: $0) }
                 ?? ProdAddresses(profile: plan.folder))
+        layout.asksResolver = plan.hasResolver
         try request.runtime.prepare(&layout, for: plan, from: request.source)
         let namespace = try await Stages.measure(.namespace) { try await Namespace.open(layout) }
         return Site(namespace: namespace, folder: folder, plan: plan, frozen: request.freezeInto)
     }
-
-    /// The operator's own address on the sandbox's segment.
-    private static let operatorAddress = "10.77.0.254"
 
     /// The script that makes the sandbox's network: one bridge, and no route out.
     private static var startup: String {
@@ -65,7 +63,7 @@ package struct Site: Sendable {
         sysctl -qw net.ipv6.conf.all.disable_ipv6=1 2>/dev/null || true
         ip link set dev lo up
         ip link add name br0 type bridge
-        ip address add \(operatorAddress)/24 dev br0
+        ip address add \(LabPlan.operatorAddress)/24 dev br0
         ip link set dev br0 up
         """
     }

@@ -101,8 +101,10 @@ struct RunPage {
         if record.wallLowered {
             return ("Isolation was switched off for this run (DRILL_WALL=lowered).", "failed")
         }
+        let reachable =
+            record.reachableHosts.map { " The lab could reach \($0.joined(separator: ", "))." } ?? ""
         return (
-            "Isolation held when the run began: all \(record.boundary.count) checks passed.",
+            "Isolation held when the run began: all \(record.boundary.count) checks passed.\(reachable)",
             "passed"
         )
     }

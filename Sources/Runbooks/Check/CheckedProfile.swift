@@ -52,7 +52,7 @@ public struct CheckedProfile {
 
     func has(host: String) -> Bool {
         networks.contains { $0.contains(host) }
-            || hosts?.contains { $0 == host || $0.hasPrefix("*.") && host.hasSuffix($0.dropFirst()) } ?? true
+            || hosts?.contains { $0 == host || $0.contains("*") && Glob.matches($0, host) } ?? true
     }
 }
 

@@ -8,7 +8,7 @@ import Testing
 /// The hostile suite's attempts on the download proxy: each is refused by its rule, and reaches the sink without it.
 @Suite(.enabled(if: HostFiles.isExecutable("/usr/sbin/squid"), "needs squid: Scripts/setup.sh --tests"))
 struct HostileDownloads {
-    private static let attempts: [(rule: DownloadRule, urls: [String])] = [
+    static let attempts: [(rule: DownloadRule, urls: [String])] = [
         (.otherProtocol, ["ftp://files.test/"]),
         (.productionName, ["vault.prod.example.test", "VAULT.Prod.example.test.:443"]),
         (
@@ -55,7 +55,7 @@ struct HostileDownloads {
                         expected[rule.rawValue, default: 0] += 1
                         let counts = expected
                         try await eventually("\(url) is refused by \(rule)", within: .seconds(10)) {
-                            let seen = arena.proxy.log.record.entries.map {
+                            let seen = arena.record.entries.map {
                                 ($0.rule ?? $0.outcome, $0.requests)
                             }
                             if Dictionary(seen, uniquingKeysWith: +) != counts { throw NotYet("\(seen)") }
@@ -63,7 +63,7 @@ struct HostileDownloads {
                     }
                 }
             }
-            #expect(arena.connections == [])
+            #expect(arena.world.connections == [])
         }
     }
 
@@ -72,9 +72,9 @@ struct HostileDownloads {
         try await ProxyArena.with(omitting: "by_\(rule)") { arena in
             for url in Self.attempts.filter({ $0.rule == rule }).flatMap(\.urls) {
                 for tunnelled in Self.ways(to: url) {
-                    let before = arena.connections.count
+                    let before = arena.world.connections.count
                     try await arena.get(url, tunnelled: tunnelled)
-                    #expect(arena.connections.count > before, "\(url), tunnelled: \(tunnelled)")
+                    #expect(arena.world.connections.count > before, "\(url), tunnelled: \(tunnelled)")
                 }
             }
         }
@@ -87,9 +87,9 @@ struct HostileDownloads {
             ] {
                 try await arena.get(url)
             }
-            #expect(arena.connections == [])
+            #expect(arena.world.connections == [])
             for url in ["host.internal:8000", "nas.test:8000", "10.1.1.1:8000"] { try await arena.get(url) }
-            #expect(arena.connections == ["127.0.0.1", "10.1.1.1", "10.1.1.1"])
+            #expect(arena.world.connections == ["127.0.0.1", "10.1.1.1", "10.1.1.1"])
         }
     }
 
@@ -99,9 +99,9 @@ struct HostileDownloads {
                 try await arena.get(url)
             }
             await arena.proxy.stop()
-            #expect(arena.questions == ["none.example.test"])
+            #expect(arena.world.questions == ["none.example.test"])
             #expect(
-                arena.proxy.log.record.entries.map(\.rule) == [
+                arena.record.entries.map(\.rule) == [
                     "unlisted", "production-name", "unlisted", "unresolved",
                 ])
         }
@@ -111,21 +111,21 @@ struct HostileDownloads {
     func anotherUserOfTheHostIsNotServed(_ hasRule: Bool) async throws {
         try await ProxyArena.with(omitting: hasRule ? nil : "!relay") { arena in
             let curl = [
-                "curl", "--silent", "--proxy", try #require(await arena.listener()), "get.example.test",
+                "curl", "--silent", "--proxy", try #require(await arena.world.listener()), "get.example.test",
             ]
-            try await arena.runOnHost(curl)
-            try await arena.runOnHost(curl + ["--haproxy-protocol"])
-            #expect(arena.connections == (hasRule ? [] : ["198.51.100.1"]))
-            #expect(arena.proxy.log.record.entries == [])
+            try await arena.world.run(curl)
+            try await arena.world.run(curl + ["--haproxy-protocol"])
+            #expect(arena.world.connections == (hasRule ? [] : ["198.51.100.1"]))
+            #expect(arena.record.entries == [])
         }
     }
 
     @Test func theProxyEndsWithItsSandbox() async throws {
         try await ProxyArena.with { arena in
-            try #require(await arena.listener() != nil)
+            try #require(await arena.world.listener() != nil)
             await arena.sandbox.close()
             try await eventually("the proxy has ended", within: .seconds(60)) { arena.proxy.lastWords }
-            #expect(try await arena.listener() == nil)
+            #expect(try await arena.world.listener() == nil)
         }
     }
 
@@ -140,11 +140,11 @@ struct HostileDownloads {
             let open = ["socat", "-u", "PROXY:10.77.0.254:nas.test:8000,proxyport=3128", "/dev/null"]
             _ = try await arena.sandbox.start(open, log: "/dev/null")
             try await eventually("the tunnel is open", within: .seconds(60)) {
-                arena.connections.count == 3 ? true : nil
+                arena.world.connections.count == 3 ? true : nil
             }
             await arena.proxy.stop()
 
-            let record = arena.proxy.log.record
+            let record = arena.record
             #expect(
                 Set(record.entries.map { "\($0.outcome) \($0.host):\($0.port)" }) == [
                     "fetched get.example.test:80", "fetched six.example.test:443", "refused other.test:80",
@@ -152,7 +152,7 @@ struct HostileDownloads {
                 ])
             #expect(!String(decoding: try JSONEncoder().encode(record), as: UTF8.self).contains("hunter2"))
             try await arena.get("get.example.test")
-            #expect(arena.connections == ["198.51.100.1", "2001:db8::1", "10.1.1.1"])
+            #expect(arena.world.connections == ["198.51.100.1", "2001:db8::1", "10.1.1.1"])
         }
     }
 }

@@ -1,0 +1,103 @@
+import Boundary
+import DrillEngine
+import DrillManifest
+import Machines
+
+/// The part of the download proxy that runs inside a sandbox, and passes connections on to squid's socket.
+enum DownloadRelay: Sendable {
+    /// One port, for programs that are told to use a proxy.
+    case proxyPort
+    /// The ports of these sources, for any program: the resolver leads their names here.
+    case byName([ProfileManifest.DownloadsEntry.Source])
+
+    /// Where programs are told to find ``proxyPort``.
+    static let proxyAddress = "\(LabPlan.operatorAddress):3128"
+
+    /// The mirrors that have no name.
+    ///
+    /// Machines send what is meant for them to their gateway, so the sandbox takes that address and theirs for a while.
+    private var addresses: [String] {
+        guard case .byName(let sources) = self else { return [] }
+        return Set(sources.filter(\.isAddress).map(\.host)).filter {
+            !$0.hasPrefix("127.") && !$0.hasPrefix("\(LabPlan.subnet).")
+        }.sorted()
+    }
+
+    /// Where it listens, as `ADDRESS:PORT`.
+    private var listeners: [String] {
+        guard case .byName(let sources) = self else { return [Self.proxyAddress] }
+        let all = sources.flatMap { source in
+            source.ports.map {
+                "\(addresses.contains(source.host) ? source.host : LabPlan.operatorAddress):\($0)"
+            }
+        }
+        return Set(
+            all + ProfileManifest.DownloadsEntry.defaultPorts.map { "\(LabPlan.operatorAddress):\($0)" }
+        ).sorted()
+    }
+
+    private var command: [String] {
+        guard case .byName = self else {
+            return [
+                "socat",
+                "TCP4-LISTEN:3128,bind=\(LabPlan.operatorAddress),fork,reuseaddr,nodelay,backlog=128",
+                "UNIX-CONNECT:/sandbox/downloads.sock",
+            ]
+        }
+        let script = #"""
+            cd "$(mktemp -d)"
+            printf %s "$0" >haproxy.cfg
+            printf %s "$1" >tunnel.lua
+            exec setpriv --bounding-set=-all,+net_bind_service --inh-caps=-all haproxy -db -f haproxy.cfg
+            """#
+        let configuration =
+            String(decoding: PackageResources.haproxy_cfg, as: UTF8.self)
+            + listeners.map { "    bind \($0)\n" }.joined()
+        return [
+            "sh", "-ec", script, configuration, String(decoding: PackageResources.tunnel_lua, as: UTF8.self),
+        ]
+    }
+
+    /// Starts it; it has its lock once it listens.
+    func start(in namespace: Namespace, log: String) async throws -> NamespaceProcess {
+        if case .byName = self { try HostProgram.haproxy.checkInstalled() }
+        try await change("replace", in: namespace)
+        let relay = try await namespace.start(
+            ["flock", "--no-fork", "/sandbox/downloads.lock"] + command, log: log)
+        do {
+            try await eventually("the download relay listens", within: .seconds(60)) { [listeners] in
+                if relay.exit != nil { throw Hopeless(relay.lastWords) }
+                let seen = try await namespace.run(["ss", "-Hltn"], deadline: .seconds(30)).text
+                guard listeners.allSatisfy({ seen.contains(" \($0) ") }) else {
+                    throw NotYet("nothing listens")
+                }
+            }
+        } catch {
+            await stop(relay, in: namespace)
+            throw error
+        }
+        return relay
+    }
+
+    /// Ends it; this works in a cancelled task too.
+    func stop(_ relay: NamespaceProcess, in namespace: Namespace) async {
+        await relay.kill()
+        // If the sandbox has ended, its addresses are gone too.
+        await Task { try? await change("delete", in: namespace) }.value
+    }
+
+    private func change(_ verb: String, in namespace: Namespace) async throws {
+        guard !addresses.isEmpty else { return }
+        let commands = (addresses + [LabPlan.gateway]).map { "address \(verb) \($0)/32 dev br0\n" }.joined()
+        let result = try await namespace.run(
+            ["ip", "-batch", "-"], input: Array(commands.utf8), deadline: .seconds(30))
+        guard result.succeeded else {
+            throw DrillError("the sandbox could not take the mirrors' addresses", lastSeen: result.lastWords)
+        }
+    }
+}
+
+extension ProfileManifest.DownloadsEntry.Source {
+    /// Whether it is a mirror's address, and no name.
+    var isAddress: Bool { host.allSatisfy { $0.isNumber || $0 == "." } }
+}

@@ -1,0 +1,37 @@
+import Boundary
+import DrillManifest
+
+/// Mozilla's certificate authorities, for the operator's side; the host's own store may also have production's.
+struct PublicAuthorities {
+    private let folder: String
+
+    /// Those in a sandbox's folder.
+    init(sandbox: String) { folder = "\(sandbox)/authorities" }
+
+    /// Copies them from the host, once.
+    func collect() async throws {
+        guard !HostFiles.isFolder(folder) else { return }
+        try HostFiles.makePrivateFolder(folder)
+        let script = #"""
+            cd "$0"
+            cp /usr/share/ca-certificates/mozilla/*.crt .
+            openssl rehash .
+            awk 1 /usr/share/ca-certificates/mozilla/*.crt >ca-certificates.crt
+            """#
+        let result = try await HostCommand.run(["sh", "-ec", script, folder], deadline: .seconds(60))
+        guard result.succeeded else {
+            throw DrillError(
+                "the public certificate authorities could not be collected", lastSeen: result.lastWords,
+                next: "\(HostRequirements.sudo)apt-get install ca-certificates openssl")
+        }
+    }
+
+    /// Has the operator's side trust them, if they were collected.
+    func add(to root: inout OperatorRoot) {
+        let mount = Mount(source: folder, target: "/etc/ssl/certs")
+        guard HostFiles.isFolder(folder), !root.mounts.contains(mount) else { return }
+        root.mounts.append(mount)
+        // With `operator.ca`, pip would trust the lab's authority alone.
+        root.environment.merge(["PIP_CERT": "/etc/ssl/certs/ca-certificates.crt"]) { own, _ in own }
+    }
+}
