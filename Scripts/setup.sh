@@ -5,7 +5,8 @@
 # --check installs nothing and exits 1 if something is missing. --arm64 adds what an x86-64 host needs to build and
 # boot an arm64 guest. --browser adds Chromium (300 MB), in which `make report-check` opens a report. --tests adds
 # PostgreSQL, the guests' agent and Python's venv; without them, some tests and a part of `make lint` are skipped.
-# --dist adds what builds a Debian package. --downloads adds squid, for a manifest with `downloads`, and keeps its service off; --tests does that too.
+# --dist adds what builds a Debian package. --downloads adds squid and HAProxy, for a manifest with `downloads`, and keeps their
+# services off; --tests does that too.
 # --chosen-profile leaves out QEMU and OpenBao if the profile and the provider that are meant run on containers.
 # `drillctl setup` says --installed, which leaves out what only a build needs, and has chosen --provider=NAME and --manifest=FILE.
 set -euo pipefail
@@ -71,6 +72,8 @@ wanted=(
     # to run the lab: the machines' image, the sandbox around them, and what runs inside
     postgresql-client python3-pip mmdebstrap e2fsprogs zstd bubblewrap util-linux iproute2 procps socat
     openssh-client openssl ansible-core python3 curl jq debian-archive-keyring gpg
+    # the sandbox's resolver; this package has the program and no service
+    dnsmasq-base
     # to show what it did
     strace
     # to check runbooks
@@ -90,7 +93,9 @@ wanted=(
 [ -z "$dist" ] || wanted+=(dpkg-dev)
 [ -z "$browser" ] || wanted+=(chromium)
 [ -z "$tests" ] || wanted+=(postgresql qemu-guest-agent python3-venv python3-jsonschema)
-[ -z "$tests$downloads" ] || wanted+=(squid)
+# Each of these packages starts a proxy for the whole host. Drills start their own, so those services are kept off.
+proxies=(squid haproxy)
+[ -z "$tests$downloads" ] || wanted+=("${proxies[@]}")
 
 # bao_is_there FOLDER
 bao_is_there() { [ -x "$1/bao" ] && [ -x "$1/vault" ]; }
@@ -194,10 +199,11 @@ install_packages() {
     # The first command asks for the password, and shows whether this user may become root at all.
     { may_install && as_root true; } ||
         die "this takes root, and sudo did not give it. As root: apt-get install --no-install-recommends $*"
-    local name own=() others=() old='' began=$SECONDS
+    local name own=() others=() services=() old='' began=$SECONDS
     update_packages || say "apt-get update failed ($(tail -1 "$log")); trying with the package lists that are here"
     for name in "$@"; do
         case $name in qemu-system-* | qemu-utils) own+=("$name") ;; *) others+=("$name") ;; esac
+        [[ " ${proxies[*]} " != *" $name "* ]] || services+=("$name")
     done
     # QEMU's packages must all have the same version. With -t they all come from one release; with PACKAGE/RELEASE, some
     # were left at the old version.
@@ -205,15 +211,18 @@ install_packages() {
         if apt_install -t bookworm-backports "${own[@]}"; then own=(); else old=yes; fi
     fi
     set -- "${own[@]}" "${others[@]}"
-    # squid's package starts a proxy for the whole host. Drills start their own, so that one is masked before it exists.
-    [[ " $* " != *" squid "* ]] || as_root sh -c 'mkdir -p /etc/systemd/system && ln -sf /dev/null /etc/systemd/system/squid.service'
+    # A service that is masked before it exists never starts.
+    for name in "${services[@]}"; do
+        as_root mkdir -p /etc/systemd/system
+        as_root ln -sf /dev/null "/etc/systemd/system/$name.service"
+    done
     [ $# = 0 ] || apt_install "$@" || {
         tail -15 "$log" >&2
         die "apt-get could not install them; all it said is in $log"
     }
-    if [[ " $* " == *" squid "* && ! -d /run/systemd/system ]]; then
-        as_root sh -c 'update-rc.d squid disable && /etc/init.d/squid stop' >>"$log" 2>&1 || say "squid's service may still run: see $log"
-    fi
+    [ -d /run/systemd/system ] || for name in "${services[@]}"; do
+        as_root sh -c "update-rc.d $name disable && /etc/init.d/$name stop" >>"$log" 2>&1 || say "$name's service may still run: see $log"
+    done
     # Only now are the backports known to be at fault: if nothing could be installed, the next set-up tries them again.
     [ -z "$old" ] || keep_old_qemu
     say "packages installed in $((SECONDS - began)) s"

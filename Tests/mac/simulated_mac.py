@@ -69,8 +69,8 @@ class Mac:
                 script.write_text(script.read_text().replace("#!/bin/bash", f"#!{tools}/bash", 1))
         head, separator, _ = (REPOSITORY / "Makefile").read_text().partition("\nelse\n")
         self.drillctl = scripts / "drillctl"
-        write(self.checkout, {"Scripts/setup-containers.sh": "#!/bin/sh\n"})
-        (self.checkout / "Scripts/setup-containers.sh").chmod(0o755)
+        write(self.checkout, {"Scripts/setup.sh": '#!/bin/sh\necho "setup.sh $*" >>"$WORLD/calls"\n'})
+        (self.checkout / "Scripts/setup.sh").chmod(0o755)
         self.repository(
             self.checkout,
             {

@@ -72,6 +72,7 @@ def test_a_failing_drill_in_a_stopped_vm_keeps_its_status_and_its_evidence(any_m
     assert result.stderr.endswith("why\n")
     assert (mac.checkout / "evidence/one/verdict.json").exists()
     assert len(mac.calls(f"{mac.manager} start")) == 1
+    assert mac.calls("setup.sh") == ["setup.sh --installed --provider=containers --downloads"]
 
 
 def test_ctrl_c_reaches_the_drill_and_waits_for_its_teardown(any_mac):

@@ -26,7 +26,11 @@ built=$(cat "$stamp" 2>/dev/null || true)
 case ${1-} in down | list | reap | release | shell | ssh) built=$digest ;; esac
 if [ ! -x "$drillctl" ] || [ "$built" != "$digest" ]; then
     echo "vm: building drillctl" >&2
-    { make --no-print-directory -C "$source" "${goals[@]}" && "$source/Scripts/setup-containers.sh"; } </dev/null >&2 || exit 2
+    # The VM serves nothing else, so it gets all that any lab on containers needs.
+    {
+        make --no-print-directory -C "$source" "${goals[@]}" &&
+            "$source/Scripts/setup.sh" --installed --provider=containers --downloads
+    } </dev/null >&2 || exit 2
     echo "$digest" >"$stamp"
 fi
 exec "$drillctl" "$@"
