@@ -14,8 +14,18 @@ packages=(systemd systemd-sysv openssh-server sudo python3 iproute2 procps ca-ce
 command -v mmdebstrap >/dev/null || { say "mmdebstrap is not installed: apt-get install mmdebstrap"; exit 1; }
 mkdir "$work"
 
-apt-get indextargets --format 'deb $(REPO_URI) $(RELEASE) $(COMPONENT)' 'Created-By: Packages' 'Origin: Debian' |
-    grep " $suite" | sort -u >"$work/sources.list" || true
+# These sources stay in the image. A cloud image names its mirrors in a file of the host, which a machine does not have.
+while read -r address release component; do
+    if [[ $address == mirror+file:* ]]; then
+        list=${address#*:} list=${list%/}
+        address=$(grep -m1 -oE '^https?://\S+' "$list") || {
+            say "$list names no mirror that a machine can reach: add a line such as https://deb.debian.org/debian"
+            exit 1
+        }
+    fi
+    echo "deb $address $release $component"
+done < <(apt-get indextargets --format '$(REPO_URI) $(RELEASE) $(COMPONENT)' 'Created-By: Packages' 'Origin: Debian' |
+    grep " $suite") | sort -u >"$work/sources.list"
 sources=("$work/sources.list")
 [ -s "$work/sources.list" ] || { say "this host's apt knows no Debian $suite; using mmdebstrap's own mirror"; sources=(); }
 

@@ -10,11 +10,7 @@ shift 3
 work=/var/tmp/offers
 mkdir -p "root$offers" "root$work"/{lists,cache/archives}/partial
 
-# A cloud image names its mirror in a file of the host, which a machine does not have.
-while read -r kind address rest; do
-    [[ $address != mirror+file:* ]] || address=$(list=${address#*:}; grep -m1 -oE '^https?://\S+' "${list%/}")
-    echo "$kind $address $rest"
-done < <(grep -hs '^deb ' root/etc/apt/sources.list root/etc/apt/sources.list.d/*.list) >"root$mirrors"
+grep -hs '^deb ' root/etc/apt/sources.list root/etc/apt/sources.list.d/*.list >"root$mirrors" || true
 rm -f root/etc/apt/sources.list.d/*.list
 echo "# A sandbox has its own index: see sources.list.d/offers.list" >root/etc/apt/sources.list
 # A drill may set the clock back.
