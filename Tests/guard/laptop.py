@@ -8,12 +8,15 @@ from pathlib import Path
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 COLLECTION = REPOSITORY / "Ansible/ansible_collections/recovery_drills/guard"
-LAB_PLAYS = REPOSITORY / "Fixtures/lab/plays"
 
 # 127.0.9.9, which is also called `shop`, stands for prod, and 127.0.0.2 for a machine of a sandbox.
 HOSTS = "127.0.0.1 localhost\n127.0.9.9 shop\n127.0.0.2 staging\n"
 INVENTORY = "all: {hosts: {here: {ansible_connection: local}, pi1: {ansible_host: 127.0.0.2}}}"
 GUARD = "{recovery_drills.guard.refuse_prod: , tags: always}"
+COPIES = {
+    "tasks/guard.yml": "standalone/tasks/guard.yml",
+    "action_plugins/refuse_prod.py": "plugins/action/refuse_prod.py",
+}
 
 
 def kubeconfig(current="prod"):
@@ -73,9 +76,8 @@ class Laptop:
             path.chmod(0o600)
 
     def copy_the_guard(self):
-        """Does without the collection, as somebody who has copied the lab's files."""
-        for name in ("tasks/guard.yml", "action_plugins/refuse_prod.py"):
-            self.write({f"plays/{name}": (LAB_PLAYS / name).read_text()})
+        """Does without the collection, as somebody who has copied its files."""
+        self.write({f"plays/{copy}": (COLLECTION / original).read_text() for copy, original in COPIES.items()})
         self.guard = "{import_tasks: tasks/guard.yml, tags: always}"
         del self.environment["ANSIBLE_COLLECTIONS_PATH"]
 

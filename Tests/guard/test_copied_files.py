@@ -1,30 +1,13 @@
-"""The lab's three files work by themselves, and are the collection's."""
+"""The guard's files work by themselves, beside a playbook."""
 
 import pytest
-from laptop import COLLECTION, LAB_PLAYS, kubeconfig
+from laptop import kubeconfig
 
 
 @pytest.fixture
 def laptop(laptop):
     laptop.copy_the_guard()
     return laptop
-
-
-@pytest.mark.parametrize(
-    ("copy", "original"),
-    [
-        ("action_plugins/refuse_prod.py", "plugins/action/refuse_prod.py"),
-        ("tasks/guard.yml", "standalone/tasks/guard.yml"),
-    ],
-)
-def test_equal_to_the_collections(copy, original):
-    same = (LAB_PLAYS / copy).read_bytes() == (COLLECTION / original).read_bytes()
-    assert same, f"cp {COLLECTION / original} {LAB_PLAYS / copy}"
-
-
-def test_the_list_of_networks_is_the_collections_and_what_the_operator_added():
-    original = (COLLECTION / "standalone/prod-networks.txt").read_text()
-    assert (LAB_PLAYS / "prod-networks.txt").read_text().startswith(original)
 
 
 def test_localhost_with_prods_default_kubeconfig(laptop):

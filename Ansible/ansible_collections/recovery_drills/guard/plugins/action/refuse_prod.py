@@ -25,6 +25,7 @@ import re
 import shlex
 import socket
 import subprocess
+import sys
 import tempfile
 import unicodedata
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -111,13 +112,25 @@ def equivalents(address: Address) -> Iterator[Address]:
             yield ipaddress.IPv4Address(int(address) & 0xFFFFFFFF)
 
 
+RESOLVER = """
+import contextlib, socket, sys
+with contextlib.suppress(OSError, UnicodeError):
+    for entry in socket.getaddrinfo(sys.stdin.buffer.read().decode(), None, type=socket.SOCK_STREAM):
+        print(entry[4][0].partition("%")[0])
+"""
+
+
 def resolve(name: str) -> list[Address]:
     """Returns the addresses that a name has on this machine; a name that does not resolve leads nowhere."""
+    with suppress(ValueError):
+        return [ipaddress.ip_address(name)]
+    # Ansible's workers are forks, and macOS may abort a fork that calls the system's resolver. A new program is safe.
+    command = [sys.executable, "-I", "-S", "-c", RESOLVER]
     try:
-        found = socket.getaddrinfo(name, None, type=socket.SOCK_STREAM)
-    except (OSError, UnicodeError):
-        return []
-    return [ipaddress.ip_address(str(entry[4][0]).partition("%")[0]) for entry in found]
+        found = subprocess.run(command, input=name.encode(), capture_output=True, timeout=60, check=True)
+    except (OSError, subprocess.SubprocessError):
+        raise CannotCheckError(f"{sys.executable} failed to look up a host's name, or took more than 60 s") from None
+    return [ipaddress.ip_address(line) for line in found.stdout.decode().split()]
 
 
 def shell_words(command: str) -> list[str]:
