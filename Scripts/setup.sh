@@ -282,10 +282,15 @@ missing() {
 }
 
 # A profile with a manifest is provisioned on container machines whichever provider it runs on, and tests make some.
-containers() { [ -z "$tests" ] && [ ! -f "$manifest" ] && [ "$is_installed$provider" != yescontainers ] || "$root/Scripts/setup-containers.sh" ${check:+--check} 9>&-; }
+# Profile lab needs only the subordinate ids, to build its image; useradd gives none to a user below 1000, such as a Mac's.
+set_up_user() {
+    local only=--only-ids
+    if [ -n "$tests" ] || [ -f "$manifest" ] || [ "$is_installed$provider" = yescontainers ]; then only=''; fi
+    "$root/Scripts/setup-containers.sh" ${check:+--check} $only 9>&-
+}
 
 lacks=$(missing)
-[ -n "$lacks" ] || qemu_is_slow || { containers; exit; }
+[ -n "$lacks" ] || qemu_is_slow || { set_up_user; exit; }
 mend="make setup${arm64:+ ARM64=1}"
 command -v make >/dev/null || mend="bash Scripts/setup.sh${arm64:+ --arm64}"
 [ -z "$downloads" ] || mend="bash Scripts/setup.sh --downloads${arm64:+ --arm64}"
@@ -310,5 +315,5 @@ if [ -n "$arm64" ]; then
     bao_is_there "$tools-arm64" || install_bao "$tools-arm64" --platform manylinux2014_aarch64
     arm64_runs || run_arm64
 fi
-containers
+set_up_user
 say "ready"
