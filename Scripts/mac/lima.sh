@@ -24,6 +24,15 @@ vm_create() {
 
 vm_start() { limactl start --tty=false "$vm_name"; }
 
+vm_stop_command="limactl stop $vm_name"
+
+vm_size() {
+    limactl --log-level error list --format '{{.CPUs}} {{.Memory}}' "$vm_name" |
+        awk -v setting="$1" '{ print (setting == "cpus" ? $1 : $2 / 2 ^ 30) }'
+}
+
+vm_resize() { limactl edit --tty=false "--$1" "$2" "$vm_name"; }
+
 vm_run() { limactl shell "$vm_name" "$@"; }
 
 vm_pipe() {

@@ -17,6 +17,17 @@ vm_create() {
 
 vm_start() { multipass start "$vm_name"; }
 
+vm_stop_command="multipass stop $vm_name"
+
+# It prints memory as in `8.0GiB`.
+vm_size() { multipass get "local.$vm_name.$1" | sed 's/\.0GiB$//'; }
+
+vm_resize() {
+    local unit=''
+    [ "$1" = cpus ] || unit=G
+    multipass set "local.$vm_name.$1=$2$unit"
+}
+
 vm_run() { multipass exec --no-map-working-directory "$vm_name" -- "$@"; }
 
 # Files go by `transfer`, because `exec` has been reported to hang on large input and output.

@@ -25,9 +25,11 @@ here() { /bin/pwd -P; }
 # shellcheck source=Scripts/mac/tree.sh
 . "$scripts/tree.sh"
 
-# Loads lima.sh or multipass.sh. Each defines:
+# Loads lima.sh or multipass.sh. Each defines `vm_stop_command`, for messages, and:
 #   vm_state                   prints `Running`, another state, or nothing if there is no VM
 #   vm_create, vm_start
+#   vm_size cpus|memory        prints the VM's cores, or its memory in GiB
+#   vm_resize cpus|memory N    changes that, while the VM is stopped
 #   vm_run COMMAND...          runs a command with this process's input, output and terminal
 #   vm_pipe IN OUT COMMAND...  runs a command whose input and output are these files of the Mac
 choose_vm_manager() {
@@ -124,6 +126,20 @@ find_project() {
     done
 }
 
+# fit_vm STATE SETTING VARIABLE: gives the VM the cpus or the memory that the variable asks for, if it is set.
+fit_vm() {
+    local state=$1 setting=$2 name=$3 size
+    [ -n "${!name}" ] || return 0
+    size=$(vm_size "$setting") || die "$DRILL_VM cannot tell the $setting of the VM $vm_name"
+    [ "$size" != "${!name}" ] || return 0
+    # Stopping it here would end the labs and commands that run in it.
+    [ "$state" = Stopped ] ||
+        die "$name=${!name}, but the VM $vm_name has $size, and only a stopped VM can be resized." \
+            "When no lab is needed, run \`$vm_stop_command\`, and then this command again"
+    say "changing the $setting of the VM $vm_name from $size to $name=${!name}"
+    vm_resize "$setting" "${!name}" </dev/null >&2 || die "$DRILL_VM could not resize the VM $vm_name, as told above"
+}
+
 # open_session FOLDER: starts the VM and sends it the repository that holds FOLDER.
 open_session() {
     local state
@@ -143,6 +159,9 @@ open_session() {
         say "creating the VM $vm_name with $DRILL_VM: $vm_cpus cores, $vm_memory GiB of memory, up to $vm_disk GiB of disk"
         vm_create </dev/null >&2 || die "$DRILL_VM could not create the VM $vm_name, as told above"
         state=$(vm_state) || exit 2
+    else
+        fit_vm "$state" cpus DRILL_VM_CPUS
+        fit_vm "$state" memory DRILL_VM_MEMORY
     fi
     if [ "$state" != Running ]; then
         say "starting the VM $vm_name"

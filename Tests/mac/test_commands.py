@@ -75,6 +75,27 @@ def test_a_failing_drill_in_a_stopped_vm_keeps_its_status_and_its_evidence(any_m
     assert mac.calls("setup.sh") == ["setup.sh --installed --provider=containers --downloads"]
 
 
+def test_a_stopped_vm_gets_the_size_that_is_asked_for_and_keeps_it(any_mac):
+    mac = any_mac
+    write(mac.world / "vm", {"state": "Stopped", "cpus": "4", "memory": "8"})
+    errors = mac.run("make", "drill", "DRILL_VM_MEMORY=14", DRILL_VM_CPUS="6").stderr
+    assert "changing the memory of the VM recovery-drills from 8 to DRILL_VM_MEMORY=14" in errors
+    assert mac.run("make", "drill", DRILL_VM_MEMORY="14", DRILL_VM_CPUS="6").stderr == ""
+    write(mac.world / "vm", {"state": "Stopped"})
+    mac.run("make", "drill")
+    assert [(mac.world / "vm" / setting).read_text() for setting in ("cpus", "memory")] == ["6\n", "14\n"]
+
+
+def test_a_running_vm_of_another_size_is_left_alone_and_runs_nothing(any_mac):
+    mac = any_mac
+    write(mac.world / "vm", {"state": "Running", "cpus": "4", "memory": "8"})
+    mac.in_vm("echo ran")
+    result = mac.run(mac.drillctl, "run", DRILL_VM_MEMORY="14", status=2)
+    assert "DRILL_VM_MEMORY=14, but the VM recovery-drills has 8," in result.stderr
+    assert f"run `{mac.manager} stop recovery-drills`" in result.stderr
+    assert result.stdout == ""
+
+
 def test_ctrl_c_reaches_the_drill_and_waits_for_its_teardown(any_mac):
     mac = any_mac
     mac.in_vm(RUNS_UNTIL_CTRL_C)

@@ -19,7 +19,8 @@ extension HostLook {
         let free = HostCapacity.current().availableMB
         guard free >= neededMemoryMB else {
             return .missing(
-                "memory", "\(free) MiB free, \(neededMemoryMB) needed", mend: "free some memory")
+                "memory", "\(free) MiB free, \(neededMemoryMB) needed",
+                mend: "free some memory; on a Mac, raise DRILL_VM_MEMORY (docs/mac.md)")
         }
         return .good("memory", "\(free) MiB free, \(neededMemoryMB) a sandbox")
     }
