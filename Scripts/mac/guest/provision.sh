@@ -40,6 +40,11 @@ DEBIAN_FRONTEND=noninteractive "${apt[@]}" install --yes --no-install-recommends
 
 # A lab that is left up must outlive the connection that started it.
 loginctl enable-linger "$user"
+# The user's systemd began before dbus-user-session was installed, so it has no bus on which to be asked for a cgroup.
+uid=$(id -u "$user")
+systemctl start "user@$uid.service"
+runuser --user "$user" -- env "XDG_RUNTIME_DIR=/run/user/$uid" \
+    sh -c 'systemctl --user daemon-reload && systemctl --user start dbus.socket'
 # By owner, since a new group would reach only later logins, and Lima keeps one open.
 echo "KERNEL==\"kvm\", OWNER=\"$user\"" >/etc/udev/rules.d/70-recovery-drills-kvm.rules
 [ ! -e /dev/kvm ] || chown "$user" /dev/kvm
