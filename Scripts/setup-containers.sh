@@ -44,6 +44,12 @@ own_callers() {
     done
 }
 
+# The bus starts with its first client, and systemd joins it a moment later. A call waits for that; `busctl status` fails.
+own_systemd_answers() {
+    XDG_RUNTIME_DIR=/run/user/$uid busctl --user call org.freedesktop.systemd1 /org/freedesktop/systemd1 \
+        org.freedesktop.DBus.Peer Ping >/dev/null 2>&1
+}
+
 want_ids() {
     command -v newuidmap >/dev/null || needs newuidmap "apt-get install --yes uidmap"
     for kind in uid gid; do
@@ -64,7 +70,7 @@ want_cgroup() {
         :
     elif [ "$uid" = 0 ]; then
         die "$own is read-only: run on the host, or in a container that may make cgroups"
-    elif XDG_RUNTIME_DIR=/run/user/$uid busctl --user status org.freedesktop.systemd1 >/dev/null 2>&1; then
+    elif own_systemd_answers; then
         # The user's own systemd hands a cgroup to each run that asks for one.
         :
     else

@@ -10,6 +10,10 @@ STAND_INS = {
     "sudo": 'printf "%s\\n" "$*" >>"$HOME/as-root"',
     "dpkg-query": 'for name in "${@:3}"; do [[ " $MISSING " == *" $name "* ]] || printf "%s=installed " "$name"; done',
     "swift": "",
+    # As after a login by ssh, the shell's cgroup is not the user's.
+    "findmnt": "echo /nowhere",
+    # As on a bus that nobody has used yet, which systemd has not joined.
+    "busctl": "[[ -e $HOME/bus && $2 == call ]]",
 }
 
 
@@ -36,6 +40,13 @@ def test_profile_lab_gets_subordinate_ids_and_no_cgroup(tmp_path):
     asked = set_up(tmp_path, "--chosen-profile")
     assert re.findall(r"usermod --add-(\w+) \d+-\d+ user-of-a-mac", asked) == ["subuids", "subgids"]
     assert "cgroup" not in asked
+
+
+def test_a_cgroup_is_made_only_where_the_users_systemd_cannot_be_asked(tmp_path):
+    options = "--installed", "--provider=containers"
+    assert "mkdir -p /nowhere/recovery-drills-501" in set_up(tmp_path, *options)
+    write(tmp_path, {"bus": ""})
+    assert "cgroup" not in set_up(tmp_path, *options)
 
 
 def test_the_proxies_are_masked_before_they_are_installed(tmp_path):
