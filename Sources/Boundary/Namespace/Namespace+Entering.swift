@@ -18,9 +18,12 @@ extension Namespace {
     ///
     /// The operator can reach the host's bwrap through `/proc/1/exe`, and the devices are the host's too. When the
     /// harness runs as the host's root, the operator could otherwise change their modes.
-    private static let readOnly = [
+    ///
+    /// `--rbind -o ro` would also clear the mount's other flags, such as the `nosuid` that systemd gives `/dev`, and a user
+    /// namespace may not do that. A remount keeps them.
+    static let readOnly = [
         "/bin/sh", "-euc",
-        #"mount -n --rbind -o ro /usr /usr; mount -n --rbind -o ro /dev /dev; exec "$0" "$@""#,
+        #"for at in /usr /dev; do mount -n --rbind $at $at; mount -n -o remount,bind,ro $at; done; exec "$0" "$@""#,
     ]
 
     /// The host's argument list that runs a command as root of the namespace, in the place where commands run.
