@@ -15,8 +15,20 @@ package final class BuildKeeper: Sendable {
         package let isProvisioned: Bool
     }
 
-    /// If set, a builder whose checkpoint is not in the cache calls this to have it built.
-    @TaskLocal package static var elsewhere: (@Sendable (CheckpointBuilder) async throws -> Void)?
+    /// A way to have another process build a checkpoint.
+    ///
+    /// It is a type of its own because a release build of Swift 6.3 crashes when a task-local value is a bare async closure.
+    package struct Elsewhere: Sendable {
+        let build: @Sendable (CheckpointBuilder) async throws -> Void
+
+        /// Wraps the closure, which returns once the checkpoint is in the cache.
+        package init(_ build: @escaping @Sendable (CheckpointBuilder) async throws -> Void) {
+            self.build = build
+        }
+    }
+
+    /// If set, a builder whose checkpoint is not in the cache has it built there.
+    @TaskLocal package static var elsewhere: Elsewhere?
     /// The keeper of this task's bring-ups, if they have one.
     @TaskLocal package static var current: BuildKeeper?
 

@@ -43,11 +43,11 @@ public struct CheckpointBuilder: Sendable {
     /// Building takes minutes and reports its progress. Finding the checkpoint in the cache takes a fraction of
     /// a second.
     public func checkpoint() async throws -> Checkpoint {
-        if let buildElsewhere = BuildKeeper.elsewhere {
+        if let elsewhere = BuildKeeper.elsewhere {
             do {
                 return try await Cache.$onlyFinds.withValue(true) { try await provider.checkpoint(for: self) }
             } catch is Cache.Missing {
-                try await buildElsewhere(self)
+                try await elsewhere.build(self)
             }
         }
         return try await provider.checkpoint(for: self)

@@ -74,7 +74,7 @@ enum Supervisor {
     /// - Throws: ``BringUpFailure`` if they are kept.
     static func prepare(_ environment: DrillEnvironment) async throws -> DrillFixture {
         guard Keeping.isWanted(for: environment) else { return try await environment.prepare() }
-        let build: @Sendable (CheckpointBuilder) async throws -> Void = { builder in
+        let build = BuildKeeper.Elsewhere { builder in
             try await endKeptLab(of: environment)
             let log = "\(environment.runs.root)/build.log"
             let report = try await run(
