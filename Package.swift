@@ -99,7 +99,8 @@ let package = Package(
             swiftSettings: strict),
         .target(
             name: "QEMUProvider", dependencies: ["Boundary", "Machines", "ContainerProvider", nio, nioPosix],
-            resources: ["kernel.sh", "pack.sh"].map { .embedInCode("Scripts/\($0)") }, swiftSettings: strict),
+            resources: ["kernel.sh", "pack.sh", "zeros.py"].map { .embedInCode("Scripts/\($0)") },
+            swiftSettings: strict),
         module("Operator", ["Runbooks", "Boundary", "StrictYAML", subprocess, system]),
         module("DrillManifest", ["Runbooks", "StrictYAML"]),
         module("DrillEngine", engineParts + [subprocess]),

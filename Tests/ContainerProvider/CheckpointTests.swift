@@ -46,6 +46,13 @@ import Testing
         try await TinyLab.builder().builder.checkpoint().verify()
     }
 
+    @Test func writtenZerosAndHolesAreRestoredAsTheyWere() async throws {
+        try await TinyLab.with { _, one, _ in
+            let found = try await one.run("python3", "-c", MixedFile.describing, TinyLab.mixedFile)
+            #expect(found.stdout == MixedFile.description, "\(found.stderr)")
+        }
+    }
+
     @Test(arguments: [
         DebianImage(suite: "--help", packages: [], user: "pi"),
         DebianImage(suite: "bookworm", packages: [], user: "root"),

@@ -7,6 +7,9 @@ A checkpoint holds only plain files of the user: `NAME.tar`, and the large progr
 which `NAME.json` lists. A restore links those, unless --copy is given. They stay the user's, whose id does not exist in
 a machine: it can run and delete them, but not change them.
 
+Holes stay holes, and written zeros stay written. Both read the same, but a program may ask which is which: in a
+Longhorn replica, a hole means "read the older snapshot".
+
 It must be started as machine.py is.
 """
 
@@ -63,6 +66,11 @@ def can_be_shared(path: str, mode: int) -> bool:
     return bool(IMAGES.match(path) and is_constant and is_public)
 
 
+def has_holes(path: str) -> bool:
+    with open(path, "rb") as file:
+        return file.seek(0, os.SEEK_HOLE) < file.seek(0, os.SEEK_END)
+
+
 def store(path: str, mode: int, pool: int) -> str:
     """Copies a file into the pool, once for all machines that have it, and returns its name there."""
     with open(path, "rb") as source:
@@ -87,14 +95,10 @@ def freeze(disk: str, checkpoint: str, name: str) -> None:
     index: list[Large] = []
     for path, status in large_files(disk):
         file, mode = f"{disk}/{path}", stat.S_IMODE(status.st_mode)
-        if can_be_shared(path, mode) and not os.listxattr(file):
+        if can_be_shared(path, mode) and not os.listxattr(file) and not has_holes(file):
             owner = [status.st_uid, status.st_gid]
             index.append(Large(path=path, stored=store(file, mode, pool), mode=mode, owner=owner))
             os.unlink(file)
-        else:
-            # Databases fill their logs with zeros beforehand, which a restore need not write.
-            subprocess.run(["fallocate", "--dig-holes", file], check=True)
-            os.utime(file, ns=(status.st_atime_ns, status.st_mtime_ns))
     with create(f"{name}.json", folder) as listing:
         listing.write(json.dumps(index).encode())
     with create(f"{name}.tar", folder) as archive:

@@ -39,11 +39,19 @@ enum OperatorHome {
 
     /// Keeps the files that were written since, but for caches and logs.
     static func keep(in testbed: Testbed) async throws {
+        try await testbed.output(of: keeping(in: "/safe/home"), timeout: .seconds(120))
+    }
+
+    /// The command that copies those files to a folder.
+    ///
+    /// Where `~/lab` is the profile's own folder, mounted read-only, what is new in it was saved on the host.
+    static func keeping(in folder: String) -> [String] {
         let script = """
-            cd ~; mkdir -p /safe/home
-            find . -xdev \\( -name '.ansible*' -o -name .cache -o -name cache -o -name __pycache__ \\) -prune \\
-                -o -type f -cnewer \(mark) -exec cp --parents --target-directory=/safe/home {} +
+            cd ~; mkdir -p "$0"
+            [ -w lab ] || set -- -o -path ./lab
+            find . -xdev \\( -name '.ansible*' -o -name .cache -o -name cache -o -name __pycache__ "$@" \\) -prune \\
+                -o -type f -cnewer \(mark) -exec cp --parents --target-directory="$0" {} +
             """
-        try await testbed.output(of: ["sh", "-ec", script], timeout: .seconds(120))
+        return ["sh", "-ec", script, folder]
     }
 }

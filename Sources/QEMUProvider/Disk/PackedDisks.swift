@@ -12,7 +12,8 @@ struct PackedDisks: DiskSource {
     let healthyWithin = Duration.seconds(15 * 60)
 
     private static let kernelScript = String(decoding: PackageResources.kernel_sh, as: UTF8.self)
-    private static let packScript = String(decoding: PackageResources.pack_sh, as: UTF8.self)
+    static let packScript = String(decoding: PackageResources.pack_sh, as: UTF8.self)
+    static let zerosScript = String(decoding: PackageResources.zeros_py, as: UTF8.self)
     private static let bootFiles = ["vmlinuz", "initrd"]
 
     func blank() async throws -> (CacheEntry, parts: [CacheEntry]) {
@@ -74,15 +75,15 @@ struct PackedDisks: DiskSource {
     private func packingKey(of entries: [CacheEntry]) throws -> CacheKey {
         var key = CacheKey()
         for entry in entries { try key.add(entry.kind, file: entry.manifest) }
-        key.add("script", string: Self.packScript)
+        key.add("script", string: Self.packScript + Self.zerosScript)
         key.add("size", string: "\(builder.plan.diskMB)")
         return key
     }
 
     /// Packs the job's disk, over the layers, into `NAME.raw`.
     private func pack(_ name: String, over layers: [CacheEntry], hosts: String?, in job: Job) async throws {
-        try await job.run(
-            Self.packScript, ["\(builder.plan.diskMB)"] + [hosts].compactMap(\.self), over: layers)
+        let arguments = [Self.zerosScript, "\(builder.plan.diskMB)", hosts].compactMap(\.self)
+        try await job.run(Self.packScript, arguments, over: layers)
         try await job.keep("disk.raw", as: "\(name).raw")
         try await Disk.remove(job.disk)
     }

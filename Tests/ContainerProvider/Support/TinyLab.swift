@@ -9,6 +9,8 @@ import Testing
 final class TinyLab: LabProfile {
     /// A program of a container image, large enough to be shared with the checkpoint.
     static let sharedProgram = "/var/lib/containerd/snapshot/program"
+    /// Where the plays leave a ``MixedFile``.
+    static let mixedFile = "/srv/data/image"
 
     let plan: LabPlan
     let provisioningInputs: [String: String] = [:]
@@ -26,6 +28,7 @@ final class TinyLab: LabProfile {
         head -c 2M /dev/zero | tr '\\0' p >\(sharedProgram)
         chmod 755 \(sharedProgram)
         head -c 2M /dev/zero | tr '\\0' d >/var/lib/containerd/meta.db
+        \(MixedFile.script(making: mixedFile))
         """
 
     init(folder: String, hasStockServers: Bool = false) {
