@@ -54,7 +54,7 @@ public struct ContainerMachines: Provider {
     /// The digest of all that goes into a checkpoint.
     package static func key(over image: [CacheEntry], for builder: CheckpointBuilder) throws -> CacheKey {
         var key = try builder.provisionedKey(over: image)
-        key.add("layout", string: "containers/2")
+        key.add("layout", string: "containers/3")
         return key
     }
 }

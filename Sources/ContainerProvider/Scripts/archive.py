@@ -26,6 +26,8 @@ from collections.abc import Iterator
 from typing import BinaryIO, TypedDict
 
 LARGE = 1 << 20
+#: The folders of a disk that have the machine's files.
+PARTS = ("upper", "plain")
 #: Where container runtimes keep images, whose files never change.
 IMAGES = re.compile(r"plain/var/lib/(containerd|docker/overlay2)/")
 LIBRARY = re.compile(r"\.so(\.\d+)*$")
@@ -41,6 +43,14 @@ class Large(TypedDict):
     owner: list[int]
 
 
+class Padded(TypedDict):
+    """A file that is longer in the archive than it really is."""
+
+    path: str
+    size: int
+    modified: int
+
+
 def as_machine_root(disk: str, command: list[str]) -> list[str]:
     return [sys.executable, "-IS", os.path.join(os.path.dirname(__file__), "machine.py"), "as-root", disk, *command]
 
@@ -50,11 +60,11 @@ def create(name: str, folder: int) -> BinaryIO:
     return open(os.open(name, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600, dir_fd=folder), "wb")
 
 
-def large_files(disk: str) -> Iterator[tuple[str, os.stat_result]]:
-    for folder, _, names in os.walk(disk):
+def regular_files(disk: str) -> Iterator[tuple[str, os.stat_result]]:
+    for folder, _, names in (entry for part in PARTS for entry in os.walk(f"{disk}/{part}")):
         for name in names:
             status = os.lstat(f"{folder}/{name}")
-            if stat.S_ISREG(status.st_mode) and status.st_size >= LARGE:
+            if stat.S_ISREG(status.st_mode):
                 yield os.path.relpath(f"{folder}/{name}", disk), status
 
 
@@ -69,6 +79,11 @@ def can_be_shared(path: str, mode: int) -> bool:
 def has_holes(path: str) -> bool:
     with open(path, "rb") as file:
         return file.seek(0, os.SEEK_HOLE) < file.seek(0, os.SEEK_END)
+
+
+def hides_holes(path: str, status: os.stat_result) -> bool:
+    """Whether tar would miss a file's holes: it looks only in files that take less space than they are long."""
+    return status.st_blocks * 512 >= status.st_size > 0 and has_holes(path)
 
 
 def store(path: str, mode: int, pool: int) -> str:
@@ -92,17 +107,20 @@ def freeze(disk: str, checkpoint: str, name: str) -> None:
     folder = os.open(checkpoint, os.O_DIRECTORY)
     os.makedirs(f"{checkpoint}/large", 0o700, exist_ok=True)
     pool = os.open("large", os.O_DIRECTORY | os.O_NOFOLLOW, dir_fd=folder)
-    index: list[Large] = []
-    for path, status in large_files(disk):
+    index: list[Large | Padded] = []
+    for path, status in regular_files(disk):
         file, mode = f"{disk}/{path}", stat.S_IMODE(status.st_mode)
-        if can_be_shared(path, mode) and not os.listxattr(file) and not has_holes(file):
+        if hides_holes(file, status):
+            index.append(Padded(path=path, size=status.st_size, modified=status.st_mtime_ns))
+            os.truncate(file, status.st_blocks * 512 + LARGE)
+        elif status.st_size >= LARGE and can_be_shared(path, mode) and not (os.listxattr(file) or has_holes(file)):
             owner = [status.st_uid, status.st_gid]
             index.append(Large(path=path, stored=store(file, mode, pool), mode=mode, owner=owner))
             os.unlink(file)
     with create(f"{name}.json", folder) as listing:
         listing.write(json.dumps(index).encode())
     with create(f"{name}.tar", folder) as archive:
-        command = [*TAR, "--create", "--sparse", "--warning=no-file-ignored", "upper", "plain"]
+        command = [*TAR, "--create", "--sparse", "--warning=no-file-ignored", *PARTS]
         subprocess.run(as_machine_root(disk, command), stdout=archive, check=True)
 
 
@@ -121,8 +139,13 @@ def restore(disk: str, checkpoint: str, name: str, copy: bool) -> None:
         command = [*TAR, "--extract", "--same-owner", "--same-permissions"]
         subprocess.run(as_machine_root(disk, command), stdin=archive, check=True)
     with open(f"{checkpoint}/{name}.json", "rb") as listing:
-        index: list[Large] = json.load(listing)
-    for file in index:
+        index = json.load(listing)
+    padded: list[Padded] = [file for file in index if "size" in file]
+    large: list[Large] = [file for file in index if "stored" in file]
+    for one in padded:
+        os.truncate(f"{disk}/{one['path']}", one["size"])
+        os.utime(f"{disk}/{one['path']}", ns=(one["modified"], one["modified"]))
+    for file in large:
         source, target = f"{checkpoint}/large/{file['stored']}", f"{disk}/{file['path']}"
         if copy or not link(source, target):
             shutil.copyfile(source, target)

@@ -1,10 +1,13 @@
 /// A file of four mebibytes, as a Longhorn replica has them: data, a hole, written zeros and another hole.
+///
+/// Space is reserved behind its end, so the space that it takes does not show that it has holes.
 enum MixedFile {
     static func script(making path: String) -> String {
         """
         head -c 1M /dev/zero | tr '\\0' d >'\(path)'
         dd if=/dev/zero of='\(path)' bs=1M seek=2 count=1 status=none
         truncate --size 4M '\(path)'
+        fallocate --keep-size --offset 4M --length 2M '\(path)'
         """
     }
 
