@@ -106,7 +106,10 @@ let package = Package(
         module("DrillEngine", engineParts + [subprocess]),
         .target(
             name: "DrillComponents", dependencies: engineParts + ["DrillEngine", subprocess],
-            resources: [.embedInCode("Tools/install.py"), .embedInCode("Services/services.py")],
+            resources: [
+                .embedInCode("Tools/install.py"), .embedInCode("Services/services.py"),
+                .embedInCode("Longhorn/chain.py"),
+            ],
             swiftSettings: strict),
         .target(
             name: "ProjectSetup", dependencies: engineParts + ["DrillEngine", "DrillComponents", yams],

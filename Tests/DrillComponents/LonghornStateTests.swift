@@ -1,3 +1,4 @@
+import Boundary
 import DrillEngine
 import Foundation
 import StrictYAML
@@ -9,11 +10,14 @@ import Testing
 private let objects = """
     {"volumes": [{"metadata": {"name": "pvc-1"}, "spec": {"numberOfReplicas": 2, "dataEngine": "v1"},
                   "status": {"state": "attached", "robustness": "healthy"}}],
-     "engines": [{"spec": {"volumeName": "pvc-1", "active": false}, "status": {"replicaModeMap": null}},
-                 {"spec": {"volumeName": "pvc-1", "active": true}, "status": {"replicaModeMap": {"r-a": "RW", "r-b": "RW"}}}],
-     "replicas": [{"metadata": {"name": "r-b"}, "status": {"currentState": "running"},
-                   "spec": {"volumeName": "pvc-1", "nodeID": "pi2", "diskPath": "/mnt/ssd", "dataDirectoryName": "pvc-1-b", "failedAt": ""}},
-                  {"metadata": {"name": "r-a"}, "status": {"currentState": "running"},
+     "engines": [{"metadata": {"name": "pvc-1-e-1"}, "spec": {"volumeName": "pvc-1", "nodeID": "", "active": false},
+                  "status": {"replicaModeMap": null}},
+                 {"metadata": {"name": "pvc-1-e-0"}, "spec": {"volumeName": "pvc-1", "nodeID": "pi1", "active": true},
+                  "status": {"currentState": "running", "replicaModeMap": {"r-a": "RW", "r-b": "RW"}}}],
+     "replicas": [{"metadata": {"name": "r-b"}, "status": {"currentState": "running", "storageIP": "10.42.2.4", "port": 10010},
+                   "spec": {"volumeName": "pvc-1", "nodeID": "pi2", "diskPath": "/mnt/ssd", "dataDirectoryName": "pvc-1-b", "failedAt": "",
+                            "healthyAt": "2026-12-26T13:05:11Z", "lastFailedAt": "2026-12-26T13:04:46Z"}},
+                  {"metadata": {"name": "r-a"}, "status": {"currentState": "running", "storageIP": "10.42.1.5", "port": 10000},
                    "spec": {"volumeName": "pvc-1", "nodeID": "pi1", "diskPath": "/var/lib/longhorn/", "dataDirectoryName": "pvc-1-a"}}],
      "persistentVolumes": [
         {"spec": {"claimRef": {"namespace": "shop", "name": "data"}, "csi": {"driver": "driver.longhorn.io", "volumeHandle": "pvc-0"}},
@@ -39,17 +43,78 @@ private func state(replacing old: String = "{", with new: String = "{") throws -
         persistentVolumes: lists.persistentVolumes)
 }
 
-/// What `longhorn.volumes-healthy` with these keys sees.
-private func health(of state: LonghornState, keys: String = "") throws -> String {
+private func probe(keys: String = "") throws -> VolumesHealthy {
     let profile = try ProfileFixture().load(
         replacing: #"http, url: "http://web/""#, with: "longhorn.volumes-healthy\(keys)")
-    return try #require(profile.health.probes.first?.probe as? VolumesHealthy).judge(state)
+    return try #require(profile.health.probes.first?.probe as? VolumesHealthy)
+}
+
+/// What `longhorn.volumes-healthy` with these keys sees in the objects.
+private func health(of state: LonghornState, keys: String = "") throws -> String {
+    try probe(keys: keys).judge(state)
 }
 
 struct LonghornStateTests {
     @Test func aHealthyVolumeIsNamedByItsClaim() throws {
         #expect(try health(of: state()) == "healthy: shop/data with 2 replicas")
         #expect(try health(of: state(), keys: ", volumes: pvc-1") == "healthy: pvc-1 with 2 replicas")
+    }
+
+    @Test func objectsFromBeforeAPowerCutAreNotHealthy() async throws {
+        func health(_ names: [String: Set<String>]) async throws -> String {
+            try await probe().check(state()) { asked in
+                RunningInstances(names: names.filter { asked.contains($0.key) })
+            }
+        }
+        #expect(
+            try await health(["pi1": ["pvc-1-e-0", "r-a"], "pi2": ["r-b"]])
+                == "healthy: shop/data with 2 replicas")
+        let error = await #expect(throws: NotYet.self) { try await health(["pi1": ["r-a", "r-b"]]) }
+        #expect(
+            error?.description
+                == "Longhorn's objects say healthy, but these have no process: pvc-1-e-0 on pi1, r-b on pi2")
+    }
+
+    @Test func onlyAnEnginesOrAReplicasOwnProcessCounts() async throws {
+        let volume = "pvc-\(UUID().uuidString)"
+        let script = """
+            start() { sh -c 'read -r _' longhorn "$@" <&3 & }
+            exec 3< <(sleep 60); holder=$!
+            start --engine-instance-name $0-e-0 controller $0 --frontend tgt-blockdev
+            start --volume-name $0 replica /host/mnt/longhorn/replicas/$0-25a77720 --replica-instance-name $0-r-b983f1d5
+            start --url 10.42.1.5:10010 --engine-instance-name $0-e-1 info
+            until [ "$("$@" | grep -c $0)" = 3 ]; do sleep 0.1; done
+            "$@"; kill $holder
+            """
+        let listed = try await HostCommand.run(
+            ["bash", "-c", script, volume] + RunningInstances.listing, deadline: .seconds(30))
+        #expect(
+            RunningInstances.names(in: listed.text).filter { $0.hasPrefix(volume) }
+                == ["\(volume)-e-0", "\(volume)-r-b983f1d5"])
+    }
+
+    @Test func theTimeUntilLonghornFindsTheDamageIsSaid() throws {
+        let damage = try InjectedDamage(
+            volume: "pvc-1", node: "pi2", address: state().replicas[0].address, block: "",
+            time: Date("2026-12-26T13:18:13Z", strategy: .iso8601))
+        func seen(_ engine: String, _ address: String, first: String, last: String) throws -> String {
+            let event = """
+                {"involvedObject": {"kind": "Engine", "name": "\(engine)"}, "type": "Warning", "reason": "Faulted",
+                 "message": "Detected corrupted replica tcp://\(address)", "eventTime": null,
+                 "firstTimestamp": "2026-12-26T\(first)Z", "lastTimestamp": "2026-12-26T\(last)Z"}
+                """
+            return try DamageDetected.judge(
+                [JSONDecoder().decode(Longhorn.Event.self, from: Data(event.utf8))], of: damage)
+        }
+        let words = "reads could be wrong for 52 s, until Longhorn found the damage on pi2"
+        #expect(try seen("pvc-1-e-0", "10.42.2.4:10010", first: "13:19:05", last: "13:20:05") == words)
+        #expect(try seen("pvc-1-e-0", "10.42.2.4:10010", first: "12:00:05", last: "13:19:05") == words)
+        for (engine, address, time) in [
+            ("pvc-1-e-0", "10.42.2.4:10010", "12:00:05"), ("pvc-1-e-0", "10.42.1.5:10000", "13:19:05"),
+            ("pvc-2-e-0", "10.42.2.4:10010", "13:19:05"),
+        ] {
+            #expect(throws: NotYet.self) { try seen(engine, address, first: time, last: time) }
+        }
     }
 
     @Test func aFailedReplicaThatWasReplacedDoesNotCount() throws {
@@ -68,7 +133,7 @@ struct LonghornStateTests {
         (#""r-b": "RW""#, #""r-b": "ERR""#, "r-b on pi2 is in mode ERR"),
         (#", "r-b": "RW""#, "", "r-b on pi2 is unknown to the engine"),
         (#""failedAt": """#, #""failedAt": "noon""#, "r-b on pi2 failed at noon"),
-        (#""running""#, #""stopped""#, "r-b on pi2 is stopped"),
+        (#""running", "storageIP""#, #""stopped", "storageIP""#, "r-b on pi2 is stopped"),
         (#""name": "r-b""#, #""name": "r-b", "deletionTimestamp": "noon""#, "r-b on pi2 is being deleted"),
         (#""pi2""#, #""""#, "r-b has no node"),
     ])

@@ -29,6 +29,11 @@ struct LonghornAPI {
             volumes: volumes, engines: engines, replicas: replicas, persistentVolumes: persistent)
     }
 
+    func warnings(in testbed: Testbed) async throws -> [Longhorn.Event] {
+        try await testbed.list(
+            Longhorn.Event.self, at: "/api/v1/namespaces/\(namespace)/events?fieldSelector=type%3DWarning")
+    }
+
     /// The snapshots of a volume that must be the same in all its replicas, oldest first.
     func comparableSnapshots(of volume: String, in testbed: Testbed) async throws -> [String] {
         let snapshots: [Longhorn.Snapshot] = try await list("snapshots", in: testbed)

@@ -1,3 +1,5 @@
+import Foundation
+
 /// The fields of Longhorn's objects (`longhorn.io/v1beta2`) that the components read.
 ///
 /// Longhorn writes an empty text for a time that has not come, and a new object has no status.
@@ -14,15 +16,20 @@ enum Longhorn {
         let metadata: ObjectMeta
         let spec: Spec
         let status: Status?
+
+        /// Whether its engine and replicas are processes, and its replicas folders.
+        var usesV1Engine: Bool { (spec.dataEngine.nonEmpty ?? "v1") == "v1" }
     }
 
     struct Engine: Decodable {
         struct Spec: Decodable {
             let volumeName: String
+            let nodeID: String?
             /// A volume has a second engine while it migrates.
             let active: Bool?
         }
         struct Status: Decodable { let replicaModeMap: [String: String]? }
+        let metadata: ObjectMeta
         let spec: Spec
         let status: Status?
     }
@@ -35,10 +42,20 @@ enum Longhorn {
             let dataDirectoryName: String?
             let failedAt: String?
         }
-        struct Status: Decodable { let currentState: String? }
+        struct Status: Decodable {
+            let currentState: String?
+            let storageIP: String?
+            let port: Int?
+        }
         let metadata: ObjectMeta
         let spec: Spec
         let status: Status?
+
+        /// Where the engine reaches it; nil unless it runs.
+        var address: String? {
+            guard let host = (status?.storageIP).nonEmpty, let port = status?.port else { return nil }
+            return "\(host):\(port)"
+        }
 
         /// Where its files are; nil until it is scheduled.
         var folder: ReplicaFolder? {
@@ -67,6 +84,19 @@ enum Longhorn {
         struct Spec: Decodable { let disks: [String: Disk]? }
         let metadata: ObjectMeta
         let spec: Spec
+    }
+
+    /// Kubernetes' own object, in which Longhorn reports what it has done.
+    struct Event: Decodable {
+        struct Subject: Decodable { let name: String? }
+        let involvedObject: Subject
+        let message: String?
+        let firstTimestamp, lastTimestamp: String?
+
+        /// When it first and last happened: Kubernetes keeps one object for an event that repeats.
+        var times: [Date] {
+            [firstTimestamp, lastTimestamp].compactMap { try? Date($0 ?? "", strategy: .iso8601) }
+        }
     }
 
     /// Kubernetes' own object, which ties a claim to a volume of Longhorn.

@@ -38,6 +38,18 @@ struct LonghornState {
             .sorted { ($0.spec.nodeID ?? "", $0.metadata.name) < ($1.spec.nodeID ?? "", $1.metadata.name) }
     }
 
+    func engine(of volume: String) -> Longhorn.Engine? {
+        engines.first { $0.spec.volumeName == volume && $0.spec.active == true }
+    }
+
+    /// The engine and replicas that must each have a process, if a volume is as healthy as its objects say.
+    func instances(of reference: String) throws -> [(name: String, node: String)] {
+        let volume = try volume(reference)
+        guard volume.usesV1Engine else { return [] }
+        let engine = engine(of: volume.metadata.name).map { [($0.metadata.name, $0.spec.nodeID ?? "")] } ?? []
+        return try engine + healthyReplicas(of: reference).map { ($0.metadata.name, $0.spec.nodeID ?? "") }
+    }
+
     /// Why a replica does not serve its volume; nil if it does.
     func problem(of replica: Longhorn.Replica) -> String? {
         guard let node = replica.spec.nodeID.nonEmpty else { return "\(replica.metadata.name) has no node" }
@@ -46,8 +58,7 @@ struct LonghornState {
         if let time = replica.spec.failedAt.nonEmpty { return "\(name) failed at \(time)" }
         let state = (replica.status?.currentState).nonEmpty ?? "not started"
         guard state == "running" else { return "\(name) is \(state)" }
-        let engine = engines.first { $0.spec.volumeName == replica.spec.volumeName && $0.spec.active == true }
-        return switch engine?.status?.replicaModeMap?[replica.metadata.name] {
+        return switch engine(of: replica.spec.volumeName)?.status?.replicaModeMap?[replica.metadata.name] {
         case "RW": nil
         case "WO": "\(name) is being rebuilt"
         case let mode?: "\(name) is in mode \(mode)"
@@ -79,7 +90,7 @@ struct LonghornState {
     /// The folders of all replicas of a volume that have one.
     func folders(of reference: String) throws -> [ReplicaFolder] {
         let volume = try volume(reference)
-        guard (volume.spec.dataEngine.nonEmpty ?? "v1") == "v1" else {
+        guard volume.usesV1Engine else {
             throw NotYet("\(reference) does not use the v1 data engine, so its replicas are not files")
         }
         let folders = replicas(of: volume.metadata.name).compactMap(\.folder)

@@ -1,4 +1,3 @@
-import Boundary
 import DrillEngine
 import Machines
 import StrictYAML
@@ -13,7 +12,7 @@ struct ReplicaCorruption: Action, Component {
     private let volume: String
     /// Nil for the first that has a replica.
     private let machine: String?
-    /// Nil for the newest.
+    /// Nil for the newest that the volume still reads from.
     private let snapshot: String?
 
     init(_ keys: YAMLMapping, _ components: Components) throws {
@@ -36,23 +35,14 @@ struct ReplicaCorruption: Action, Component {
             let nodes = folders.map(\.node).joined(separator: ", ")
             throw NotYet("\(volume) has no replica on \(machine ?? "any machine"), only on \(nodes)")
         }
-        let snapshots = try await api.comparableSnapshots(of: state.name(of: volume), in: testbed)
-        guard let chosen = snapshots.last(where: { snapshot == nil || $0 == snapshot }) else {
-            throw NotYet(
-                "\(volume) has no snapshot \(snapshot ?? ""), only \(snapshots.joined(separator: ", "))")
+        let name = try state.name(of: volume)
+        let snapshots = try await api.comparableSnapshots(of: name, in: testbed)
+        if let snapshot, !snapshots.contains(snapshot) {
+            throw NotYet("\(volume) has no snapshot \(snapshot), only \(snapshots.joined(separator: ", "))")
         }
-        let digests = try Self.digests(in: testbed).union([await folder.corrupt(chosen, in: testbed)])
-        try Self.record(in: testbed).replace(with: Array(digests.joined(separator: "\n").utf8))
-    }
-
-    /// The digests of the images that were corrupted in a sandbox.
-    static func digests(in testbed: Testbed) throws -> Set<String> {
-        let record = record(in: testbed)
-        return try record.exists() ? Set(record.text().split(separator: "\n").map(String.init)) : []
-    }
-
-    /// Kept with the sandbox, since one action serves many sandboxes and another component reads it.
-    private static func record(in testbed: Testbed) -> SharedPath {
-        SharedPath("\(testbed.sandbox.folder)/corrupted-snapshots")
+        let (block, time) = try await folder.corrupt(oneOf: snapshot.map { [$0] } ?? snapshots, in: testbed)
+        let address = state.replicas.first { $0.folder == folder }?.address
+        try InjectedDamage(volume: name, node: folder.node, address: address, block: block, time: time)
+            .record(in: testbed)
     }
 }

@@ -1,6 +1,6 @@
 import DrillEngine
 
-/// The digests of a volume's snapshots in each of its replicas.
+/// What a volume shows at its snapshots, as a digest for each of its replicas.
 struct ReplicaDigests {
     let snapshots: [String]
     /// By replica and then by snapshot; an image that is missing has no entry.
@@ -15,16 +15,21 @@ struct ReplicaDigests {
         return "snapshot \(snapshot) differs: \(each.joined(separator: ", "))"
     }
 
-    /// Checks that every replica has every snapshot with the same content, which is none of the `corrupted` ones.
-    func requireIdentical(corrupted: Set<String>) throws {
+    /// Checks that every replica has every snapshot with the same content, and that it is not the damaged one.
+    ///
+    /// - Parameter damaged: For each replica, the images that contain injected damage.
+    func requireIdentical(damaged: [ReplicaFolder: [String]]) throws {
         for folder in folders {
             guard let missing = snapshots.first(where: { digests[folder]?[$0] == nil }) else { continue }
             throw NotYet("\(folder) has no image of snapshot \(missing)")
         }
         if let difference { throw NotYet(difference) }
-        if let snapshot = snapshots.first(where: { !distinct($0).isDisjoint(with: corrupted) }) {
-            throw NotYet("snapshot \(snapshot) is corrupted in every replica: the damage was copied")
-        }
+        let spoiled = folders.compactMap { folder in damaged[folder]?.first.map { (folder, $0) } }
+        guard let (folder, image) = spoiled.first else { return }
+        throw NotYet(
+            spoiled.count == folders.count
+                ? "\(image) is corrupted in every replica: the damage was copied"
+                : "\(folder) still has the damage, in \(image)")
     }
 
     private var folders: [ReplicaFolder] { digests.keys.sorted { $0.description < $1.description } }

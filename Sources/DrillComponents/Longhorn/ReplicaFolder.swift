@@ -1,5 +1,5 @@
 import DrillEngine
-import Machines
+import Foundation
 
 /// The folder with one replica's files, which is read through its machine's provider and not through Longhorn.
 struct ReplicaFolder: Hashable, CustomStringConvertible {
@@ -14,14 +14,7 @@ struct ReplicaFolder: Hashable, CustomStringConvertible {
 
     var description: String { "\(node):\(path)" }
 
-    /// The machine that has the node's name as its own or as an alias.
-    func machine(in testbed: Testbed) throws -> String {
-        let plan = testbed.sandbox.plan
-        guard let machine = plan.machines.first(where: { $0.address == plan.hosts[node] }) else {
-            throw NotYet("node \(node) is no machine of the profile: add that name to a machine's `aliases`")
-        }
-        return machine.name
-    }
+    func machine(in testbed: Testbed) throws -> String { try testbed.machine(ofNode: node) }
 
     /// The folders on a node's disk that hold a replica of a volume, whether or not an object names them.
     static func find(volume: String, node: String, disk: String, in testbed: Testbed) async throws -> [Self] {
@@ -41,22 +34,29 @@ struct ReplicaFolder: Hashable, CustomStringConvertible {
         try await testbed.run(["test", "-s", "\(path)/volume.meta"], on: machine(in: testbed)).exit == 0
     }
 
-    /// The digest of each of these snapshots whose image is here.
+    /// The digest of what the volume shows at each of these snapshots whose images are here.
     func digests(of snapshots: [String], in testbed: Testbed) async throws -> [String: String] {
-        let lines = try await run(SnapshotImage.digest(snapshots.map(image)), in: testbed)
-        guard lines.count == snapshots.count else { throw NotYet("\(self) could not be read") }
-        return Dictionary(uniqueKeysWithValues: zip(snapshots, lines).filter { $1 != SnapshotImage.missing })
+        let words = try await run(ReplicaChain.digest(snapshots, in: path), in: testbed)
+        guard words.count == snapshots.count else { throw NotYet("\(self) could not be read") }
+        return Dictionary(uniqueKeysWithValues: zip(snapshots, words).filter { $1 != ReplicaChain.missing })
     }
 
-    /// Flips bytes in a snapshot's image, and returns its digest afterwards.
-    func corrupt(_ snapshot: String, in testbed: Testbed) async throws -> String {
-        try await run(SnapshotImage.corrupt(image(snapshot)), in: testbed).joined()
+    /// Flips bytes in the newest of these snapshots that the volume still reads from.
+    func corrupt(oneOf snapshots: [String], in testbed: Testbed) async throws -> (block: String, time: Date) {
+        let words = try await run(ReplicaChain.corrupt(oneOf: snapshots, in: path), in: testbed)
+        guard words.count == 2, let seconds = Double(words[1]) else {
+            throw NotYet("\(self) could not be damaged")
+        }
+        return (words[0], Date(timeIntervalSince1970: seconds))
     }
 
-    private func image(_ snapshot: String) -> String { "\(path)/volume-snap-\(snapshot).img" }
+    /// The names of the images here that contain any of this damage.
+    func images(with damage: [InjectedDamage], in testbed: Testbed) async throws -> [String] {
+        try await damage.isEmpty ? [] : run(ReplicaChain.find(damage.map(\.block), in: path), in: testbed)
+    }
 
     private func run(_ command: [String], in testbed: Testbed) async throws -> [String] {
         try await testbed.output(of: command, on: machine(in: testbed), timeout: .seconds(300))
-            .split(separator: "\n").map(String.init)
+            .split(whereSeparator: \.isWhitespace).map(String.init)
     }
 }

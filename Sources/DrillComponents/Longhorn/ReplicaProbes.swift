@@ -44,9 +44,13 @@ struct ReplicasIdentical: ReplicaProbe {
     func check(in testbed: Testbed) async throws -> String {
         let state = try await api.state(in: testbed)
         let folders = try state.servingFolders(of: volume)
-        let snapshots = try await api.comparableSnapshots(of: state.name(of: volume), in: testbed)
+        let name = try state.name(of: volume)
+        let snapshots = try await api.comparableSnapshots(of: name, in: testbed)
+        let damage = try InjectedDamage.all(in: name, testbed: testbed)
+        var damaged: [ReplicaFolder: [String]] = [:]
+        for folder in folders { damaged[folder] = try await folder.images(with: damage, in: testbed) }
         try await ReplicaDigests(of: snapshots, in: folders, testbed: testbed)
-            .requireIdentical(corrupted: ReplicaCorruption.digests(in: testbed))
+            .requireIdentical(damaged: damaged)
         return "the same in \(folders.count) replicas of \(volume): \(snapshots.joined(separator: ", "))"
     }
 }

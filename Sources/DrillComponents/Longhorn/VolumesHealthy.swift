@@ -2,6 +2,8 @@ import DrillEngine
 import StrictYAML
 
 /// `longhorn.volumes-healthy`: the volumes are attached and healthy, and their engines read and write all replicas.
+///
+/// The objects must say so, and each engine and replica must have a process.
 struct VolumesHealthy: Probe, Component {
     static let keys = ["volumes", "replicas", "namespace"]
 
@@ -20,11 +22,28 @@ struct VolumesHealthy: Probe, Component {
         minimum = try keys["replicas"]?.int(in: 1...20) ?? 1
     }
 
-    var summary: String { "Longhorn's volumes, from the API server" }
+    var summary: String { "Longhorn's volumes, from the API server and the nodes" }
     var interval: Duration { .seconds(1) }
 
-    func check(in testbed: Testbed) async throws -> String { try judge(await api.state(in: testbed)) }
+    func check(in testbed: Testbed) async throws -> String {
+        try await check(api.state(in: testbed)) { try await RunningInstances(on: $0, in: testbed) }
+    }
 
+    func check(
+        _ state: LonghornState, asking nodes: (Set<String>) async throws -> RunningInstances
+    ) async throws -> String {
+        let seen = try judge(state)
+        let instances = try (volumes ?? state.references).flatMap(state.instances)
+        let running = try await nodes(Set(instances.map(\.node)))
+        let absent = instances.filter { running.names[$0.node]?.contains($0.name) != true }
+        guard absent.isEmpty else {
+            let names = absent.map { "\($0.name) on \($0.node)" }.joined(separator: ", ")
+            throw NotYet("Longhorn's objects say healthy, but these have no process: \(names)")
+        }
+        return seen
+    }
+
+    /// What the objects alone say.
     func judge(_ state: LonghornState) throws -> String {
         var (healthy, problems): ([String], [String]) = ([], [])
         for volume in volumes ?? state.references {

@@ -49,6 +49,7 @@ struct Components {
             "longhorn.replicas-differ": ReplicasDiffer.self,
             "longhorn.replicas-identical": ReplicasIdentical.self,
             "longhorn.replicas-orphaned": ReplicasOrphaned.self,
+            "longhorn.damage-detected": DamageDetected.self,
             "vault.sealed": VaultSealed.self,
             "vault.unsealed": VaultUnsealed.self,
             "http": HTTPProbe.self,

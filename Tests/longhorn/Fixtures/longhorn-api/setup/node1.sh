@@ -35,3 +35,4 @@ systemctl enable --now etcd manager kube-apiserver
 
 bash /opt/lab/replica.sh /var/lib/longhorn/replicas/pvc-7c1d4e52-90ab-4f6e-8d33-5b2a6c0e19f4-e41f09c7
 bash /opt/lab/replica.sh /var/lib/longhorn/replicas/cache-6d20b9a1
+bash /opt/lab/instances.sh pvc-7c1d4e52-90ab-4f6e-8d33-5b2a6c0e19f4-{e-0,r-c80a51f3} cache-{e-0,r-59c4d7e6}

@@ -6,6 +6,7 @@ systemctl disable --now etcd
 bash /opt/lab/replica.sh /mnt/ssd/longhorn/replicas/pvc-7c1d4e52-90ab-4f6e-8d33-5b2a6c0e19f4-3ab87d50
 bash /opt/lab/replica.sh /mnt/hdd/longhorn/replicas/pvc-7c1d4e52-90ab-4f6e-8d33-5b2a6c0e19f4-92c6f1de
 bash /opt/lab/replica.sh /mnt/ssd/longhorn/replicas/cache-f5073c4e
+bash /opt/lab/instances.sh pvc-7c1d4e52-90ab-4f6e-8d33-5b2a6c0e19f4-r-{17be94d2,a6f3207b} cache-r-2b8e0f17
 
 install -D /bin/busybox /srv/root/busybox
 echo '{"exec-opts": ["native.cgroupdriver=cgroupfs"], "bridge": "none", "iptables": false, "ip-forward": false}' >/etc/docker/daemon.json

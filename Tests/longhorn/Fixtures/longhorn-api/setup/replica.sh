@@ -4,14 +4,16 @@ set -euo pipefail
 
 mkdir -p "$1"
 cd "$1"
-size=$((2 << 30)) parent=''
+size=$((2 << 30)) parent='' number=0
 
 # image FILE MEBIBYTE USER_CREATED TEXT: adds an image to the chain, with data at that offset.
 image() {
     truncate --size="$size" "$1"
     seq --format="$4 %g" 20000 | dd of="$1" bs=1M seek="$2" conv=notrunc status=none
-    printf '{"Name":"%s","Parent":"%s","Removed":false,"UserCreated":%s}\n' "$1" "$parent" "$3" >"$1.meta"
-    previous=$parent parent=$1
+    # A snapshot keeps the name that it had as the head.
+    printf '{"Name":"volume-head-%03d.img","Parent":"%s","Removed":false,"UserCreated":%s,"Created":"%s","Labels":null}\n' \
+        "$number" "$parent" "$3" "$(date -u +%FT%TZ)" >"$1.meta"
+    previous=$parent parent=$1 number=$((number + 1))
 }
 
 if [[ $1 = */pvc-* ]]; then
@@ -19,5 +21,6 @@ if [[ $1 = */pvc-* ]]; then
     image volume-snap-tuesday.img 1500 true tuesday
     image volume-snap-0d9f6c2e.img 7 false "$1"
 fi
-image volume-head-000.img 30 false "$1"
-printf '{"Size":%d,"Head":"%s","Parent":"%s","Dirty":true,"Rebuilding":false,"SectorSize":512}\n' "$size" "$parent" "$previous" >volume.meta
+image "volume-head-00$number.img" 30 false "$1"
+printf '{"Size":%d,"Head":"%s","Dirty":true,"Rebuilding":false,"Error":"","Parent":"%s","SectorSize":512,"BackingFilePath":""}\n' \
+    "$size" "$parent" "$previous" >volume.meta
