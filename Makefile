@@ -74,6 +74,7 @@ down: ## end that lab
 test: build ## set up, build, run every test that needs no lab, and see that those of the isolation ran and passed
 	@Scripts/test-guard.sh
 	@Scripts/test-mac.sh
+	@Scripts/test-longhorn-runbook.sh
 	@Scripts/test.sh
 
 drill: build ## set up, build, run the drills, and print their verdicts

@@ -23,12 +23,12 @@ components:
     prod: 1.20.4, standalone, with one key share, behind TLS
     kind: substitution
     here:
-      name: Vault without TLS
+      name: Vault without TLS, on Raft storage
       version: 1.20.4
       observe: k3s kubectl -n tools get pod vault-0 -o 'jsonpath={.spec.containers[0].image}' | cut -d':' -f2
       on: [pi1]
-    reason: the example has no certificate authority and no ingress
-    cannotShow: [expired or untrusted certificates]
+    reason: the example has no certificate authority and no ingress, and the storage `file` does not flush its writes
+    cannotShow: [expired or untrusted certificates, what the storage `file` loses in a power cut]
     changeClasses: [pki]
   - component: Vault Secrets Operator
     prod: 1.1.0

@@ -1,8 +1,8 @@
-# THIS PROFILE HAS NEVER RUN: it needs a host with the internet. README.md says what was checked.
+# THIS PROFILE HAS NEVER RUN: it needs a host with the internet. README.md says which parts of it have.
 # k3s on three VMs, Longhorn on their second disks, Vault on a Longhorn volume, and the Vault Secrets Operator.
 schema: 2
 provider: qemu
-# Longhorn attaches volumes by iSCSI, so even the plays must run on VMs.
+# Pods mount Longhorn's volumes by iSCSI, so even the plays must run on VMs.
 needs: [own-kernel]
 
 production:
@@ -18,7 +18,7 @@ image:
   debian: bookworm
   user: pi
   disk: 16GiB
-  packages: [cryptsetup-bin, dmsetup, e2fsprogs, nfs-common, open-iscsi]
+  packages: [cryptsetup-bin, dmsetup, e2fsprogs, nfs-common, open-iscsi, procps]
 
 tools:
   - conda: kubernetes-client=1.34.3
@@ -52,11 +52,20 @@ operator:
   env:
     KUBECONFIG: /safe/kubeconfig
     VAULT_ADDR: http://pi1:30820
+  manualSteps: human.yml
 
 runbook:
   path: CLUSTER_RECOVERY.md
+  files: [scripts]
   sections:
     ReplicaCorruption: [A replica is corrupted, Vault is sealed]
+    NodeLoss: [A node is dead, Vault is sealed, The dead node is repaired]
+    DumpRestore:
+      [The power was cut, Longhorn has lost a volume, Restore the objects from a dump, Start the restored volume, Vault is sealed]
+    DataRescue:
+      [The power was cut, Longhorn has lost a volume, Copy the data into a new volume, Start the restored volume, Vault is sealed]
+  steps:
+    - {heading: The power was cut, cases: [a power cut with a dump, a power cut without a dump]}
 
 probes:
   nodes: {use: kubernetes.nodes-ready}
@@ -69,16 +78,75 @@ settle: 10m
 stores:
   vault: {use: vault, address: "http://pi1:30820", mount: kvv2, path: ledger, tokenFile: /safe/ledger-token}
 
+# The ledger writes before and after each `backup`. So its records are in a snapshot and in the head, and an old folder lacks some.
 drills:
   ReplicaCorruption:
     breaks: one replica of a volume differs from the others, and Longhorn has not noticed
     stepTimeout: 10m
     cases:
       - name: one replica of Vault's volume
-        prepare: {script: faults/take-snapshot.sh}
-        inject: {use: longhorn.corrupt-replica, volume: &volume tools/data-vault-0, on: pi2}
-        confirm: {use: longhorn.replicas-differ, volume: *volume}
-        expect: {use: longhorn.replicas-identical, volume: *volume}
+        backup: &snapshot {script: faults/take-snapshot.sh}
+        inject: &corrupt {use: longhorn.corrupt-replica, volume: &volume tools/data-vault-0, on: pi2}
+        confirm: &differ {use: longhorn.replicas-differ, volume: *volume}
+        expect: &identical {use: longhorn.replicas-identical, volume: *volume}
+
+  SelfHealing:
+    breaks: one replica of a volume differs from the others, and Longhorn's own check is about to find it
+    stepTimeout: 10m
+    cases:
+      - name: checked every minute
+        backup: *snapshot
+        prepare: {script: faults/check-every-minute.sh, timeout: 6m}
+        inject: *corrupt
+        confirm: *differ
+        healsItself: Longhorn compares the snapshots' checksums, and rebuilds the replica that differs
+        expect: [*identical, {use: longhorn.damage-detected, volume: *volume}]
+
+  NodeLoss:
+    breaks: the node to which a volume is attached dies
+    stepTimeout: 15m
+    cases:
+      - name: pi3 with Vault's volume
+        backup: *snapshot
+        prepare: {name: the volume is on pi3, run: bash faults/attached-to.sh pi3}
+        inject: {use: machine.power-cut, target: pi3}
+        confirm: {use: machine.unreachable, target: pi3}
+        expect: [*identical, {name: the volume has moved, run: bash faults/attached-to.sh pi2}]
+
+  DumpRestore:
+    breaks: Longhorn's objects of a volume are deleted, and there is a dump of them
+    stepTimeout: 20m
+    cases:
+      - name: a power cut with a dump
+        backup:
+          - *snapshot
+          - &old {script: faults/leave-old-folders.sh}
+          - run: kubectl -n longhorn-system get volumes.longhorn.io,replicas.longhorn.io -o json >~/longhorn-objects.json
+        # The objects go first, so that no engine is started again after the cut.
+        inject: &outage
+          - &delete {use: longhorn.delete-objects, volume: *volume}
+          - {name: the deletion is on the server's disk, run: sync --file-system /var/lib, on: pi1}
+          - {use: machine.power-cut, target: all}
+        confirm: &dark {use: machine.unreachable, target: all}
+        expect: *identical
+
+  DataRescue:
+    breaks: Longhorn's objects of a volume are deleted, and its folders are of different ages
+    stepTimeout: 20m
+    cases:
+      - name: a power cut without a dump
+        backup: [*snapshot, *old]
+        inject: *outage
+        confirm: *dark
+      - name: the engine still runs
+        backup: [*snapshot, *old]
+        inject: *delete
+        confirm:
+          - {use: longhorn.replicas-orphaned, volume: *volume}
+          - name: Longhorn reports an engine without an object
+            run: kubectl -n longhorn-system get orphans.longhorn.io -l longhorn.io/orphan-type=engine-instance -o name | grep .
+            within: 3m
+        keepsWorking: [vault]
 
   VaultSeal:
     breaks: Vault's process dies, and comes back sealed
