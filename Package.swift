@@ -81,7 +81,7 @@ let package = Package(
             swiftSettings: strict),
         module("Ledger", []),
         module("Evidence", ["Ledger", "StrictYAML", crypto]),
-        module("Gate", ["Runbooks", "Evidence", "StrictYAML", argumentParser]),
+        module("Gate", ["Runbooks", "Evidence", "StrictYAML", "DrillManifest", argumentParser]),
         .target(
             name: "Report", dependencies: ["Evidence", "Ledger", mustache],
             // In the program itself, which is copied about without a folder of resources beside it.

@@ -35,10 +35,9 @@ def follow(prefix: str) -> None:
             expected += body.splitlines()
         else:
             script.append(body if kind == "sh" else shlex.join([sys.executable, os.path.abspath(__file__), file, body]))
-    # In CI the gate wants signed evidence, which the reader does not have yet, and no failed build is kept.
-    environment = {
-        name: value for name, value in os.environ.items() if name not in ("CI", "DRILL_PROFILE", "DRILL_ROOT")
-    }
+    # In CI no failed build is kept.
+    unset = ("CI", "DRILL_PROFILE", "DRILL_ROOT", "DRILL_KEY", "DRILL_EVIDENCE")
+    environment = {name: value for name, value in os.environ.items() if name not in unset}
     environment |= {"PREFIX": prefix, "PATH": f"{prefix}/bin:{os.environ['PATH']}"}
     for role in ("AUTHOR", "COMMITTER"):
         environment |= {f"GIT_{role}_NAME": "tutorial", f"GIT_{role}_EMAIL": "tutorial@example.org"}
@@ -49,7 +48,8 @@ def follow(prefix: str) -> None:
         subprocess.Popen(
             ["bash", "-c", "\n".join(script)],
             cwd=folder,
-            env=environment | {"DRILL_RUNS": runs},
+            # The key that `init` makes must not become this user's own.
+            env=environment | {"DRILL_RUNS": runs, "XDG_CONFIG_HOME": f"{folder}/config"},
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,

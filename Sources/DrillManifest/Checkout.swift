@@ -16,7 +16,7 @@ public struct Checkout: Sendable {
     public let path: String
     package let kind: Kind
 
-    /// Finds the project that `folder` is in, or takes the one that DRILL_ROOT names.
+    /// Finds the project that `folder` is in or that its repository names, or takes the one that DRILL_ROOT names.
     ///
     /// - Throws: ``DrillError`` if there is none.
     public init(
@@ -25,7 +25,16 @@ public struct Checkout: Sendable {
     ) throws {
         let named = environment["DRILL_ROOT"] ?? ""
         var place = URL(filePath: named.isEmpty ? folder : named).standardizedFileURL
-        while Self.kind(of: place.path) == nil, named.isEmpty, place.path != "/" {
+        while named.isEmpty, place.path != "/" {
+            if let project = try ProjectLink.project(namedIn: place.path) {
+                guard Self.kind(of: project) != nil else {
+                    throw DrillError(
+                        "\(place.path)/\(ProjectLink.file) names \(project), where no project is",
+                        next: "clone it there")
+                }
+                place = URL(filePath: project)
+            }
+            guard Self.kind(of: place.path) == nil else { break }
             place.deleteLastPathComponent()
         }
         if Self.kind(of: place.path) != nil {

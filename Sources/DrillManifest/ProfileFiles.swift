@@ -12,6 +12,11 @@ public struct ProfileFiles: Sendable {
     /// In a user's own repository, the files that a sandbox may see; nil if it sees the folder as it is.
     package private(set) var tree: WorkingTree?
 
+    /// The other repositories that its manifest seeds, once ``withClones(of:original:copies:)`` has found them.
+    package internal(set) var clones: [Clone] = []
+    /// Whether these are all other repositories that its steps may use.
+    package internal(set) var bindsClones = false
+
     /// Names a profile's folder.
     public init(folder: String) { self.folder = folder }
 

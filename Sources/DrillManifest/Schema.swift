@@ -22,6 +22,9 @@ extension ProfileManifest {
         /// Whether a single address of `production.networks` that no machine replaces is replaced in the plays' files too.
         package var replacesSpareAddresses: Bool { self != .one }
 
+        /// Whether verdicts are bound to the clones that `provision` seeds, and `~/lab/clones` has their files.
+        package var bindsClones: Bool { self != .one }
+
         /// Whether `validate` counts a task that needs a kernel, or a user whom no machine has, as a mistake.
         package var refusesWhatMachinesLack: Bool { self != .one }
 

@@ -75,6 +75,7 @@ enum GateDraft {
             # A change needs the drills that RECOVERY_MAP.md lists for its classes; a class without a drill is refused.
             # Whatever these rules say, a file that verdicts are bound to is not harmless, and a person approves each change of what
             # judges changes: the CI's workflows, the manifest, human.yml, and the scripts of probes, stores and faults.
+            # The files of a clone that the profile seeds are called clones/NAME/PATH here, and need a rule too.
             rules:
               - paths: [".gate/**", ".gitea/**", ".github/**", RECOVERY_MAP.md, "drills/*/profile.yml", "drills/*/parity.yml"]
                 classes: [recovery]

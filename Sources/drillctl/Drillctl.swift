@@ -53,7 +53,7 @@ struct Drillctl: AsyncParsableCommand {
             CommandGroup(
                 name: "Evidence",
                 subcommands: [
-                    RunbookCommand.self, MapCommand.self, GateCommand.self, Verdicts.self, Verify.self,
+                    RunbookCommand.self, MapCommand.self, OperatorsGate.self, Verdicts.self, Verify.self,
                     Secrets.self, HeadCommand.self, KeyCommand.self, ReportCommand.self, History.self,
                     Recheck.self, Trace.self, Bench.self,
                 ]),

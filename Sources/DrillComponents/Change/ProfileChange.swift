@@ -3,7 +3,7 @@ package import DrillManifest
 import Foundation
 package import Machines
 
-/// What the working tree has changed in a profile since a base revision.
+/// What a working tree has changed in a profile, or in a clone that it seeds, since a base revision.
 package struct ProfileChange: AppliedChange {
     package let base: String
     /// The profile as the base has it.
@@ -53,6 +53,26 @@ package struct ProfileChange: AppliedChange {
                 || before.manifest.provisioningKeys != after.manifest.provisioningKeys)
     }
 
+    /// Compares a clone that a profile seeds with a revision of that clone; the project is taken as it is.
+    ///
+    /// - Throws: `DrillError` if nothing differs.
+    package init(
+        of clone: ProfileFiles.Clone, in after: ManifestProfile, environment: DrillEnvironment,
+        since revision: BaseRevision
+    ) throws {
+        guard !revision.changed.isEmpty else {
+            throw DrillError(
+                "no file of \(clone.tree.folder) differs from \(revision.commit.prefix(12))",
+                next: "edit one, or name with --base the revision that production has")
+        }
+        before = try ManifestProfile(
+            name: after.name, manifest: after.manifest, collections: environment.checkout.ansibleCollections,
+            clones: [clone.seed.name: revision.checkout.path])
+        files = revision.changed.map { "\(clone.seed.place)/\($0)" }
+        (base, self.after, slowdown) = (revision.commit, after, environment.provider.slowdown)
+        rollout = Rollout(of: files, in: after)
+    }
+
     package var summary: String {
         rollout.isEmpty
             ? "nothing, since production takes none of these files" : rollout.names.joined(separator: ", ")
@@ -62,7 +82,7 @@ package struct ProfileChange: AppliedChange {
 
     package var filesWithLowerMemoryLimits: [String] {
         func text(_ file: String, of profile: ManifestProfile) -> String {
-            (try? String(contentsOfFile: "\(profile.manifest.files.folder)/\(file)", encoding: .utf8)) ?? ""
+            (try? String(contentsOfFile: profile.profileFiles.hostPath(of: file), encoding: .utf8)) ?? ""
         }
         return rollout.appliedFiles.filter {
             MemoryLimits.areLowered(from: text($0, of: before), to: text($0, of: after))

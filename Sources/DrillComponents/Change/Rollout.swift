@@ -50,7 +50,10 @@ package struct Rollout: Sendable {
                     logs: change.logs ?? profile.logs, outage: change.entry.outage)
             }
         }
-        let others = owned[nil, default: []].filter(ProvisioningInputs(of: profile).includes)
+        let inputs = ProvisioningInputs(of: profile)
+        let others = owned[nil, default: []].filter {
+            profile.profileFiles.clone(having: $0) != nil || inputs.includes($0)
+        }
         if provisions || !others.isEmpty {
             // The disks of a running lab are there already.
             let steps = profile.provisioners.filter { !($0 is LoopDisks) }
@@ -75,7 +78,7 @@ package struct Rollout: Sendable {
     func deliver(to sandbox: Sandbox) async throws -> Testbed {
         let testbed = try profile.testbed(in: sandbox)
         if profile.manifest.files.tree != nil {
-            try await OperatorHome.update(files, of: profile.manifest, in: testbed)
+            try await profile.update(files, in: testbed)
         }
         return testbed
     }

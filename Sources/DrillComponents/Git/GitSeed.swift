@@ -5,11 +5,13 @@ import Foundation
 import Machines
 import StrictYAML
 
-/// Pushes the files of a local clone to the sandbox's Git server, as one commit.
+/// Makes a local clone part of the lab, and pushes its files to the sandbox's Git server as one commit.
 struct GitSeed: Provisioner {
     /// The clone, with its edits.
     let tree: WorkingTree
-    private let url: String
+    let summary: String
+    /// Where it is pushed to; nil if it is enough that `~/lab` has its files.
+    private let url: String?
     private let branch: String
     private let login: [String]
     private let addresses: [String: String]
@@ -17,29 +19,43 @@ struct GitSeed: Provisioner {
     init(_ node: YAMLNode, _ components: Components) throws {
         addresses = components.replacedAddresses
         let keys = try node.mapping(keys: ["from", "to", "branch", "user", "passwordFile"])
-        let (from, to) = try (keys.require("from"), keys.require("to"))
-        let path = NSString(string: try from.string()).expandingTildeInPath
-        var folder = path.hasPrefix("/") ? path : "\(components.files.folder)/\(path)"
-        if !path.hasPrefix("/"), let original = components.original, !HostFiles.isFolder(folder) {
-            folder = "\(original)/\(path)"
+        let from = try keys.require("from")
+        let clone = try components.files.clones.first { try $0.seed.from == from.string() }
+        tree = try clone?.tree ?? Self.unboundTree(at: from, components)
+        branch = try keys["branch"]?.string(matching: /\w[\w.\/-]*/, "the name of a branch") ?? "main"
+        login = try keys["user"].map { [try $0.string(), try keys.require("passwordFile").string()] } ?? []
+        if keys["to"] == nil, let clone, components.files.tree != nil {
+            (url, summary) = (nil, "take \(clone.seed.place)")
+            return
         }
-        do {
-            tree = try WorkingTree(of: folder)
-        } catch let error as DrillError {
-            throw from.error("no clone is there: \(error.lastSeen ?? error.what)")
-        }
-        url = try to.string()
+        let to = try keys.require("to")
+        let url = try to.string()
+        (self.url, summary) = (url, "seed \(url)")
         guard let host = url.prefixMatch(of: /(?:\w+:\/\/)?(?:[^@\/]+@)?([^:\/]+)[:\/]/)?.1 else {
             throw to.error("expected the repository's URL, found `\(url)`")
         }
         guard (components.machines + components.aliases).contains(String(host)) else {
             throw to.error("`\(host)` is no machine; add it to the `aliases` of the one with the Git server")
         }
-        branch = try keys["branch"]?.string(matching: /\w[\w.\/-]*/, "the name of a branch") ?? "main"
-        login = try keys["user"].map { [try $0.string(), try keys.require("passwordFile").string()] } ?? []
     }
 
-    var summary: String { "seed \(url)" }
+    /// A folder of the profile's own files, or with `schema: 1` any clone.
+    private static func unboundTree(at from: YAMLNode, _ components: Components) throws -> WorkingTree {
+        let (files, written) = (components.files, try from.string())
+        guard !files.bindsClones || SeededClone.isOwn(written, among: files.ownPaths) else {
+            throw from.error(
+                "no `git` step of `provision` has this `from`, so no verdict is bound to it; add one")
+        }
+        var folder = SeededClone.folder(written, from: files.folder)
+        if let original = components.original, !HostFiles.isFolder(folder) {
+            folder = SeededClone.folder(written, from: original)
+        }
+        do {
+            return try WorkingTree(of: folder)
+        } catch let error as DrillError {
+            throw from.error("no clone is there: \(error.lastSeen ?? error.what)")
+        }
+    }
 
     private static let script = #"""
         export GIT_DIR=/tmp/seed GIT_WORK_TREE=/seed SEED_USER=${3-} SEED_PASSWORD=${4-}
@@ -52,6 +68,7 @@ struct GitSeed: Provisioner {
         """#
 
     func provision(_ testbed: Testbed, progress: BringUp) async throws {
+        guard let url else { return }
         // The sandbox does not see this part of its own folder, so nobody inside can leave a link there.
         let copy = "\(testbed.sandbox.folder)/seed"
         defer { try? FileManager.default.removeItem(atPath: copy) }

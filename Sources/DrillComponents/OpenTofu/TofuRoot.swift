@@ -22,8 +22,9 @@ struct TofuRoot: Sendable {
     init(_ node: YAMLNode, files: ProfileFiles) throws {
         let keys = try node.mapping(keys: ["path", "state", "plannedOnly", "env"])
         let (folder, file) = try (keys.require("path"), keys.require("state"))
-        path = try folder.string() == "." ? "." : files.path(folder)
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(files.folder)/\(path)")) ?? []
+        let written = try folder.string()
+        path = try written == "." || files.clone(having: written) != nil ? written : files.path(folder)
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: files.hostPath(of: path))) ?? []
         guard names.contains(where: { $0.contains(/\.(tf|tofu)(\.json)?$/) }) else {
             throw folder.error("`\(path)` is not a folder with .tf files")
         }

@@ -14,6 +14,8 @@ package struct ManifestProfile: Profile {
     package let name: String
     /// Its manifest.
     package let manifest: ProfileManifest
+    /// Its files, with the clones that it seeds.
+    package let profileFiles: ProfileFiles
     /// The file of the runbook that is drilled.
     package let runbookPath: String
     /// What stands beside that runbook.
@@ -39,13 +41,15 @@ package struct ManifestProfile: Profile {
     ///   - collections: The host's folder in which Ansible finds the guard.
     ///   - otherRunbook: A runbook to drill in place of the profile's, or a YAML file with a `runbook` key of its own.
     ///   - original: If the profile's files are a copy, their original folder.
+    ///   - clones: By the name of a seeded clone, a folder to take in its place.
     /// - Throws: `YAMLError` with file and line.
     package init(
         name: String, manifest: ProfileManifest, collections: String, otherRunbook: String? = nil,
-        original: String? = nil
+        original: String? = nil, clones: [String: String] = [:]
     ) throws {
         self.name = name
         self.manifest = manifest
+        profileFiles = try manifest.files.withClones(of: manifest, original: original, copies: clones)
         (runbookPath, runbookSettings) = try Self.runbook(of: manifest, or: otherRunbook)
         operatorSide = OperatorSide(manifest: manifest, collections: collections)
         networks = try manifest.production.networks.map { node in
@@ -54,7 +58,7 @@ package struct ManifestProfile: Profile {
             return network
         }
         let components = Components(
-            files: manifest.files, machines: manifest.machines.map(\.name),
+            files: profileFiles, machines: manifest.machines.map(\.name),
             aliases: manifest.machines.flatMap(\.aliases), replacedAddresses: manifest.addressesInFiles,
             original: original)
         let withDisks = manifest.machines.filter { !$0.disks.isEmpty }
@@ -132,7 +136,6 @@ package struct ManifestProfile: Profile {
     }
 
     package var folder: String { manifest.folder }
-    package var profileFiles: ProfileFiles { manifest.files }
     /// Its machines, with their addresses.
     package var plan: LabPlan { ManifestLab(self).plan }
     package var defaultProvider: String { needs.isEmpty ? manifest.provider : "qemu" }
@@ -206,7 +209,7 @@ package struct ManifestProfile: Profile {
         let tools = try await ToolStore(cache: cache, manifest: manifest).fetch(progress: progress)
         try await operatorSide.ansible.fetch(into: cache, progress: progress)
         let snapshot = try await manifest.files.tree?.snapshot(
-            in: cache, replacing: manifest.addressesInFiles)
+            in: cache, replacing: manifest.addressesInFiles, with: profileFiles.clones)
         // An image always has an ordinary user, also where the operator logs in as root.
         let user = manifest.image.user == "root" ? "admin" : manifest.image.user
         var image = DebianImage(

@@ -22,7 +22,8 @@ package actor UnfinishedLab {
             kept.isProvisioned || ProvisioningRecord.read(in: kept.sandbox) != nil
         else { return nil }
         (sandbox, self.kept, original) = (kept.sandbox, kept, lab.profile)
-        delivered = Set(lab.profile.manifest.files.tree?.paths ?? [])
+        delivered = Set(lab.profile.manifest.files.tree?.paths ?? []).union(
+            lab.profile.profileFiles.pathsOfClones)
     }
 
     /// The file with all that the playbooks have printed; nil if none has run on these machines.
@@ -73,9 +74,8 @@ package actor UnfinishedLab {
             throw DrillError("the profile has no manifest")
         }
         if let tree = lab.profile.manifest.files.tree {
-            delivered.formUnion(tree.paths)
-            try await OperatorHome.update(
-                delivered.sorted(), of: lab.profile.manifest, in: lab.profile.testbed(in: sandbox))
+            delivered.formUnion(tree.paths + lab.profile.profileFiles.pathsOfClones)
+            try await lab.profile.update(delivered.sorted(), in: lab.profile.testbed(in: sandbox))
         }
         try await lab.resume(sandbox, afterBoot: kept.isProvisioned, progress: builder.progress)
     }

@@ -4,22 +4,34 @@ import Machines
 
 extension WorkingTree {
     /// A copy of these files in the cache, in the entry's folder `files`; copies that nobody uses any more are removed.
-    func snapshot(in cache: Cache, replacing addresses: [String: String]) async throws -> CacheEntry {
+    ///
+    /// - Parameter clones: Other repositories, whose files are added at their places.
+    func snapshot(
+        in cache: Cache, replacing addresses: [String: String], with clones: [ProfileFiles.Clone] = []
+    )
+        async throws -> CacheEntry
+    {
         let (files, kind) = (FileManager.default, "files")
+        let trees = [(place: "", tree: self)] + clones.map { ("\($0.seed.place)/", $0.tree) }
         var key = CacheKey()
         key.add("/addresses", string: "\(addresses.sorted(by: <))")
         var links: [String: String] = [:]
-        for path in paths {
-            let file = "\(folder)/\(path)"
-            if let target = try? files.destinationOfSymbolicLink(atPath: file) {
-                key.add("\(path)@", string: target)
-                if !leadsOutside(path) { links[path] = target }
-            } else {
-                try key.add(path + (files.isExecutableFile(atPath: file) ? "*" : ""), file: file)
+        for (place, tree) in trees {
+            for path in tree.paths {
+                let file = "\(tree.folder)/\(path)"
+                if let target = try? files.destinationOfSymbolicLink(atPath: file) {
+                    key.add("\(place)\(path)@", string: target)
+                    if !tree.leadsOutside(path) { links[place + path] = target }
+                } else {
+                    try key.add(place + path + (files.isExecutableFile(atPath: file) ? "*" : ""), file: file)
+                }
             }
         }
-        let entry = try await cache.entry(kind: kind, key: key) {
-            try keeping(paths.filter { !isLink($0) }).copy(to: "\($0)/files", replacing: addresses)
+        let entry = try await cache.entry(kind: kind, key: key) { folder in
+            for (place, tree) in trees {
+                try tree.keeping(tree.paths.filter { !tree.isLink($0) })
+                    .copy(to: "\(folder)/files/\(place)", replacing: addresses)
+            }
         }
         // The cache refuses an entry with links, since a sandbox could have left them. These are the user's own, and
         // the key holds them, so they are added to the finished entry, by whoever comes first.

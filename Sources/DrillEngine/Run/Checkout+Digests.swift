@@ -20,6 +20,8 @@ extension Checkout {
             digests = try ProfileMaterials.digests(ofProfile: relativePath(of: profile.folder), in: path)
         }
         digests.runbookFiles = try (try? profile.runbook())?.sections.first?.context.digestOfFiles()
+        let clones = profile.profileFiles.clones.map { ($0.seed.name, $0.content) }
+        digests.clones = clones.isEmpty ? nil : Dictionary(uniqueKeysWithValues: clones)
         digests.harness =
             kind == .sources ? try? SourceDigest.of(SourceDigest.harness, in: path) : PackageVersion.digest
         return digests

@@ -119,11 +119,12 @@ public struct DrillFixture: Sendable {
         record.dirty = try isOutOfDate() || commit.dirty || commit != preparedAt ?? commit
         record.gameDay = variables["DRILL_GAMEDAY"].flatMap { $0.isEmpty ? nil : $0 }
         record.digests = try digests()
+        if record.digests.clones?.values.contains(ProfileFiles.Clone.edited) == true { record.dirty = true }
         let usual = subject.evidence
         let store =
             store
             ?? (shelf == .verdicts ? usual : EvidenceStore(root: usual.root.appending(path: shelf.rawValue)))
-        let run = try store.openRun(record)
+        let run = try store.openRun(record, signedBy: SigningKey.standard())
         try DownloadRecord.copy(from: checkpoint, to: run)
         if let note = variables["DRILL_RUN_NOTE"] {
             try run.record.id.write(toFile: note, atomically: false, encoding: .utf8)

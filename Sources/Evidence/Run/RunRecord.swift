@@ -86,6 +86,8 @@ public struct Digests: Codable, Sendable, Equatable {
     public var runbook: String?
     /// The files that the runbook's steps may call, by their paths beside it; absent if it names none.
     package var runbookFiles: String?
+    /// Git's id of the files of each seeded clone, by its name, or `edited`; absent if verdicts are bound to none.
+    package var clones: [String: String]?
     /// The checkpoint that was restored.
     public var checkpoint: String?
     /// The harness's sources: `Package.swift` and everything under `Sources/`.

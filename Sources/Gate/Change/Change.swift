@@ -1,7 +1,7 @@
 /// The files that a change touches, read from a git diff.
 struct Change: Sendable, Equatable {
     /// The files, in the diff's order; a file whose type changes is listed twice.
-    let files: [ChangedFile]
+    private(set) var files: [ChangedFile]
 
     /// Reads what `git diff --no-renames` prints.
     ///
@@ -10,5 +10,12 @@ struct Change: Sendable, Equatable {
     init(diff: String) throws(GateError) {
         var reader = DiffReader(diff)
         files = try reader.files()
+    }
+
+    /// The same change with a folder before each path.
+    func below(_ folder: String) -> Change {
+        var change = self
+        for index in files.indices { change.files[index].path = folder + files[index].path }
+        return change
     }
 }

@@ -16,17 +16,21 @@ public struct GateCommand: ParsableCommand {
             can represent class and fault. Rules, policy, map and keys are read from the base. docs/gate.md \
             has the details.
 
-            In CI (CI=true) only evidence that a trusted key signed counts.
+            In CI (CI=true) only evidence that a trusted key signed counts, and it is read from the branch \
+            drill-evidence if there is one.
 
             Exits 0 when the change may pass, 1 when it may not, 2 when that cannot be told.
 
             Examples:
-              $ drillctl gate --base origin/main
+              $ drillctl gate
               $ drillctl gate --base origin/main --class dns --json
             """)
 
-    @Option(help: ArgumentHelp("The revision that the change is to be promoted into.", valueName: "rev"))
-    var base: String
+    @Option(
+        help: ArgumentHelp(
+            "The revision that the change is to be promoted into. By default the remote's default branch.",
+            valueName: "rev"))
+    var base: String?
     @Option(
         name: .customLong("class"),
         help: ArgumentHelp("A class to require beside those that the change touches.", valueName: "class"))
@@ -51,13 +55,9 @@ public struct GateCommand: ParsableCommand {
     public func run() throws {
         let told: DecisionJSON
         do {
-            let promotion = try Promotion(
-                repository: repository, base: base, evidence: evidence, trustedHead: trustedHead,
-                requiresSignature: requireSignature || ProcessInfo.processInfo.environment["CI"] == "true",
-                decided: decided, asked: Set(classes))
-            let supply = try promotion.supply()
-            told = DecisionJSON(
-                promotion.decision, base: promotion.base, head: promotion.head, supply: supply)
+            let promotion = try promotion(isForRun: false)
+            let (changed, supply) = (promotion.lab.changed, promotion.supply())
+            told = DecisionJSON(promotion.decision, base: changed.base, head: changed.head, supply: supply)
             if !json { print(DecisionText.text(of: promotion.decision, supply: supply), terminator: "") }
         } catch {
             told = DecisionJSON(cannotTell: "\(error)")
@@ -82,6 +82,13 @@ public struct GateCommand: ParsableCommand {
         case "refuse": throw ExitCode(1)
         default: throw ExitCode(2)
         }
+    }
+
+    func promotion(isForRun: Bool) throws -> Promotion {
+        try Promotion(
+            repository: repository, base: base, evidence: evidence, trustedHead: trustedHead,
+            requiresSignature: requireSignature || ProcessInfo.processInfo.environment["CI"] == "true",
+            decided: decided, asked: Set(classes), isForRun: isForRun)
     }
 
     /// Writes a line to standard error; errors are ignored, because its reader may be gone.

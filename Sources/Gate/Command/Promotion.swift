@@ -4,51 +4,82 @@ import Runbooks
 
 /// One run of the gate, for a repository, a base and a trail of evidence.
 struct Promotion {
-    let repository: Repository
-    /// The commits that were compared.
-    let base: String
-    let head: String
+    let lab: LabRepositories
+    let law: Law
+    /// The clones that each profile seeds, by their names.
+    let clones: [String: [String: LabRepositories.Member]]
+    /// The keys that may approve, and those whose evidence counts; only an approved change makes them differ.
+    let keysOfBase: Set<PublicKey>
+    let keys: Set<PublicKey>
+    /// The evidence folder, whether or not it was read.
+    let folder: EvidenceStore
+    let verdicts: [ProvenVerdict]
+    /// What a person must approve; nil if nothing.
+    let approval: Approval?
     let decision: Decision
     private let isDecided: Bool
-    private let law: Law
 
+    /// The keys that may commit to the evidence branch.
+    var sealers: Set<PublicKey> { keys.union(keysOfBase) }
+    var missingApproval: Approval? { isDecided ? nil : approval }
+
+    /// Decides.
+    ///
+    /// - Parameter isForRun: Whether to judge the evidence folder as CI will once it is on the evidence branch.
     init(
-        repository folder: String, base revision: String, evidence: String?, trustedHead: String?,
-        requiresSignature: Bool, decided: String?, asked: Set<ChangeClass>
+        repository place: String, base revision: String?, evidence: String?, trustedHead: String?,
+        requiresSignature: Bool, decided: String?, asked: Set<ChangeClass>, isForRun: Bool = false
     ) throws {
-        let repository = try Repository(around: folder)
-        let base = try repository.commit(revision)
-        let head = try repository.commit("HEAD")
-        let change = try repository.change(from: base, to: head)
+        let (lab, now) = (try LabRepositories(around: place, base: revision), Date())
+        let (changed, project) = (lab.changed, lab.project.repository)
+        let (base, head) = (lab.project.base, lab.project.head)
         // The change's own law is read even if it is not applied: if an unreadable one were promoted, no later change
         // could be.
-        let lawOfHead = try Self.law(in: repository, at: head)
-        let lawOfBase = try Self.law(in: repository, at: base)
-        let toDecide = [lawOfBase, lawOfHead].flatMap { Classification(of: change, by: $0).toDecide }
-        // A person's decision is bound to file contents, so it does not cover a later commit that changes them.
-        let isDecided = try !toDecide.isEmpty && decided == repository.digest(of: toDecide, at: head)
-        let lawful = isDecided ? head : base
-        let keys = try Self.keys(in: repository, at: lawful)
-        let kept = try trustedHead.map { try ChainHead(contentsOf: URL(filePath: $0)) }
-        if let evidence, !FileManager.default.fileExists(atPath: evidence) {
-            throw GateError("there is no evidence folder \(evidence): name the one that holds chain.jsonl")
+        var lawOfHead = try Self.law(in: project, at: head)
+        if !lab.isProjectChanged {
+            lawOfHead.clone = try ChangedClone(in: lab, among: lab.clones(of: lawOfHead, at: head))
         }
-        let store = evidence.map { EvidenceStore(root: URL(filePath: $0)) } ?? .standard(in: repository.path)
-        let trail = try TrailReader(store, of: repository, trusting: keys, against: kept)
-        let law = isDecided ? lawOfHead : lawOfBase
-        let files: [String: [Material: String]] = try repository.profiles(at: head).reduce(into: [:]) {
-            $0[$1] = try repository.materials(at: head, profile: $1)
-                .merging(repository.subjects(at: head, profile: $1)) { $1 }
+        let lawOfBase = base == head ? lawOfHead : try Self.law(in: project, at: base)
+        let change = try changed.repository.change(from: changed.base, to: changed.head)
+            .below(lawOfHead.clone?.place ?? "")
+
+        let toDecide = [lawOfBase, lawOfHead].flatMap { Classification(of: change, by: $0).toDecide }
+        let (branch, keysOfBase) = (
+            try EvidenceBranch(of: changed.repository), try Self.keys(in: project, at: base)
+        )
+        let approval = try Approval(of: toDecide, in: changed, clone: lawOfHead.clone)
+        // A person's decision is bound to file contents, so it does not cover a later commit that changes them.
+        let isDecided =
+            approval.map {
+                decided == $0.digest
+                    || branch.approves(
+                        $0.subject, by: keysOfBase, withinDays: lawOfBase.policy.maxAgeDays, of: now)
+            } ?? false
+        let (law, lawful) = isDecided ? (lawOfHead, head) : (lawOfBase, base)
+        let (keys, clones) = (try Self.keys(in: project, at: lawful), try lab.clones(of: law, at: lawful))
+
+        let requiresSignature = requiresSignature || (isForRun && !keys.isEmpty)
+        let source = try EvidenceSource(
+            named: evidence, in: project.path, branch: branch, trusting: keys.union(keysOfBase),
+            choice: isForRun ? .folder : requiresSignature ? .branchFirst : .folderFirst)
+        defer { source.close() }
+        let kept = try trustedHead.map { try ChainHead(contentsOf: URL(filePath: $0)) }
+        let trail = try TrailReader(source.store, of: project, trusting: keys, against: kept)
+        let files: [String: [Material: String]] = try project.profiles(at: head).reduce(into: [:]) {
+            $0[$1] = try project.materials(at: head, profile: $1)
+                .merging(project.subjects(at: head, profile: $1)) { $1 }
+            $0[$1]?[.clones] = Material.ofClones(
+                try clones[$1, default: [:]].mapValues { try $0.repository.content(at: $0.head) })
         }
         var gate = PromotionGate(
-            law: law, verdicts: trail.verdicts(), evidenceTroubles: trail.troubles,
-            unplayed: try Self.unplayed(change, in: repository, at: head, by: law),
-            requiresSignature: requiresSignature, reserved: toDecide,
-            isDecided: isDecided, asked: asked, now: Date(),
-            materials: try Self.materials(in: repository, at: head, files: files),
+            law: law, verdicts: trail.verdicts { try? lab.changedFiles(at: $0, profile: $1) },
+            evidenceTroubles: source.troubles + trail.troubles,
+            unplayed: lab.isProjectChanged ? try Self.unplayed(change, in: project, at: head, by: law) : [],
+            requiresSignature: requiresSignature, reserved: toDecide, isDecided: isDecided, asked: asked,
+            now: now, materials: try Self.materials(in: project, at: head, files: files),
             profiles: try law.policy.checks.keys.reduce(into: [:]) {
                 $0[$1] = try ProfileDigests(
-                    head: files[$1] ?? [:], base: repository.subjects(at: base, profile: $1)[.plays])
+                    head: files[$1] ?? [:], base: lab.changedFiles(at: changed.base, profile: $1))
             })
         if law.policy.emptySectionMustFail {
             let (controls, troubles) = try trail.controls()
@@ -56,18 +87,18 @@ struct Promotion {
                 controls: controls, troubles: troubles, checks: lawOfHead.profiles.compactMapValues(\.checks),
                 requiresSignature: requiresSignature)
         }
-        (self.repository, self.base, self.head, self.isDecided) = (repository, base, head, isDecided)
-        self.law = law
+        (self.lab, self.law, self.clones, self.keys, self.keysOfBase) = (lab, law, clones, keys, keysOfBase)
+        (folder, verdicts, self.approval, self.isDecided) = (
+            source.folder, gate.verdicts, approval, isDecided
+        )
         decision = try gate.decide(change)
     }
 
     /// What has to be done for the change to pass, one action for each line.
-    func supply() throws -> [String] {
-        let mustDecide = !decision.toDecide.isEmpty && !isDecided
-        return Supply.lines(
-            for: decision, under: law,
-            digest: mustDecide ? try repository.digest(of: decision.toDecide, at: head) : nil,
-            base: String(base.prefix(12)))
+    func supply() -> [String] {
+        Supply.lines(
+            for: decision, under: law, digest: missingApproval?.digest,
+            base: String(lab.changed.base.prefix(12)))
     }
 
     private static func law(in repository: Repository, at commit: String) throws(GateError) -> Law {

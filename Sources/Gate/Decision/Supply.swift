@@ -34,6 +34,9 @@ enum Supply {
                     "if that lists a case as not run, also run the command that it names for the case")
             }
         }
+        if !lines.isEmpty {
+            lines.append("or all of that in one command: drillctl gate --base \(base) --run")
+        }
         if !drills([.restoreControls]).isEmpty {
             lines.append(
                 "put evidence/mutations back as it was; or move it away, and run the controls and the drills again"
@@ -49,10 +52,14 @@ enum Supply {
                 "drill in a profile that has the real thing; or a person grants the stand-in in "
                     + "\(Law.policyFile) of the base, with reason, owner and expiry")
         }
-        if let digest {
-            lines.append("once a person has approved these files, run again with --decided \(digest)")
-        }
+        if let digest { lines.append(approve(digest)) }
         return lines
+    }
+
+    /// The line that asks a person to approve the files with a digest.
+    static func approve(_ digest: String) -> String {
+        "a person reads these files, and signs with: drillctl gate --approve \(digest); "
+            + "without a key, run again with --decided \(digest)"
     }
 
     private static let withKey = ", with a key of \(Law.keysFolder) (docs/evidence.md)"

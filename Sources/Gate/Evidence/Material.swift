@@ -13,6 +13,8 @@ enum Material: CaseIterable {
     case plays
     /// Which of the files of a profile with a manifest are executable, which the digest of their contents misses.
     case modes
+    /// The other repositories that the profile seeds.
+    case clones
     /// What the machines' image is made of.
     case image
     /// The parity manifest.
@@ -36,8 +38,13 @@ enum Material: CaseIterable {
         case .mapRow: .mapRow
         case .plays: .plays
         case .parity: .parity
-        case .runbookFiles, .modes, .image, .drill, .harness: nil
+        case .runbookFiles, .modes, .clones, .image, .drill, .harness: nil
         }
+    }
+
+    /// The value of ``clones``, from git's id of each clone's files by its name; nil if there are none.
+    static func ofClones(_ contents: [String: String]) -> String? {
+        contents.isEmpty ? nil : SourceDigest.of(contents)
     }
 
     /// The drills and their cases, as far as they are Swift.
@@ -54,7 +61,7 @@ enum Material: CaseIterable {
         }
         if profile.isUsers, [.drill, .harness].contains(self) { return false }
         return switch self {
-        case .section, .runbookFiles, .mapRow: false
+        case .section, .runbookFiles, .mapRow, .clones: false
         case .plays: profile.contains(path)
         case .modes: profile.coversWholeFolder && profile.contains(path)
         case .image: path.lies(in: own("image", "tools"))
@@ -74,6 +81,7 @@ enum Material: CaseIterable {
         case .mapRow: "the map's row"
         case .plays: hasManifest ? "the profile's files or the Ansible collection" : "plays"
         case .modes: "which of the profile's files are executable"
+        case .clones: "the files of a seeded clone"
         case .image: "image"
         case .parity: "parity manifest"
         case .drill: "drill"

@@ -15,7 +15,7 @@ struct ProvenVerdict: Sendable, Equatable {
     var `case`: String
     /// What it is of, if not of a drill.
     var kind: Verdict.Kind?
-    /// For an applied change, the digest of the profile's files at its base; nil if that commit is not in this repository.
+    /// For an applied change, what the changed repository had at its base; nil if that commit is not in it.
     var appliedTo: String?
     /// The result.
     var result = Verdict.Result.unproven
@@ -45,4 +45,6 @@ struct ProvenVerdict: Sendable, Equatable {
     var wallTrouble: String? = "isolation was not proven"
     /// When it ended; nil when it was cut off.
     var finished: Date?
+    /// How long it took; nil when it was cut off.
+    var seconds: Double?
 }

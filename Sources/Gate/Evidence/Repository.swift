@@ -1,7 +1,7 @@
 import Evidence
 import Foundation
 
-/// The git repository that a change is in, read with git and never written.
+/// A git repository of the lab; deciding only reads it.
 struct Repository {
     /// Its top folder.
     let path: String
@@ -21,6 +21,32 @@ struct Repository {
             throw GateError(
                 "there is no commit \(revision) in \(path); fetch it (in CI with the whole history) or name another"
             )
+        }
+    }
+
+    /// Git's id of all files of a commit.
+    func content(at commit: String) throws(GateError) -> String {
+        try line("rev-parse", "--verify", "--end-of-options", "\(commit)^{tree}")
+    }
+
+    /// Whether a commit is another one, or part of its history.
+    func isAncestor(_ commit: String, of other: String) -> Bool {
+        (try? git("merge-base", "--is-ancestor", commit, other)) != nil
+    }
+
+    /// The contents of files by their ids, in that order.
+    func blobs(_ ids: [String]) throws(GateError) -> [Data] {
+        var rest = try Self.git(
+            ["-C", path, "cat-file", "--batch=%(objectsize)"], in: path, input: ids.map { "\($0)\n" }.joined()
+        )[...]
+        return try ids.map { id throws(GateError) in
+            // SIZE, a line feed, the content and a line feed
+            let header = rest.prefix { $0 != UInt8(ascii: "\n") }
+            guard let size = Int(String(decoding: header, as: UTF8.self)) else {
+                throw GateError("\(path) lacks the object \(id); fetch it")
+            }
+            defer { rest = rest.dropFirst(header.count + size + 2) }
+            return Data(rest.dropFirst(header.count + 1).prefix(size))
         }
     }
 
@@ -79,21 +105,44 @@ struct Repository {
         try Self.git(["-C", path] + arguments, in: path)
     }
 
-    private static func git(_ arguments: [String], in folder: String, succeeding statuses: [Int32] = [0])
-        throws(GateError) -> Data
+    /// What git prints, without the last line feed.
+    func line(_ arguments: String..., input: String? = nil, variables: [String: String] = [:])
+        throws(GateError) -> String
     {
+        try line(arguments, input: input, variables: variables)
+    }
+
+    func line(_ arguments: [String], input: String? = nil, variables: [String: String] = [:])
+        throws(GateError) -> String
+    {
+        let printed = try Self.git(["-C", path] + arguments, in: path, input: input, variables: variables)
+        return String(decoding: printed, as: UTF8.self).trimmingCharacters(in: .newlines)
+    }
+
+    private static func git(
+        _ arguments: [String], in folder: String, succeeding statuses: [Int32] = [0], input: String? = nil,
+        variables: [String: String] = [:]
+    ) throws(GateError) -> Data {
         let process = Process()
         process.executableURL = URL(filePath: "/usr/bin/env")
         process.arguments = ["git", "-c", "core.quotePath=true"] + arguments
         process.environment = ProcessInfo.processInfo.environment.merging(
-            ["LC_ALL": "C", "GIT_OPTIONAL_LOCKS": "0", "GIT_NO_REPLACE_OBJECTS": "1"]) { $1 }
+            ["LC_ALL": "C", "GIT_OPTIONAL_LOCKS": "0", "GIT_NO_REPLACE_OBJECTS": "1"]
+        ) { $1 }.merging(variables) { $1 }
         // It would override the number of lines of context.
         process.environment?["GIT_DIFF_OPTS"] = nil
         let (output, errors) = (Pipe(), Pipe())
         (process.standardOutput, process.standardError, process.standardInput) = (
             output, errors, FileHandle.nullDevice
         )
+        // From a file, since git could block on its output while a pipe is still being filled.
+        let file = FileManager.default.temporaryDirectory.appending(path: "drill-git-\(UUID().uuidString)")
+        defer { if input != nil { try? FileManager.default.removeItem(at: file) } }
         do {
+            if let input {
+                try Data(input.utf8).write(to: file, options: .withoutOverwriting)
+                process.standardInput = try FileHandle(forReadingFrom: file)
+            }
             try process.run()
         } catch {
             throw GateError("git cannot be run: \(error.localizedDescription); install it")

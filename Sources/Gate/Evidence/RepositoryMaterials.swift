@@ -68,14 +68,13 @@ extension Repository {
     private func digests(at commit: String, where isWanted: (String) -> Bool) throws(GateError) -> [String:
         String]
     {
-        var digests: [String: String] = [:]
-        for file in try regularFiles(at: commit) where isWanted(file.path) {
-            digests[file.path] = SourceDigest.of(content: try git("cat-file", "blob", file.id))
-        }
-        return digests
+        let wanted = try regularFiles(at: commit).filter { isWanted($0.path) }
+        let digests = try blobs(wanted.map(\.id)).map(SourceDigest.of(content:))
+        return Dictionary(zip(wanted.map(\.path), digests)) { $1 }
     }
 
-    private func files(at commit: String) throws(GateError) -> [(path: String, mode: Substring, id: String)] {
+    /// All files of a commit, with links and submodules.
+    func files(at commit: String) throws(GateError) -> [(path: String, mode: Substring, id: String)] {
         try git("ls-tree", "-r", "-z", "--full-tree", commit).split(separator: 0).compactMap { entry in
             // MODE TYPE ID<tab>PATH
             let parts = String(decoding: entry, as: UTF8.self).split(separator: "\t", maxSplits: 1)

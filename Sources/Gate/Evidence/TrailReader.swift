@@ -39,7 +39,9 @@ struct TrailReader {
     }
 
     /// The verdicts of drills and checks, in the trail's order.
-    func verdicts() -> [ProvenVerdict] {
+    ///
+    /// - Parameter before: What the changed repository gives a profile's lab at a commit; nil if it has no such commit.
+    func verdicts(before: (_ commit: String, _ profile: String) -> String?) -> [ProvenVerdict] {
         var materials: [String: [Material: String]?] = [:]
         // The commits and profiles whose harness was an installed one, and not part of the repository.
         var installed: Set<String> = []
@@ -62,15 +64,13 @@ struct TrailReader {
                     if let subject = material.subject { known[material] = one.statement.digest(of: subject) }
                 }
                 known[.runbookFiles] = one.run?.digests.runbookFiles
+                known[.clones] = Material.ofClones(one.run?.digests.clones ?? [:])
                 if installed.contains(key) { known[.harness] = one.statement.digest(of: .harness) }
                 proven.materials = known
             }
             if let base = one.verdict.base {
                 let key = "\(base) \(proven.profile)"
-                if bases[key] == nil {
-                    bases[key] = try? repository.subjects(
-                        at: repository.commit(base), profile: proven.profile)[.plays]
-                }
+                if bases[key] == nil { bases[key] = before(base, proven.profile) }
                 proven.appliedTo = bases[key]
             }
             verdicts.append(proven)
@@ -95,6 +95,7 @@ struct TrailReader {
         proven.signer = one.signer?.id
         proven.substitutions = verdict.sandbox.substitutions
         proven.finished = verdict.finished?.date
+        proven.seconds = proven.finished?.timeIntervalSince(verdict.started.date)
         proven.drift = one.run?.observed.filter { $0.comparison == .drift }.map(\.component) ?? []
         proven.wallTrouble = Self.wallTrouble(one.run, verdict)
         return proven

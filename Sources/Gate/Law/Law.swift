@@ -28,6 +28,8 @@ struct Law: Sendable {
     let profiles: [String: ProfileOutline]
     /// The Markdown files that their labs may read, which takes a search of the whole revision to find.
     var markdownInputs: Set<String> = []
+    /// The clone that the change is in; nil if it is in the project.
+    var clone: ChangedClone?
 
     /// Those whose verdicts are bound to their whole folder and to the Ansible collection.
     var manifestProfiles: Set<String> { Set(profiles.filter(\.value.materials.coversWholeFolder).keys) }
@@ -65,16 +67,18 @@ struct Law: Sendable {
 
     /// Whether an edit of a file can outdate a verdict; no rule makes such a file harmless.
     func bindsVerdicts(to path: String) -> Bool {
-        markdownInputs.contains(path) || profiles.values.contains { $0.isBound(to: path) }
+        clone != nil || markdownInputs.contains(path) || profiles.values.contains { $0.isBound(to: path) }
     }
 
     /// Whether a file takes part in judging changes; a person approves its own changes, whatever the rules say.
     func judgesChanges(_ path: String) -> Bool {
-        path.lies(in: Self.judging) || profiles.values.contains { $0.isJudged(by: path) }
+        if let clone { return clone.ownPath(of: path).lies(in: Self.judging) || clone.isNamedByChecks(path) }
+        return path.lies(in: Self.judging) || profiles.values.contains { $0.isJudged(by: path) }
     }
 
     /// The profiles that a file belongs to; empty if it is shared by all, as the harness is.
     func owners(of path: String) -> Set<String> {
+        if let clone { return clone.profiles }
         guard usersProfiles.isEmpty else {
             return Set(usersProfiles.filter { path.hasPrefix($0.value.path("")) }.keys)
         }

@@ -10,6 +10,8 @@ struct StandIns: Sendable {
 
         let component: String
         let kind: Kind
+        /// What the lab has in its place, as a verdict names it; nil if nothing.
+        let standIn: String?
         /// The change classes for which a stand-in counts only if the policy grants it.
         let changeClasses: Set<ChangeClass>
         /// The kinds of fault, as patterns, that no stand-in for it can represent.
@@ -23,6 +25,10 @@ struct StandIns: Sendable {
             ])
             component = try fields.require("component").string()
             kind = try fields.require("kind").choice("kind", of: Kind.self)
+            let here = try? fields["here"]?.anyMapping()
+            standIn = here.map { here in
+                ["name", "version"].compactMap { try? here[$0]?.string() }.joined(separator: " ")
+            }
             changeClasses = Set(try fields["changeClasses"]?.changeClasses() ?? [])
             cannotRepresent = try fields["cannotRepresent"]?.strings() ?? []
         }

@@ -10,7 +10,7 @@ public struct Timings: Sendable {
     init(folder: String) { self.folder = folder }
 
     /// How long the step took last time; nil if it never ran here.
-    func last(_ step: String) -> Duration? {
+    package func last(_ step: String) -> Duration? {
         guard let data = FileManager.default.contents(atPath: path(step)),
             let seconds = Double(String(decoding: data, as: UTF8.self))
         else { return nil }

@@ -1,8 +1,5 @@
 import ArgumentParser
-import DrillComponents
 import DrillKit
-import Evidence
-import Foundation
 
 /// Rehearses a change on the lab of its base.
 struct Apply: AsyncParsableCommand {
@@ -13,6 +10,8 @@ struct Apply: AsyncParsableCommand {
             way production would: `changes` in profile.yml says how, and otherwise the plays run again. The \
             change passes if the lab is healthy afterwards, no store was away for longer than is allowed, \
             and no acknowledged write is gone. docs/changes.md has the details.
+
+            In a clone that the profile seeds, it applies that clone's change.
 
             The gate counts the verdict if everything was committed, and the base was the gate's.
 
@@ -28,19 +27,8 @@ struct Apply: AsyncParsableCommand {
     @OptionGroup var choice: ProfileChoice
 
     func run() async throws {
-        let environment = try choice.environment()
-        let profile = try environment.profileForChanges()
-        let revision = try BaseRevision(base, of: environment.checkout)
-        defer { revision.remove() }
-        let change = try ProfileChange(of: profile, in: environment, since: revision)
-        let shown = change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
-        tell("changed since \(revision.commit.prefix(12)): \(shown.joined(separator: ", "))")
-        let lab = try DrillEnvironment(
-            checkout: revision.checkout, profile: change.before, provider: environment.provider, say: tell)
-        let (verdict, evidence) = try await Interrupt.guarding("the run") {
-            try await environment.apply(change, to: lab)
-        }
-        try Run.report(evidence.folder.deletingLastPathComponent().deletingLastPathComponent())
-        if verdict.result != .passed { throw ExitStatus.no }
+        let rehearsal = try Rehearsal(in: choice.environment(), since: base)
+        defer { rehearsal.remove() }
+        if try await !rehearsal.passes() { throw ExitStatus.no }
     }
 }

@@ -40,13 +40,20 @@ struct Mutate: AsyncParsableCommand {
         let runnable = chosen.filter { environment.skipping($0) == nil }
         guard !runnable.isEmpty else { throw DrillError("there is no case to mutate on this provider") }
         try await environment.judge(runnable)
-        let (parts, resumes) = (Set(only.isEmpty ? MutationRun.Part.allCases : only), !new)
-        let report = try await Interrupt.guarding("the mutations") {
-            try await MutationRun(environment.prepare(), cases: runnable, parts: parts, resumes: resumes)
-                .report()
-        }
+        let parts = Set(only.isEmpty ? MutationRun.Part.allCases : only)
+        let report = try await Self.report(on: runnable, in: environment, parts: parts, resumes: !new)
         print(json ? try EvidenceJSON.text(report) : Self.text(report))
         if !report.isSound { throw ExitStatus.no }
+    }
+
+    /// Drills the mutations of some cases of one drill.
+    static func report(
+        on cases: [DrillCase], in environment: DrillEnvironment, parts: Set<MutationRun.Part>, resumes: Bool
+    ) async throws -> MutationReport {
+        try await Interrupt.guarding("the mutations") {
+            try await MutationRun(environment.prepare(), cases: cases, parts: parts, resumes: resumes)
+                .report()
+        }
     }
 
     static func text(_ report: MutationReport) -> String {

@@ -46,17 +46,29 @@ struct Run: AsyncParsableCommand {
                 "provider \(environment.provider.name) cannot represent any of these cases",
                 next: chosen.first.flatMap(environment.skipping)?.command)
         }
-        // A section or a row that is missing shows now, and not after the lab was built.
-        for one in runnable { _ = try environment.plan(drill: one.drill, case: one.name) }
-        try await environment.judge(runnable)
+        try await Self.check(runnable, in: environment)
+        if try await !Self.passes(chosen, and: gates, in: environment) { throw ExitStatus.no }
+    }
 
-        let (folder, errors) = try await Interrupt.guarding("the run") { [chosen, gates] in
-            let fixture = try await Supervisor.prepare(environment)
-            let errors = await Self.drill(chosen, and: gates, on: fixture)
-            return (try await CurrentRun.on(.verdicts).evidence(of: fixture).folder, errors)
+    /// Throws for a section or a row that is missing or wrong, which would else show only after the lab was built.
+    static func check(_ cases: [DrillCase], in environment: DrillEnvironment) async throws {
+        for one in cases { _ = try environment.plan(drill: one.drill, case: one.name) }
+        try await environment.judge(cases)
+    }
+
+    /// Runs cases and gates as one run, and prints their verdicts.
+    ///
+    /// - Parameter stopsEarly: Whether the first that does not pass cuts the others off.
+    static func passes(
+        _ cases: [DrillCase], and gates: [FidelityGate], in environment: DrillEnvironment,
+        stopsEarly: Bool = false
+    ) async throws -> Bool {
+        let (folder, passed) = try await Interrupt.guarding("the run") {
+            let (fixture, run) = (try await Supervisor.prepare(environment), CurrentRun(.verdicts))
+            let passed = await drill(cases, and: gates, on: fixture, in: run, stopsEarly: stopsEarly)
+            return (try await run.evidence(of: fixture).folder, passed)
         }
-        let verdicts = try Self.report(folder)
-        if errors > 0 || verdicts.contains(where: { $0.result != .passed }) { throw ExitStatus.no }
+        return try report(folder).allSatisfy { $0.result == .passed } && passed
     }
 
     /// Prints the verdicts of a run, searches its evidence for secrets, and returns the verdicts.
@@ -70,26 +82,39 @@ struct Run: AsyncParsableCommand {
         return list.verdicts
     }
 
-    /// Runs all of them side by side; returns how many ended in an error instead of a verdict of their own.
-    private static func drill(_ cases: [DrillCase], and gates: [FidelityGate], on fixture: DrillFixture) async
-        -> Int
-    {
+    /// Runs all of them side by side; returns whether none has ended in an error or in another verdict than passed.
+    private static func drill(
+        _ cases: [DrillCase], and gates: [FidelityGate], on fixture: DrillFixture, in run: CurrentRun,
+        stopsEarly: Bool
+    ) async -> Bool {
         await withTaskGroup(of: Bool.self) { group in
-            func add(_ name: String, _ body: @escaping @Sendable () async throws -> Void) {
+            func add(_ name: String, _ body: @escaping @Sendable () async throws -> Verdict?) {
                 group.addTask {
                     do {
-                        try await body()
-                        return false
+                        return try await body().map { $0.result == .passed } ?? true
                     } catch {
                         let words = (try? fixture.redactor())?.redact("\(error)") ?? "it got no lab"
                         if !Task.isCancelled { tell("\(name): \(words)") }
-                        return true
+                        return false
                     }
                 }
             }
-            for one in cases { add("\(one.drill) / \(one.name)") { _ = try await fixture.run(one) } }
-            for gate in gates { add(gate.name) { _ = try await fixture.run(gate) } }
-            return await group.reduce(0) { $0 + ($1 ? 1 : 0) }
+            for one in cases {
+                add("\(one.drill) / \(one.name)") {
+                    if case .ran(let verdict, _) = try await fixture.run(one, in: run) {
+                        verdict
+                    } else {
+                        nil
+                    }
+                }
+            }
+            for gate in gates { add(gate.name) { try await fixture.run(gate, in: run).verdict } }
+            var passed = true
+            for await one in group where !one {
+                passed = false
+                if stopsEarly { group.cancelAll() }
+            }
+            return passed
         }
     }
 }

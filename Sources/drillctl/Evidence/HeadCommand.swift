@@ -8,7 +8,7 @@ struct HeadCommand: ParsableCommand {
         commandName: "head", abstract: "Print how far the trail of evidence has come, to keep it elsewhere.",
         discussion: """
             Prints one line of JSON: the trail's name, the count of its entries, the hash of the last one, \
-            and a signature where DRILL_KEY names a key. Keep it where nobody who can change the evidence \
+            and a signature if you have a key. Keep it where nobody who can change the evidence \
             can write: `drillctl verify --head` then finds every later change.
 
             Exits 2 when there is no trail, or one whose order, hashes or signatures do not hold.
@@ -22,6 +22,6 @@ struct HeadCommand: ParsableCommand {
 
     func run() throws {
         let root = path.map { URL(filePath: $0) } ?? Verdicts.store.root
-        print(try ChainHead(of: root, signedBy: SigningKey.named()).json())
+        print(try ChainHead(of: root, signedBy: SigningKey.standard()).json())
     }
 }

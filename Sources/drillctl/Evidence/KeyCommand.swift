@@ -12,16 +12,15 @@ struct KeyCommand: ParsableCommand {
             abstract: "Make a key pair that signs evidence.",
             discussion: """
                 Writes an Ed25519 key in PEM: the private half to PATH, its owner's alone, and the public half \
-                to PATH.pub. Overwrites nothing. Drills sign with it once DRILL_KEY names it; CI needs the \
-                public half alone. Prints the public key's digits.
+                to PATH.pub. Overwrites nothing. Drills sign with the key in ~/.config/recovery-drills/key, or \
+                with the one that DRILL_KEY names. CI needs the public half alone. Prints the public key's digits.
 
                 Example:
-                  $ drillctl key new ~/.config/recovery-drills/key
-                  $ export DRILL_KEY=~/.config/recovery-drills/key
+                  $ drillctl key new
                 """)
 
-        @Argument(help: "Where the private key goes.") var path: String
+        @Argument(help: "Where the private key goes, if not where drills look for it.") var path: String?
 
-        func run() throws { print(try SigningKey.create(at: path)) }
+        func run() throws { print(try SigningKey.create(at: path ?? SigningKey.standardPath())) }
     }
 }

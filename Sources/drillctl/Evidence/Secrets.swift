@@ -27,9 +27,7 @@ struct Secrets: ParsableCommand {
 
     func run() throws {
         let cache = try Cache.standard()
-        let checkpoints = try cache.list()
-            .filter { $0.kind == "checkpoint" && [.ready, .inUse].contains($0.state) }
-            .map { SafeKeeping(folder: "\($0.path)/safe") }
+        let checkpoints = try Self.checkpoints(in: cache)
         guard !checkpoints.isEmpty else {
             throw DrillError(
                 "there is no checkpoint in \(cache.root), so no secret is known that could be looked for",
@@ -62,6 +60,12 @@ struct Secrets: ParsableCommand {
                 + "\(counted(checkpoints.count, "checkpoint", "checkpoints")): \(counted(found.count, "finding", "findings"))"
         )
         if !found.isEmpty { throw ExitStatus.no }
+    }
+
+    /// The secret stores of the checkpoints in a cache.
+    static func checkpoints(in cache: Cache) throws -> [SafeKeeping] {
+        try cache.list().filter { $0.kind == "checkpoint" && [.ready, .inUse].contains($0.state) }
+            .map { SafeKeeping(folder: "\($0.path)/safe") }
     }
 
     /// The safes of all sandboxes, those of dead runs included: the sandbox's own and the operator's.

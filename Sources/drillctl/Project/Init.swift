@@ -12,7 +12,11 @@ struct Init: AsyncParsableCommand {
             Finds the Ansible inventory, the playbooks, requirements.yml and the runbook, first in the current \
             folder, and prints what it chose and what else it found. Writes a commented \
             manifest and an inventory for the sandbox into drills/NAME/, and RECOVERY_MAP.md and .gate/ at the \
-            top. The inventory's addresses become `production`, which no sandbox may reach.
+            top. The inventory's addresses become `production`, which no sandbox may reach. It makes the key \
+            that signs evidence, unless you have one.
+
+            With --package and --sha256 it also writes the gate's workflow for Gitea or GitHub Actions, here \
+            and in each clone that the profile seeds. In a project that exists, it writes only these.
 
             To choose differently, run it again with options: it replaces its own draft, but never a file that \
             you have edited. It contacts no host. The inventory is read without a network and without \
@@ -24,6 +28,7 @@ struct Init: AsyncParsableCommand {
               $ drillctl init --playbook base.yml --playbook apps.yml
               $ drillctl init --from cluster
               $ drillctl init --refresh
+              $ drillctl init --package https://example.org/drills.deb --sha256 9f86…
             """)
 
     @Option(help: ArgumentHelp("The new profile's name. (default: sandbox)", valueName: "name")) var profile:
@@ -37,27 +42,52 @@ struct Init: AsyncParsableCommand {
     var from: String?
     @Flag(help: "Only write the sandbox's inventory again, after production's has changed.") var refresh =
         false
+    @Option(help: ArgumentHelp("The Debian package that the gate's workflow installs.", valueName: "url"))
+    var package: String?
+    @Option(help: ArgumentHelp("The digest of that package.", valueName: "digest")) var sha256: String?
+
+    private var describesLab: Bool { inventory != nil || runbook != nil || !playbook.isEmpty }
 
     func validate() throws {
-        if [inventory != nil || runbook != nil || !playbook.isEmpty, from != nil, refresh].count(
-            where: \.self) > 1
-        {
+        guard (package == nil) == (sha256 == nil) else {
+            throw ValidationError("--package and --sha256 go together.")
+        }
+        if [describesLab, from != nil, refresh].count(where: \.self) > 1 || (refresh && package != nil) {
             throw ValidationError("--from and --refresh go with no other option but --profile.")
         }
     }
 
     func run() async throws {
+        let package = try package.map { try GateSetup.Package(url: $0, sha256: sha256 ?? "") }
+        var project = try? Checkout()
+        let isNew =
+            package == nil || project?.kind != .repository || describesLab || from != nil || profile != nil
+        if isNew {
+            show(try await describe())
+            project = Checkout(path: try WorkingTree.top(around: FileManager.default.currentDirectoryPath))
+        }
+        guard !refresh, let project else { return }
+        var setup = GateSetup(of: project)
+        try setup.addKey(at: SigningKey.standardPath())
+        if let package { try setup.addWorkflows(installing: package) } else { setup.offerWorkflow() }
+        show(setup.result)
+        if isNew { answer("next: drillctl validate") }
+    }
+
+    private func describe() async throws -> NewProject.Result {
         let name = try profile ?? (refresh ? Checkout().chosenProfile() : from ?? "sandbox")
         let project = try NewProject(named: name, around: FileManager.default.currentDirectoryPath)
-        let result = try await Interrupt.guarding("the reading of the inventory") { [self] in
+        return try await Interrupt.guarding("the reading of the inventory") { [self] in
             if let from { return try project.copy(builtIn: from) }
             return try await refresh
                 ? project.refresh()
                 : project.describe(inventory: inventory, runbook: runbook, playbooks: playbook)
         }
+    }
+
+    private func show(_ result: NewProject.Result) {
         for choice in result.choices { answer(choice.withoutControls) }
         for path in result.written { answer("wrote \(path)") }
         for note in result.notes { tell(note.withoutControls) }
-        if !refresh { answer("next: drillctl validate") }
     }
 }

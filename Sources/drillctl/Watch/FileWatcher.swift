@@ -34,7 +34,7 @@ struct FileWatcher {
     /// Listing may run git, so new files are looked for only at every tenth poll, and whenever a known one changes.
     private static let pollsPerListing = 10
 
-    private let folder: String
+    private let locate: (String) -> String
     private let list: () throws -> [String]
     /// The files as the last save left them, and as the last poll found them.
     private var reported: [String: Stamp] = [:]
@@ -44,7 +44,12 @@ struct FileWatcher {
 
     /// Begins with the files as they are now; `list` gives their paths, relative to the folder or absolute.
     init(folder: String, list: @escaping () throws -> [String]) throws {
-        (self.folder, self.list) = (folder, list)
+        try self.init(locate: { "\(folder)/\($0)" }, list: list)
+    }
+
+    /// The same for files of several folders; `locate` gives the host's path for a relative one.
+    init(locate: @escaping (String) -> String, list: @escaping () throws -> [String]) throws {
+        (self.locate, self.list) = (locate, list)
         seen = stamps(of: try list())
         reported = seen
     }
@@ -53,7 +58,7 @@ struct FileWatcher {
     var files: [String] { Array(seen.keys) }
 
     /// A watched file's path on this host.
-    func path(of file: String) -> String { file.hasPrefix("/") ? file : "\(folder)/\(file)" }
+    func path(of file: String) -> String { file.hasPrefix("/") ? file : locate(file) }
 
     /// What was saved since the last time; nil if nothing was, or if files are still changing.
     ///

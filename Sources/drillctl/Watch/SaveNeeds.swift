@@ -36,8 +36,11 @@ extension ManifestProfile {
             try profileFiles.tree == nil
             ? FileManager.default.subpathsOfDirectory(atPath: top).filter { !$0.hasPrefix("mine/") }
             : WorkingTree(of: top).paths
+        let ofClones = try profileFiles.clones.flatMap { clone in
+            try WorkingTree(of: clone.tree.folder).paths.map { "\(clone.seed.place)/\($0)" }
+        }
         // Bringing the lab up may write the lock file, and an edit of the tools shows in the manifest.
-        return files.filter { !$0.hasSuffix("tools.lock") } + [runbookFile]
+        return files.filter { !$0.hasSuffix("tools.lock") } + ofClones + [runbookFile]
     }
 
     private func watchedName(of path: String) -> String {

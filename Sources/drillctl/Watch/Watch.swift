@@ -42,7 +42,9 @@ struct Watch: AsyncParsableCommand {
                 session = try await WatchSession(
                     environment, purpose: SandboxRoll.watched, grace: grace, report: Self.show)
             }
-            tell("watching \(environment.profile.profileFiles.folder) until Ctrl-C")
+            let files = environment.profile.profileFiles
+            let folders = [files.folder] + files.clones.map(\.tree.folder)
+            tell("watching \(folders.joined(separator: ", ")) until Ctrl-C")
             try await session?.run()
         }
     }

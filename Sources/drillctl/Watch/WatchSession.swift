@@ -34,7 +34,7 @@ final class WatchSession {
         let profile = try environment.profileForChanges()
         (first, self.profile, self.purpose, self.report) = (profile, profile, purpose, report)
         // Before the lab is built, so that what is saved during those minutes is applied afterwards.
-        let watcher = try FileWatcher(folder: profile.profileFiles.folder, list: profile.watchedFiles)
+        let watcher = try FileWatcher(locate: profile.profileFiles.hostPath, list: profile.watchedFiles)
         self.watcher = watcher
         original = watcher.files.reduce(into: [:]) { $0[$1] = Self.content(of: watcher.path(of: $1)) }
         let runbook = try? profile.runbook()

@@ -1,0 +1,58 @@
+import Foundation
+package import StrictYAML
+
+/// Another repository of the lab, which a `git` step of `provision` names.
+///
+/// The engine reads these from a working tree and the gate from a commit, so both ask this type.
+package struct SeededClone: Sendable {
+    /// The `from` of its first step.
+    package let node: YAMLNode
+    /// Its path as the manifest has it.
+    package let from: String
+    /// The name of its folder.
+    package let name: String
+
+    /// The folder under which `~/lab`, `changes` and the gate's rules have its files.
+    package var place: String { Self.place(of: name) }
+
+    package static func place(of name: String) -> String { "clones/\(name)" }
+
+    /// The clones of a manifest; none if its schema does not bind verdicts to them.
+    ///
+    /// - Parameter paths: The profile's own files. A folder with some of them is no other repository.
+    package static func all(in manifest: YAMLNode, among paths: [String]) throws(YAMLError) -> [SeededClone] {
+        let keys = try manifest.anyMapping()
+        guard try ProfileManifest.Schema(rawValue: keys.require("schema").int())?.bindsClones == true else {
+            return []
+        }
+        var clones: [SeededClone] = []
+        for step in keys["provision"]?.oneOrMany() ?? [] {
+            guard let node = try step.anyMapping()["git"]?.anyMapping().require("from") else { continue }
+            let from = try node.string()
+            guard !isOwn(from, among: paths), !clones.contains(where: { $0.from == from }) else { continue }
+            guard let name = from.split(separator: "/").last.map(String.init),
+                name.wholeMatch(of: /[A-Za-z0-9_][A-Za-z0-9_.-]*/) != nil
+            else {
+                throw node.error("`\(from)` must end in the name of the clone's folder, such as ../charts")
+            }
+            if let other = clones.first(where: { $0.name == name }) {
+                throw node.error("`\(other.from)` has the same name; rename the folder of one of them")
+            }
+            clones.append(SeededClone(node: node, from: from, name: name))
+        }
+        return clones
+    }
+
+    /// Whether a `from` is a folder of the profile's own files, to which verdicts are bound anyway.
+    package static func isOwn(_ from: String, among paths: [String]) -> Bool {
+        let parts = from.split(separator: "/").filter { $0 != "." }
+        guard !from.hasPrefix("/"), !from.hasPrefix("~") else { return false }
+        return parts.isEmpty || paths.contains { $0.hasPrefix(parts.joined(separator: "/") + "/") }
+    }
+
+    /// The host's folder that a written path means; it may begin with `~`, or be relative to another folder.
+    package static func folder(_ written: String, from other: String) -> String {
+        let path = NSString(string: written).expandingTildeInPath
+        return (path.hasPrefix("/") ? URL(filePath: path) : URL(filePath: other).appending(path: path)).standardized.path
+    }
+}

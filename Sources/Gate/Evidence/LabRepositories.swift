@@ -1,0 +1,96 @@
+import DrillManifest
+import Evidence
+import Foundation
+import StrictYAML
+
+/// The repositories of a lab: the one with the change as its HEAD has it, and the others as their base branches do.
+struct LabRepositories {
+    /// One of them, with the commits that stand for it before and after the change.
+    struct Member {
+        let repository: Repository
+        /// What messages call its base.
+        let baseName: String
+        let base: String
+        let head: String
+    }
+
+    /// The one that the gate was started in.
+    let changed: Member
+    /// The one with the profiles and the gate's files.
+    let project: Member
+
+    var isProjectChanged: Bool { project.repository.path == changed.repository.path }
+
+    /// Finds the repository around a folder, and the project that its base names.
+    ///
+    /// - Parameter revision: Its base; nil for its default branch.
+    init(around folder: String, base revision: String?) throws {
+        let repository = try Repository(around: folder)
+        let base =
+            try revision.map { (name: $0, commit: try repository.commit($0)) }
+            ?? Branches(in: repository.path).base()
+        changed = Member(
+            repository: repository, baseName: base.name, base: base.commit,
+            head: try repository.commit("HEAD"))
+        guard let link = try repository.text(ProjectLink.file, at: changed.base) else {
+            if try repository.text(Law.rulesFile, at: changed.base) == nil,
+                try repository.text(ProjectLink.file, at: changed.head) != nil
+            {
+                throw GateError(
+                    "\(base.name) has no \(ProjectLink.file), and a change cannot choose its project; "
+                        + "bring that file into the base branch first")
+            }
+            project = changed
+            return
+        }
+        project = try Self.member(at: ProjectLink.path(in: link), from: repository.path, beside: changed)
+    }
+
+    /// What the changed repository gives a profile's lab at one of its revisions, as a digest.
+    func changedFiles(at revision: String, profile: String) throws -> String? {
+        let (repository, commit) = (changed.repository, try changed.repository.commit(revision))
+        return try isProjectChanged
+            ? repository.subjects(at: commit, profile: profile)[.plays] : repository.content(at: commit)
+    }
+
+    /// The clones that each profile seeds at a commit of the project, by their names.
+    func clones(of law: Law, at commit: String) throws -> [String: [String: Member]] {
+        try law.manifestProfiles.reduce(into: [:]) { $0[$1] = try clones(of: $1, at: commit) }
+    }
+
+    private func clones(of profile: String, at commit: String) throws -> [String: Member] {
+        let (repository, materials) = (project.repository, project.repository.profile(profile, at: commit))
+        let (root, file) = (materials.path(""), "\(materials.folder)/\(ProfileManifest.fileName)")
+        // No drill runs with a manifest that cannot be read, so no verdict could count for it.
+        guard
+            let manifest = try? repository.text(file, at: commit).map({
+                try YAMLNode(parsing: $0, file: file)
+            })
+        else { return [:] }
+        // The engine sees the files of a submodule.
+        let own = try repository.files(at: commit).filter { $0.path.hasPrefix(root) }
+            .map { String($0.path.dropFirst(root.count)) + ($0.mode == "160000" ? "/" : "") }
+        return try ((try? SeededClone.all(in: manifest, among: own)) ?? []).reduce(into: [:]) {
+            $0[$1.name] = try Self.member(at: $1.from, from: "\(repository.path)/\(root)", beside: changed)
+        }
+    }
+
+    /// The repository at a written path, or else the one of that name beside the changed one, where CI has it.
+    private static func member(at written: String, from folder: String, beside changed: Member) throws
+        -> Member
+    {
+        let path = SeededClone.folder(written, from: folder)
+        let sibling = SeededClone.folder(
+            "../\(URL(filePath: path).lastPathComponent)", from: changed.repository.path)
+        guard
+            let top = [path, sibling].first(where: { FileManager.default.fileExists(atPath: "\($0)/.git") })
+        else {
+            let places = path == sibling ? path : "\(path) or \(sibling)"
+            throw GateError("the lab's repository `\(written)` is not at \(places); clone it there")
+        }
+        let repository = try Repository(around: top)
+        guard repository.path != changed.repository.path else { return changed }
+        let base = try Branches(in: repository.path).base()
+        return Member(repository: repository, baseName: base.name, base: base.commit, head: base.commit)
+    }
+}

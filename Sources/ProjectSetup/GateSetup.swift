@@ -1,0 +1,125 @@
+import Boundary
+package import DrillManifest
+import Evidence
+import Foundation
+import StrictYAML
+
+/// Gives a project what its gate needs in CI: a key, and in each repository of the lab a workflow.
+package struct GateSetup {
+    /// The Debian package that the workflow installs.
+    package struct Package: Sendable {
+        let url: String
+        let sha256: String
+
+        /// - Throws: `DrillError` if one of them does not look like what it is.
+        package init(url: String, sha256: String) throws {
+            // It is written into a workflow as it is.
+            guard url.wholeMatch(of: /https?:\/\/[\w.~:\/?@&=+%,-]+/) != nil else {
+                throw DrillError(
+                    "`\(url)` is no URL", next: "name the package of `make dist` by its http or https URL")
+            }
+            guard sha256.wholeMatch(of: /[0-9a-f]{64}/) != nil else {
+                throw DrillError(
+                    "`\(sha256)` is no SHA-256", next: "give the 64 digits that `sha256sum` prints")
+            }
+            (self.url, self.sha256) = (url, sha256)
+        }
+    }
+
+    private let project: Checkout
+    /// What has been done so far.
+    package private(set) var result = NewProject.Result()
+
+    package init(of project: Checkout) { self.project = project }
+
+    /// Has the project trust the key at a path, which is made if there is none, unless it trusts a key already.
+    package mutating func addKey(at path: String) throws {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(project.path)/.gate/keys")) ?? []
+        guard !names.contains(where: { $0.hasSuffix(".pub") }) else { return }
+        if !FileManager.default.fileExists(atPath: path) {
+            _ = try SigningKey.create(at: path)
+            result.notes.append(
+                "your new key \(path) signs evidence and approvals; keep a copy in a safe place")
+        }
+        try write(SigningKey(contentsOf: path).publicKey.pem, to: ".gate/keys/operator.pub", in: project.path)
+    }
+
+    /// Says how to get the workflow, if the project has a forge and no workflow yet.
+    package mutating func offerWorkflow() {
+        guard let forge = Forge(of: project.path), HostFiles.text("\(project.path)/\(forge.workflow)") == nil
+        else { return }
+        result.notes.append(
+            "for the gate in \(forge.name) Actions: drillctl init --package URL --sha256 DIGEST")
+    }
+
+    /// Writes the workflow into the project and into each clone that it seeds, and has those name the project.
+    package mutating func addWorkflows(installing package: Package) throws {
+        let folders = try [project.path] + clones()
+        let repositories = try folders.map { folder in
+            guard let forge = Forge(of: folder) else {
+                throw DrillError(
+                    "\(folder) has no remote on Gitea or GitHub",
+                    next: "add it with `git remote add origin URL`; for another CI, see docs/gate.md")
+            }
+            let name = URL(filePath: folder).lastPathComponent
+            guard name.wholeMatch(of: /[\w.-]+/) != nil else {
+                throw DrillError(
+                    "a workflow cannot name \(folder)", next: "rename it with letters, digits and hyphens")
+            }
+            return (folder: folder, forge: forge, entry: "\(name)=\(forge.path)")
+        }
+        let template = try String(contentsOfFile: "\(Installation.folder)/docs/ci/gate.yml", encoding: .utf8)
+        for (folder, forge, entry) in repositories {
+            let values = [
+                "branches": "['\(forge.branch)']", "PACKAGE": "'\(package.url)'",
+                "SHA256": "'\(package.sha256)'",
+                "REPOSITORIES": ([entry] + repositories.map(\.entry).filter { $0 != entry }).joined(
+                    separator: " "),
+            ]
+            let text = template.replacing(/(?m)^( +)(\w+): .*$/) { line in
+                values[String(line.2)].map { "\(line.1)\(line.2): \($0)" } ?? String(line.0)
+            }
+            try write(text, to: forge.workflow, in: folder)
+            guard folder != project.path else { continue }
+            try write(
+                "# The project whose drills and rules judge this repository.\nproject: '\(Self.path(of: project.path, from: folder))'\n",
+                to: ProjectLink.file, in: folder)
+        }
+        result.notes.append(
+            "commit these to each base branch; then have the server require the check `gate` there, "
+                + "and protect the branch drill-evidence against force pushes and deletion")
+    }
+
+    /// The folders of the clones that any profile seeds.
+    private func clones() throws -> [String] {
+        try project.profileNames.flatMap { name in
+            let folder = try project.folder(ofProfile: name)
+            let manifest = try ProfileManifest(
+                folder: folder, name: project.relativePath(of: "\(folder)/\(ProfileManifest.fileName)"))
+            return try manifest.files.withClones(of: manifest, original: nil, copies: [:]).clones.map {
+                SeededClone.folder($0.seed.from, from: manifest.files.folder)
+            }
+        }.distinct
+    }
+
+    private mutating func write(_ text: String, to path: String, in folder: String) throws {
+        let file = URL(filePath: "\(folder)/\(path)")
+        let shown = Self.path(of: file.path, from: project.path)
+        if let there = HostFiles.text(file.path) {
+            if there != text {
+                result.notes.append("\(shown) stays as it is; remove it to have it written again")
+            }
+            return
+        }
+        try FileManager.default.createDirectory(
+            at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try Data(text.utf8).write(to: file, options: .withoutOverwriting)
+        result.written.append(shown)
+    }
+
+    private static func path(of target: String, from folder: String) -> String {
+        let (to, from) = (target.split(separator: "/"), folder.split(separator: "/"))
+        let shared = zip(to, from).prefix { $0 == $1 }.count
+        return (from.dropFirst(shared).map { _ in ".." } + to.dropFirst(shared)).joined(separator: "/")
+    }
+}

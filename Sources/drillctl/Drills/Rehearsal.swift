@@ -1,0 +1,60 @@
+import DrillComponents
+import DrillKit
+import Evidence
+import Foundation
+import Machines
+
+/// The change of the repository here, ready to be applied: the project's, or that of a clone which the profile seeds.
+struct Rehearsal {
+    let environment: DrillEnvironment
+    let change: ProfileChange
+    private let revision: BaseRevision
+    /// The project whose lab the change is applied to.
+    private let projectBefore: Checkout
+
+    /// Checks the base out; ``remove()`` must follow.
+    init(in environment: DrillEnvironment, since base: String) throws {
+        let profile = try environment.profileForChanges()
+        let here = try? WorkingTree.top(around: FileManager.default.currentDirectoryPath)
+        let clone = profile.profileFiles.clones.first { $0.tree.folder == here }
+        if clone == nil, let here, FileManager.default.fileExists(atPath: "\(here)/\(ProjectLink.file)") {
+            throw DrillError(
+                "profile \(profile.name) does not seed \(here)",
+                next: "name it in a `git` step of `provision`, with `schema: 2`")
+        }
+        let revision = try BaseRevision(
+            base, of: clone.map { Checkout(path: $0.tree.folder) } ?? environment.checkout)
+        do {
+            change =
+                try clone.map {
+                    try ProfileChange(of: $0, in: profile, environment: environment, since: revision)
+                }
+                ?? ProfileChange(of: profile, in: environment, since: revision)
+        } catch {
+            revision.remove()
+            throw error
+        }
+        (self.environment, self.revision) = (environment, revision)
+        projectBefore = clone == nil ? revision.checkout : environment.checkout
+    }
+
+    /// The lab as the base has it.
+    func base() throws -> DrillEnvironment {
+        try DrillEnvironment(
+            checkout: projectBefore, profile: change.before, provider: environment.provider, say: tell)
+    }
+
+    /// Applies the change, and prints the verdict.
+    func passes() async throws -> Bool {
+        let shown = change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
+        tell("changed since \(revision.commit.prefix(12)): \(shown.joined(separator: ", "))")
+        let lab = try base()
+        let (verdict, evidence) = try await Interrupt.guarding("the run") { [environment, change] in
+            try await environment.apply(change, to: lab, in: CurrentRun(.verdicts))
+        }
+        try Run.report(evidence.folder.deletingLastPathComponent().deletingLastPathComponent())
+        return verdict.result == .passed
+    }
+
+    func remove() { revision.remove() }
+}

@@ -1,0 +1,84 @@
+import ArgumentParser
+import DrillKit
+import Evidence
+import Foundation
+import Gate
+import Machines
+
+/// `drillctl gate`: the gate that CI has, and what supplies it on the machine that drills.
+struct OperatorsGate: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "gate", abstract: GateCommand.configuration.abstract,
+        discussion: GateCommand.configuration.discussion + "\n  $ drillctl gate --run && git push")
+
+    @OptionGroup var gate: GateCommand
+    @Flag(
+        name: .customLong("run"),
+        help: "First run what is missing, and commit the signed evidence to the branch drill-evidence.")
+    var runs = false
+    @Option(
+        help: ArgumentHelp(
+            "Sign that you have read the files with this digest, from the refusal.", valueName: "sha256"))
+    var approve: String?
+
+    func validate() throws {
+        if runs, let option = gate.optionsOnlyForDeciding.first {
+            throw ValidationError("--run does not go with \(option). Run the gate again with it afterwards.")
+        }
+    }
+
+    func run() async throws {
+        guard runs || approve != nil else { return try gate.run() }
+        let key = try SigningKey.standard()
+        if let approve {
+            tell("approved: \(try gate.approve(approve, signedBy: key).joined(separator: ", "))")
+        }
+        var last = gate
+        if runs {
+            let shortfall = try gate.shortfall(signedBy: key)
+            try await supply(shortfall, signedBy: key)
+            if shortfall.isSigned { last = gate.requiringSignature }
+        }
+        let push = try gate.commandToPush()
+        try last.run()
+        guard let push else { return }
+        do {
+            if try gate.commitToCheckAgain() {
+                tell("added an empty commit, so that CI checks the change again")
+            }
+        } catch {
+            tell("after the push, start CI's check again yourself: \(error)")
+        }
+        tell("next: \(push)")
+    }
+
+    /// Runs what is missing, and commits the evidence whatever it shows.
+    private func supply(_ shortfall: Shortfall, signedBy key: SigningKey?) async throws {
+        guard shortfall.obstacles.isEmpty else {
+            answer("refused: nothing was run, because no drill can change this:")
+            for words in shortfall.obstacles { answer("  \(words.withoutControls)") }
+            throw ExitStatus.no
+        }
+        if !shortfall.items.isEmpty {
+            let plan = try await GateRun(of: shortfall)
+            defer { plan.close() }
+            answer(plan.forecast)
+            try await plan.run()
+        }
+        if try shortfall.publish(signedBy: key, screen: Self.refuseSecrets) {
+            tell("the evidence is committed to the branch drill-evidence")
+        } else if !shortfall.isSigned, !shortfall.items.isEmpty {
+            tell("the base has no key in .gate/keys, so this evidence stays here and does not count in CI")
+        }
+    }
+
+    /// Nothing can be taken off a protected branch, so its new files are searched once more.
+    private static func refuseSecrets(in files: [URL]) throws {
+        let secrets = try Secrets.checkpoints(in: .standard()).map { try $0.secrets() }
+        let scan = SecretScan(knowing: try secrets.reduce(Redactor.none) { try $0.adding($1) })
+        guard let found = try files.flatMap({ try scan.findings(at: $0).1 }).first else { return }
+        throw DrillError(
+            "the evidence is not committed, since it holds a secret", lastSeen: found.description,
+            next: "fix what prints it, move the evidence folder away, and run this again")
+    }
+}

@@ -1,0 +1,177 @@
+import Evidence
+import Foundation
+import Testing
+
+/// Evidence and approvals on their way from the operator, over a server, to the workflow that `init` writes.
+@Suite struct EvidenceBranchTests {
+    /// A shop whose changed pages are drilled, published and pushed.
+    private static func promoted() async throws -> SplitShop {
+        let lab = try await SplitShop()
+        try await lab.edit()
+        try lab.shop.drill()
+        try await push(lab)
+        return lab
+    }
+
+    private static func push(_ lab: SplitShop) async throws {
+        try await lab.expectGate("--run", exits: 0, saying: "committed to the branch drill-evidence")
+        try await lab.sh("git push --quiet")
+    }
+
+    /// Has somebody without the key add a commit to the server's branch.
+    private static func tamper(_ lab: SplitShop, _ script: String) async throws {
+        try await lab.sh(
+            """
+            git clone --quiet --branch drill-evidence \(lab.server) ../other && cd ../other
+            \(script)
+            git push --quiet
+            """)
+    }
+
+    @Test func `a plain push carries the evidence, and has the forge check again`() async throws {
+        let lab = try await SplitShop()
+        try await lab.edit()
+        let first = try await lab.sh("git push --quiet origin change && git rev-parse HEAD")
+        try await lab.expectCI(passes: false, saying: "never drilled")
+        try lab.shop.drill()
+        try await Self.push(lab)
+        try await lab.expectCI(passes: true, saying: "    accepted: 1 file of class ansible\n")
+        #expect(try await lab.sh("git rev-parse change~", in: lab.server) == first)
+
+        let tips = try await lab.sh("git rev-parse HEAD drill-evidence")
+        try await lab.expectGate("--run", exits: 0)
+        #expect(try await lab.sh("git rev-parse HEAD drill-evidence; git status --porcelain") == tips)
+    }
+
+    @Test func `a push that the user has set up differently stays as it is`() async throws {
+        let lab = try await SplitShop()
+        try await lab.edit()
+        try lab.shop.drill()
+        try await lab.sh("git config push.default upstream")
+        try await lab.expectGate("--run", exits: 0, saying: "next: git push origin HEAD drill-evidence")
+        try await lab.sh("! git config remote.origin.push")
+    }
+
+    @Test(arguments: [
+        "sed -i s/healthy/fine/ */*/*/verdict.json; git commit --quiet --all --reuse-message HEAD",
+        "sed -i '$d' chain.jsonl; git commit --quiet --all --message shorter",
+        // The older commit's files and its signature, once as they were and once behind a merge.
+        "git checkout --quiet HEAD~ -- .; git commit --quiet --all --reuse-message HEAD~",
+        "git reset --quiet --hard $(git log -1 --format=%B HEAD~ | git commit-tree HEAD~^{tree} -p HEAD~ -p HEAD)",
+    ])
+    func `a commit without the key is refused, until the operator puts the evidence back`(script: String)
+        async throws
+    {
+        let lab = try await Self.promoted()
+        try lab.shop.drill()
+        try await Self.push(lab)
+        try await Self.tamper(lab, script)
+        try await lab.expectCI(passes: false, saying: "no trusted key has signed commit")
+        try await lab.sh("git fetch --quiet")
+        try await Self.push(lab)
+        try await lab.expectCI(passes: true)
+    }
+
+    @Test func `the branch is the head that is kept elsewhere`() async throws {
+        let lab = try await Self.promoted()
+        try await lab.sh("cp -a ../evidence ../earlier")
+        try lab.shop.drill()
+        try await Self.push(lab)
+        try await lab.sh("rm -r ../evidence; mv ../earlier ../evidence")
+        // As long as before, and signed.
+        try lab.shop.drill()
+        let lost = "branch drill-evidence has had 4 entries of trail"
+        try await lab.expectGate("--run", exits: 1, saying: lost)
+
+        // The key's holder signs that chain himself.
+        let tip = String(try await lab.sh("git rev-parse drill-evidence").dropLast())
+        let tree = String(
+            try await lab.sh(
+                "export GIT_INDEX_FILE=$PWD/../index; git --work-tree=../evidence add --all; git write-tree"
+            )
+            .dropLast())
+        let seal = try EvidenceSeal(
+            tree: tree, parents: [tip], heads: [ChainHead(of: lab.shop.store.root)], approval: nil
+        )
+        .line(signedBy: SigningKey(contentsOf: "\(lab.scratch)/key"))
+        try await lab.sh(
+            "git push --quiet origin $(git commit-tree \(tree) -p \(tip) -m m -m '\(seal)'):drill-evidence")
+        try await lab.expectCI(passes: false, saying: lost)
+    }
+
+    @Test func `a new trail may follow`() async throws {
+        let lab = try await Self.promoted()
+        try await lab.sh("mv ../evidence ../archived")
+        try lab.shop.drill()
+        try await Self.push(lab)
+        try await lab.expectCI(passes: true)
+    }
+
+    @Test func `evidence that holds a secret is not committed`() async throws {
+        let lab = try await SplitShop()
+        try await lab.edit()
+        var record = RunRecord()
+        record.providerLimits = ["https://deploy:not-for-the-server@example.org/"]
+        _ = try lab.shop.store.openRun(record, signedBy: nil).beginCase(
+            Verdict(drill: "D", case: "c"), redactor: .none)
+        try lab.shop.drill()
+        try await lab.expectGate("--run", exits: 2, saying: "not committed, since it holds a secret")
+        try await lab.sh("! git rev-parse --quiet --verify drill-evidence")
+    }
+
+    @Test func `an approval is for these contents, by a key of the base, and once`() async throws {
+        let (lab, path) = (try await SplitShop(), ".gitea/workflows/gate.yml")
+        func digest() async throws -> String {
+            let said = try await lab.expectGate("--run", exits: 1, saying: "a person has to decide")
+            return String(try #require(said.firstMatch(of: /--approve (\w{64})/)).1)
+        }
+        try await lab.edit(path)
+        try lab.shop.drill()
+        let first = try await digest()
+        try await lab.expectGate(
+            "--approve", String(first.reversed()), exits: 2, saying: "is not the digest of")
+        var stranger = lab
+        stranger.program.environment["DRILL_KEY"] = "\(lab.scratch)/stranger"
+        try await stranger.sh("\(lab.program.path) key new")
+        try await stranger.expectGate("--approve", first, exits: 2, saying: "only such a key can approve")
+
+        try await lab.expectGate(
+            "--approve", first, "--run", exits: 0, saying: "approved: clones/pages/\(path)")
+        try await lab.sh("git push --quiet")
+        try await lab.expectCI(passes: true)
+
+        try await lab.sh("chmod +x \(path) && git commit --quiet --all --message m")
+        #expect(try await digest() == first)
+        // It is merged and taken back. The same edit then needs a person again.
+        try await lab.sh(
+            """
+            git reset --quiet --hard HEAD~ && git revert --no-edit HEAD && git push --quiet origin HEAD:main
+            git revert --no-edit HEAD
+            """)
+        #expect(try await digest() == first)
+    }
+
+    @Test func `init makes the key that signs without a variable, and offers the forge's workflow`()
+        async throws
+    {
+        var lab = try await SplitShop()
+        lab.program.environment["DRILL_KEY"] = nil
+        let said = try await lab.sh(
+            """
+            git init --quiet --initial-branch=trunk new && cd new && git remote add origin git@github.com:acme/lab.git
+            drillctl=\(lab.program.path)
+            $drillctl init --from cluster 2>&1
+            cmp .gate/keys/operator.pub ~/.config/recovery-drills/key.pub
+            $drillctl init --package https://example.org/a.deb --sha256 \(String(repeating: "1", count: 64)) 2>&1
+            cat .github/workflows/gate.yml
+            """, in: lab.scratch)
+        for words in [
+            "for the gate in GitHub Actions", "branches: ['trunk']", "REPOSITORIES: new=acme/lab\n",
+            "PACKAGE: 'https://example.org/a.deb'",
+        ] {
+            #expect(said.contains(words), "\(said)")
+        }
+        try lab.shop.drill()
+        #expect(try await lab.program.run(["head"]).out.contains("keyid"))
+    }
+}

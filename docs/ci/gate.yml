@@ -1,0 +1,62 @@
+# Whether a pull request is covered by evidence. `drillctl init --package URL --sha256 DIGEST` fills in this file.
+# `pull_request_target` takes it from the base. The change is only read with git: do not add a step that runs any of it.
+name: gate
+on:
+  pull_request_target:
+    # A pull request into another branch would be judged by that branch's rules, and its commit would keep the result.
+    branches: [main]
+permissions:
+  contents: read
+env:
+  # The Debian package of `make dist`. It must be the version that drills.
+  PACKAGE: https://example.org/recovery-drills.deb
+  SHA256: "0000000000000000000000000000000000000000000000000000000000000000"
+  # All repositories of the lab, this one first: the name of its folder, and its path on this server.
+  REPOSITORIES: shop=acme/shop pages=acme/pages
+defaults:
+  run:
+    # Named, so that a failure on the left of a pipe fails the step.
+    shell: bash
+jobs:
+  gate:
+    runs-on: ubuntu-latest
+    container: debian:12
+    steps:
+      - name: Install the gate
+        run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends ca-certificates curl
+          curl --fail --silent --show-error --location --output gate.deb "$PACKAGE"
+          echo "$SHA256  gate.deb" | sha256sum --check
+          apt-get install --yes --no-install-recommends ./gate.deb
+      - name: Clone the lab's repositories, and merge the base into the change
+        run: |
+          export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0="http.$SERVER/.extraHeader"
+          GIT_CONFIG_VALUE_0="Authorization: Basic $(printf 'x-access-token:%s' "$TOKEN" | base64 --wrap=0)"
+          export GIT_CONFIG_VALUE_0
+          for one in $REPOSITORIES; do git clone --quiet "$SERVER/${one#*=}.git" "lab/${one%%=*}"; done
+          cd "lab/${REPOSITORIES%%=*}"
+          git fetch --quiet origin "refs/pull/$NUMBER/head"
+          git checkout --quiet --detach "$COMMIT"
+          git -c user.name=gate -c user.email=gate@localhost merge --no-edit "refs/remotes/origin/$BASE" 2>&1 |
+            tee ../../merge.txt || { cp ../../merge.txt ../../gate.txt; exit 1; }
+        env:
+          SERVER: ${{ github.server_url }}
+          # The job's own token reads no other private repository. For those, add a secret that may read them all.
+          TOKEN: ${{ secrets.GATE_TOKEN || github.token }}
+          NUMBER: ${{ github.event.pull_request.number }}
+          COMMIT: ${{ github.event.pull_request.head.sha }}
+          BASE: ${{ github.event.pull_request.base.ref }}
+      - name: Decide
+        run: |
+          drill-gate --repository "lab/${REPOSITORIES%%=*}" --base "refs/remotes/origin/$BASE" \
+            --require-signature 2>&1 | tee gate.txt
+        env:
+          BASE: ${{ github.event.pull_request.base.ref }}
+      # Gitea shows summaries since 1.27; before that, read the log of the step above.
+      - name: Put the decision into the summary
+        if: always()
+        run: |
+          [ -s gate.txt ] || echo "no decision: an earlier step failed, see the log" >gate.txt
+          # Indented as code, so that no file name of the change becomes Markdown.
+          { printf '## Promotion gate\n\n'; sed 's/^/    /' gate.txt; } >>"$GITHUB_STEP_SUMMARY"
