@@ -49,7 +49,7 @@ struct ChecksTests {
             Supply.lines(for: refused, under: law, digest: nil, base: "c0ffee") == [
                 "commit everything, then: drillctl apply --base c0ffee --profile lab",
                 "commit everything, then: make drill FILTER='Canary'",
-                "or all of that in one command: drillctl gate --base c0ffee --run",
+                "or add --run to `drillctl gate`, which does all of that",
             ])
         let accepted = try decide(Self.play, by: law, checks: [Self.passed("Apply"), Self.passed("Canary")])
         #expect(accepted.isAccepted, "\(accepted.allReasons)")

@@ -34,9 +34,7 @@ enum Supply {
                     "if that lists a case as not run, also run the command that it names for the case")
             }
         }
-        if !lines.isEmpty {
-            lines.append("or all of that in one command: drillctl gate --base \(base) --run")
-        }
+        if !lines.isEmpty { lines.append("or add --run to `drillctl gate`, which does all of that") }
         if !drills([.restoreControls]).isEmpty {
             lines.append(
                 "put evidence/mutations back as it was; or move it away, and run the controls and the drills again"
