@@ -29,20 +29,8 @@ tools:
   - {conda: vault=1.21.4, for: [operator]}
 
 downloads:
-  hosts:
-    # k3s's installer and program, and Longhorn's chart
-    - github.com
-    - "*.githubusercontent.com"
-    # The charts
-    - charts.longhorn.io
-    - helm.releases.hashicorp.com
-    # The images of k3s, Longhorn, Vault and the operator
-    - "*.docker.io"
-    - production.cloudflare.docker.com
-    - production.cloudfront.docker.com
-    # The image of the operator's sidecar
-    - quay.io
-    - "*.quay.io"
+  # The set k3s has GitHub and Docker Hub, with Longhorn's chart and most images. Quay has the operator's sidecar.
+  hosts: [k3s, quay, charts.longhorn.io, helm.releases.hashicorp.com]
 
 provision:
   - ansible: {playbook: plays/site.yml, inventory: inventory/hosts.yml}
