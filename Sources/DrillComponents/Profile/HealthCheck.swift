@@ -73,9 +73,12 @@ struct HealthCheck: Sendable {
         await withTaskGroup(of: (String, Result<String, any Error>).self) { group in
             for (name, probe) in probes {
                 group.addTask {
-                    do { return (name, .success(try await probe.check(in: testbed))) } catch {
-                        return (name, .failure(error))
+                    // With the call inside the tuple, a release build of Swift 6.3 leaves the name unwritten.
+                    let result: Result<String, any Error>
+                    do { result = .success(try await probe.check(in: testbed)) } catch {
+                        result = .failure(error)
                     }
+                    return (name, result)
                 }
             }
             return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
