@@ -28,7 +28,10 @@ struct Wholeness: Sendable {
         await withTaskGroup(of: (String, Result<String, any Error>).self) { group in
             for (name, look) in parts where names?.contains(name) ?? true {
                 group.addTask {
-                    do { return (name, .success(try await look())) } catch { return (name, .failure(error)) }
+                    // With the call inside the tuple, a release build of Swift 6.3 leaves the name unwritten.
+                    let outcome: Result<String, any Error>
+                    do { outcome = .success(try await look()) } catch { outcome = .failure(error) }
+                    return (name, outcome)
                 }
             }
             for await (name, outcome) in group {
