@@ -2,7 +2,7 @@ import Foundation
 
 /// The branches of a repository, and those of its remote as they were last fetched.
 package struct Branches: Sendable {
-    /// The commits, by the whole names of their references. A tag cannot pass for one of these.
+    /// The commits, by the whole names of their references, so that no tag can pass for one.
     package let commits: [String: String]
     /// `origin`, or else the only remote; nil if there is neither.
     package let remote: String?

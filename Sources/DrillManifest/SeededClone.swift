@@ -53,6 +53,7 @@ package struct SeededClone: Sendable {
     /// The host's folder that a written path means; it may begin with `~`, or be relative to another folder.
     package static func folder(_ written: String, from other: String) -> String {
         let path = NSString(string: written).expandingTildeInPath
-        return (path.hasPrefix("/") ? URL(filePath: path) : URL(filePath: other).appending(path: path)).standardized.path
+        return (path.hasPrefix("/") ? URL(filePath: path) : URL(filePath: other).appending(path: path))
+            .standardized.path
     }
 }

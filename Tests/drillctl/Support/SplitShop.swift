@@ -106,8 +106,8 @@ struct SplitShop {
         for step in try steps.dropFirst().map({ try $0.anyMapping() }) where passed || step["if"] != nil {
             var own = shell
             for (name, value) in try step["env"]?.stringsByKey() ?? [:] {
-                own.environment[name] = try #require(
-                    context[String(value.dropFirst(4).dropLast(3))], "\(value)")
+                let filled = try #require(context[String(value.dropFirst(4).dropLast(3))], "\(value)")
+                own.environment[name] = filled
             }
             if try await own.run(["-eo", "pipefail", "-c", step.require("run").string()]).exit != 0 {
                 passed = false
