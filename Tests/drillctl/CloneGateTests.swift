@@ -80,6 +80,7 @@ import Testing
             let commit = String(try await lab.sh("git rev-parse \(base)").dropLast())
             try lab.shop.drill {
                 ($0.kind, $0.drill, $0.base) = (.apply, Verdict.applySuite, commit)
+                ($0.section, $0.mapRowSHA256, $0.drillSHA256) = (nil, nil, nil)
                 $0.checks = [.init(name: "applied", holds: true, seen: "")]
             }
             try await lab.expectGate(exits: status, saying: words)
