@@ -106,7 +106,7 @@ let package = Package(
         module("DrillEngine", engineParts + [subprocess]),
         .target(
             name: "DrillComponents", dependencies: engineParts + ["DrillEngine", subprocess],
-            resources: [.embedInCode("Tools/install.py"), .embedInCode("Services/services.py")],
+            resources: ["Tools/install.py", "Services/services.py", "Disk/disk.py"].map { .embedInCode($0) },
             swiftSettings: strict),
         .target(
             name: "ProjectSetup", dependencies: engineParts + ["DrillEngine", "DrillComponents", yams],

@@ -3,7 +3,7 @@ import Foundation
 import Machines
 
 /// A machine that is a systemd in namespaces of its own; each boot is one run of `machine.py`.
-actor ContainerMachine: Machine {
+actor ContainerMachine: DisklessMachine {
     nonisolated let spec: MachineSpec
     let site: Site
     let files: MachineFiles
@@ -14,6 +14,7 @@ actor ContainerMachine: Machine {
     private var process: NamespaceProcess?
     /// Boots the machine again when it asks for that.
     private var rebooter: Task<Void, Never>?
+    private var smallDisks = SmallDisks()
     private var isFrozen = false
     private(set) var isPluggedIn = true
 
@@ -79,6 +80,8 @@ actor ContainerMachine: Machine {
 
     func wreck() async throws {
         try await cutPower()
+        await smallDisks.remove()
+        smallDisks = SmallDisks()
         if exists(files.disk) { try await Disk.remove(files.disk) }
     }
 
@@ -114,7 +117,7 @@ actor ContainerMachine: Machine {
     private struct Boot: Encodable {
         let layers: [String], disk: String, plain: [String]
         let name: String, address: String, hardwareAddress: String, isPluggedIn: Bool
-        let hosts: String, cgroup: String
+        let hosts: String, cgroup: String, smallDisks: [String]
         let hardware: Hardware?
 
         struct Hardware: Encodable { let memoryMB: Int, cpus: Int }
@@ -130,10 +133,12 @@ actor ContainerMachine: Machine {
         let boot = Boot(
             layers: files.layers, disk: files.disk, plain: files.plain, name: name, address: spec.address,
             hardwareAddress: spec.hardwareAddress, isPluggedIn: isPluggedIn, hosts: site.plan.hostsFile,
-            cgroup: cgroup["system"].path,
+            cgroup: cgroup["system"].path, smallDisks: smallDisks.folders,
             hardware: site.plan.hasStockServers ? .init(memoryMB: spec.memoryMB, cpus: spec.cpus) : nil)
         process = try await site.namespace.startSupervisor(
-            scripts.machine("boot", String(decoding: JSONEncoder().encode(boot), as: UTF8.self)), name: name,
+            smallDisks.entering
+                + scripts.machine("boot", String(decoding: JSONEncoder().encode(boot), as: UTF8.self)),
+            name: name,
             log: site.log("\(name)-boot"))
     }
 
@@ -219,6 +224,24 @@ actor ContainerMachine: Machine {
             throw failure(.malformed, "it wrote more than the 16 MiB that are kept")
         }
         return GuestCommandResult(exit: Int(said.exit), stdout: said.text, stderr: said.errorText)
+    }
+
+    // MARK: Disks
+
+    func writtenMB() async throws -> Int {
+        // du fails if a file is deleted while it counts, and prints its sum all the same.
+        let said = try await site.namespace.runSupervisor(
+            ["/usr/bin/du", "--summarize", "--block-size=1M", files.disk], title: ["du", name],
+            deadline: .seconds(120))
+        guard let sum = Int(said.text.prefix(while: \.isNumber)) else {
+            throw MachineError("\(name): its files cannot be measured", lastSeen: said.lastWords)
+        }
+        return sum
+    }
+
+    func addSmallDisk(sizeMB: Int) async throws -> String {
+        smallDisks = try await smallDisks.adding(sizeMB: sizeMB, for: name, at: site)
+        return smallDisks.newest
     }
 
     // MARK: Checkpoints

@@ -41,7 +41,7 @@ extension ProfileManifest {
         public let prepare: [YAMLNode]
         /// The actions that are the fault.
         public let inject: [YAMLNode]
-        /// The probes that see it.
+        /// The probes that see it, besides those of its components.
         public let confirm: [YAMLNode]
         /// The probes that must hold after the recovery, besides the profile's.
         public let expect: [YAMLNode]
@@ -55,11 +55,13 @@ extension ProfileManifest {
         public let mustReport: String?
         /// How the lab recovers without the section.
         public let healsItself: String?
+        /// The files of production that its section restores, by their names in the sandbox.
+        package let realBackups: [YAMLMapping.Entry]
 
         init(_ node: YAMLNode, stores: [String]) throws {
             let keys = try node.mapping(keys: [
                 "name", "backup", "prepare", "inject", "confirm", "keepsWorking", "allowedLoss", "mustReport",
-                "expect", "needs", "healsItself",
+                "expect", "needs", "healsItself", "realBackups",
             ])
             func nodes(_ key: String) -> [YAMLNode] { keys[key]?.oneOrMany() ?? [] }
             func someNodes(_ key: String) throws -> [YAMLNode] {
@@ -75,7 +77,9 @@ extension ProfileManifest {
             (backup, prepare, expect, needs) = (
                 nodes("backup"), nodes("prepare"), nodes("expect"), nodes("needs")
             )
-            (inject, confirm) = try (someNodes("inject"), someNodes("confirm"))
+            inject = try someNodes("inject")
+            confirm = try keys["confirm"] == nil ? [] : someNodes("confirm")
+            realBackups = try keys["realBackups"]?.entries() ?? []
             (keepsWorking, allowedLoss) = try (storeNames("keepsWorking"), storeNames("allowedLoss"))
             mustReport = try keys["mustReport"]?.string()
             healsItself = try keys["healsItself"]?.string()

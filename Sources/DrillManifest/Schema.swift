@@ -16,6 +16,9 @@ extension ProfileManifest {
         /// manifest's memory and processors among its facts.
         package var hasStockServers: Bool { self != .one }
 
+        /// Whether a container machine is held to `image.disk`.
+        package var boundsMachines: Bool { self != .one }
+
         /// Whether a folder with a `galaxy.yml` is that collection to the plays, in place of a release of it.
         package var findsOwnCollections: Bool { self != .one }
 

@@ -50,7 +50,7 @@ class Files(TypedDict):
 
 
 class Hardware(TypedDict):
-    """What a machine is said to have; nothing limits it to that."""
+    """What a machine is said to have; nothing here limits it to that."""
 
     memoryMB: int
     cpus: int
@@ -65,6 +65,7 @@ class Boot(Files):
     isPluggedIn: bool
     hosts: str
     cgroup: str
+    smallDisks: list[str]  # file systems of a fixed size
     hardware: NotRequired[Hardware]  # without it, the host's is shown
 
 
@@ -256,6 +257,8 @@ def boot(spec: Boot) -> NoReturn:
             write("/etc/hostname", name + "\n")
         # A kubelet does not start without the kernel's log, which is the host's.
         bind("null", "/dev/kmsg")
+        for number in range(len(spec["smallDisks"])):
+            bind(f"small{number}", f"/dev/small-disk-{number}")
         mount_new("sysfs", "/sys", INERT)
         mount_new("cgroup2", "/sys/fs/cgroup", INERT)
 
@@ -278,6 +281,8 @@ def boot(spec: Boot) -> NoReturn:
         execute(["/lib/systemd/systemd"], {"container": "recovery-drills"})
 
     stage(spec)
+    for number, folder in enumerate(spec["smallDisks"]):
+        bind(folder, f"small{number}")
     processes = delegate(spec["cgroup"])
     become_machine_root(NEW_NET, lay_cable)
     unshare(NEW_MOUNT | NEW_PID | NEW_UTS | NEW_IPC)

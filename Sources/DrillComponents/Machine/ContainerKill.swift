@@ -16,7 +16,7 @@ struct ContainerKill: Action, Component {
     init(_ keys: YAMLMapping, _ components: Components) throws {
         machines = try components.targets(keys)
         name = try keys.require("container").string()
-        pod = try keys["pod"]?.string(matching: /[^\/\s]+\/[^\/\s]+/, "NAMESPACE/POD, such as shop/web-*")
+        pod = try keys["pod"]?.podPattern()
     }
 
     private var subject: String { "container \(name)\(pod.map { " of \($0)" } ?? "")" }
@@ -43,5 +43,12 @@ struct ContainerKill: Action, Component {
             try await testbed.output(of: ["kill", "-KILL"] + own.map(String.init), on: machine.name)
             try await testbed.awaitEnd(of: own, on: machine.name)
         }
+    }
+}
+
+extension YAMLNode {
+    /// A pattern for pods, with their namespace.
+    func podPattern() throws -> String {
+        try string(matching: /[^\/\s]+\/[^\/\s]+/, "NAMESPACE/POD, such as shop/web-*")
     }
 }

@@ -12,8 +12,7 @@ struct UnitKill: Action, Component {
 
     init(_ keys: YAMLMapping, _ components: Components) throws {
         machines = try components.targets(keys)
-        unit = try keys.require("unit").string(
-            matching: /[A-Za-z0-9][A-Za-z0-9:_.@\\-]*/, "the name of one unit, such as nginx.service")
+        unit = try keys.require("unit").unitName()
     }
 
     var summary: String { "\(unit) killed" }
@@ -47,5 +46,12 @@ struct UnitKill: Action, Component {
             try await testbed.output(of: ["systemctl", "kill", "--signal=KILL", unit], on: machine.name)
             try await testbed.awaitEnd(of: processes[machine.name] ?? [], on: machine.name)
         }
+    }
+}
+
+extension YAMLNode {
+    /// The name of one systemd unit; a pattern is refused.
+    func unitName() throws -> String {
+        try string(matching: /[A-Za-z0-9][A-Za-z0-9:_.@\\-]*/, "the name of one unit, such as nginx.service")
     }
 }

@@ -9,7 +9,13 @@ protocol Action: Sendable {
     var target: String { get }
     /// What a provider must be able to represent for it.
     var needs: Set<Capability> { get }
+    /// Whether the machines must enforce limits for it.
+    var needsLimits: Bool { get }
+    /// The probes that see it as a fault, so that a case needs none of its own.
+    var confirmations: [ConfirmProbe] { get }
 
+    /// Changes the lab before the clients of a case start; returns whether a machine has booted for that.
+    func arrange(in testbed: Testbed) async throws -> Bool
     /// Does what is slow and harms nothing, ahead of ``perform(in:)``.
     func prepare(in testbed: Testbed) async throws
     /// Does it.
@@ -20,6 +26,9 @@ protocol Action: Sendable {
 
 extension Action {
     var needs: Set<Capability> { [] }
+    var needsLimits: Bool { false }
+    var confirmations: [ConfirmProbe] { [] }
+    func arrange(in testbed: Testbed) async throws -> Bool { false }
     func prepare(in testbed: Testbed) async throws {}
     func traces(in testbed: Testbed) async throws -> String? { nil }
 }

@@ -30,6 +30,13 @@ struct Components {
             "machine.hang": HangAction.self,
             "machine.destroy": DestroyAction.self,
             "file.damage": FileDamage.self,
+            "disk.fill": DiskFill.self,
+            "disk.read-only": DiskReadOnly.self,
+            "network.partition": NetworkPartition.self,
+            "network.loss": NetworkLoss.self,
+            "network.mtu": NetworkMTU.self,
+            "dns.down": DNSDown.self,
+            "memory.limit": MemoryLimit.self,
             "unit.kill": UnitKill.self,
             "container.kill": ContainerKill.self,
             "longhorn.corrupt-replica": ReplicaCorruption.self,
@@ -100,9 +107,9 @@ struct Components {
 
     func machine(_ node: YAMLNode) throws -> String { try node.choice("machine", among: machines) }
 
-    /// The machines of a `target` key: one, a list, or `all`.
-    func targets(_ keys: YAMLMapping) throws -> [String] {
-        let node = try keys.require("target")
+    /// The machines of a key: one, a list, or `all`.
+    func targets(_ keys: YAMLMapping, key: String = "target") throws -> [String] {
+        let node = try keys.require(key)
         if (try? node.string()) == "all" { return machines }
         let names = try node.oneOrMany().map(machine)
         guard !names.isEmpty else { throw node.error("name at least one machine") }

@@ -11,6 +11,7 @@ struct ManifestCase: Sendable {
     let inject: [any Action]
     let confirm: [ConfirmProbe]
     let expect: HealthCheck
+    let realBackups: [RealBackupEntry]
     /// The case as the engine lists it.
     let declared: DrillCase
 
@@ -23,22 +24,33 @@ struct ManifestCase: Sendable {
         backup = try entry.backup.map(components.action)
         prepare = try entry.prepare.map(components.action)
         inject = try entry.inject.map(components.action)
-        confirm = try entry.confirm.map { try ConfirmProbe($0, components) }
+        confirm = try inject.flatMap(\.confirmations) + entry.confirm.map { try ConfirmProbe($0, components) }
+        guard !confirm.isEmpty else {
+            throw entry.inject[0].error("nothing would see this fault; give the case a `confirm`")
+        }
+        realBackups = try entry.realBackups.map(RealBackupEntry.init)
         expect = HealthCheck(
             probes: try entry.expect.enumerated().map { ("expectation \($0 + 1)", try components.probe($1)) })
-        let named = try entry.needs.map { try $0.choice("capability", of: Capability.self) }
-        let needs = (backup + prepare + inject).reduce(shared.union(named)) { $0.union($1.needs) }
+        let named = try entry.needs.map {
+            try $0.choice("capability", among: Capability.allCases.map(\.rawValue) + [ResourceLimits.name])
+        }
+        let actions = backup + prepare + inject
+        let needs = actions.reduce(shared.union(named.compactMap(Capability.init))) { $0.union($1.needs) }
+        let needsLimits = named.contains(ResourceLimits.name) || actions.contains(where: \.needsLimits)
         let details: [(String, [String])] = [
+            ("restores the newest real ", realBackups.map(\.pattern)),
             ("backup: ", backup.map(\.summary)), ("before: ", prepare.map(\.summary)),
             ("", inject.map { "\($0.summary) on \($0.target)" }), ("seen by ", confirm.map(\.probe.summary)),
             ("keeps working: ", entry.keepsWorking.sorted()),
             ("may lose writes since the backup: ", entry.allowedLoss.sorted()),
-            ("needs ", needs.map(\.rawValue).sorted()),
+            ("needs ", needs.map(\.rawValue).sorted() + (needsLimits ? [ResourceLimits.name] : [])),
             ("heals by itself: ", entry.healsItself.map { [$0] } ?? []),
         ]
-        declared = DrillCase(
+        var declared = DrillCase(
             drill: drill, name: entry.name, needs: needs,
             details: details.filter { !$1.isEmpty }.map { $0 + $1.joined(separator: ", ") },
             healsItself: entry.healsItself != nil)
+        (declared.needsLimits, declared.readsRealBackups) = (needsLimits, !realBackups.isEmpty)
+        self.declared = declared
     }
 }

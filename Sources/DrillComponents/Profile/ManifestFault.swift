@@ -9,13 +9,15 @@ final class ManifestFault: RecheckedFault {
     private let health: HealthCheck
     private let schema: ProfileManifest.Schema
     private let testbed: Testbed
+    private let lasting: LastingFaults
     /// Why a `confirm` might have held before the fault too; only `schema: 1` goes on then.
     private let earlyDoubt = Mutex<String?>(nil)
     /// Whether a probe or an expectation failed while the fault was there; only `schema: 1` asks.
     private let isSeenOtherwise = Atomic(false)
 
-    init(of one: ManifestCase, in profile: ManifestProfile, testbed: Testbed) {
-        (of, health, schema, self.testbed) = (one, profile.health, profile.manifest.schema, testbed)
+    init(of one: ManifestCase, in system: ManifestSystem) {
+        (of, health, schema) = (one, system.profile.health, system.profile.manifest.schema)
+        (testbed, lasting) = (system.testbed, system.lasting)
     }
 
     var kind: String { of.inject.map(\.summary).joined(separator: ", ") }
@@ -27,7 +29,10 @@ final class ManifestFault: RecheckedFault {
 
     /// Runs the case's preparations, and checks that nothing which is to confirm the fault holds without it.
     func prepare() async throws {
-        try await of.prepare.run(in: testbed)
+        for action in of.prepare {
+            try await action.prepare(in: testbed)
+            try await perform(action)
+        }
         for one in of.confirm {
             switch try await one.ask(in: testbed) {
             case .doesNotHold: break
@@ -45,7 +50,12 @@ final class ManifestFault: RecheckedFault {
     }
 
     func inject() async throws {
-        for action in of.inject { try await action.perform(in: testbed) }
+        for action in of.inject { try await perform(action) }
+    }
+
+    private func perform(_ action: any Action) async throws {
+        try await action.perform(in: testbed)
+        await lasting.keep(action, in: testbed)
     }
 
     func confirm() async throws -> String {
@@ -68,7 +78,7 @@ final class ManifestFault: RecheckedFault {
     }
 
     func awaitEnd(within longer: Duration?) async throws -> FaultEnd {
-        var (doubt, isLate) = (earlyDoubt.withLock(\.self), false)
+        var (doubt, isLate) = (earlyDoubt.withLock(\.self), try await lasting.awaitEnd(person: longer))
         for one in of.confirm where !one.readsHistory {
             let (answer, hasHeld) = try await ConfirmProbe.awaitEnd(
                 within: (schema.faultMustBeGone ? longer : nil) ?? one.within * testbed.slowdown,
@@ -79,6 +89,8 @@ final class ManifestFault: RecheckedFault {
             case .none(let error):
                 doubt = "\(one.probe.summary) gives no answer, so the fault may still be there (\(error))"
             case .holds(let seen):
+                // A component's probe has no history, and no manifest of the first schema could rely on it.
+                if one.probe is OwnProbe { throw DrillEnding.failed("the fault is still there: \(seen)") }
                 let words =
                     "the fault is still there: \(one.probe.summary) sees: \(seen); "
                     + "next: if this `confirm` reads a log or a counter, give it `history: true`"

@@ -28,6 +28,7 @@ struct ManifestLab: LabProfile {
             profile: profile.name, folder: snapshot.map { "\($0.path)/files" } ?? profile.folder,
             architecture: .host, machines: machines,
             diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0), forwards: [])
+        plan.isBounded = profile.manifest.schema.boundsMachines
         plan.playsNeedVMs = !profile.needs.isEmpty
         plan.hasStockServers = profile.manifest.schema.hasStockServers
         for (entry, machine) in zip(entries, machines) {

@@ -10,6 +10,8 @@ import Runbooks
 struct ManifestSystem: ProbedSystem {
     let profile: ManifestProfile
     let testbed: Testbed
+    let lasting = LastingFaults()
+    let backups = BackupMounts()
 
     var sandbox: Sandbox { testbed.sandbox }
 
@@ -23,7 +25,8 @@ struct ManifestSystem: ProbedSystem {
     }
 
     func operatorRoot(isDrilled: Bool) throws -> OperatorRoot {
-        try profile.operatorSide.testbed(in: sandbox, slowdown: testbed.slowdown, isDrilled: isDrilled).root
+        try profile.operatorSide.testbed(in: sandbox, slowdown: testbed.slowdown, isDrilled: isDrilled)
+            .with { $0.mounts += backups.mounts }.root
     }
 
     func scenario(of one: DrillCase) throws -> Scenario {
@@ -31,7 +34,7 @@ struct ManifestSystem: ProbedSystem {
             throw DrillError("profile \(profile.name) has no case \"\(one.name)\" of \(one.drill)")
         }
         let (entry, settle) = (found.entry, profile.manifest.settle * testbed.slowdown)
-        var scenario = Scenario(fault: ManifestFault(of: found, in: profile, testbed: testbed)) {
+        var scenario = Scenario(fault: ManifestFault(of: found, in: self)) {
             if let seen = try? await profile.health.check(in: testbed) { return seen }
             return try await becomesHealthy(within: settle)
         }
@@ -45,6 +48,7 @@ struct ManifestSystem: ProbedSystem {
         }
         scenario.expect = { try await found.expect.wait(in: testbed, within: settle) }
         scenario.healsItself = one.healsItself
+        found.complete(&scenario, in: self)
         return scenario
     }
 
@@ -69,7 +73,9 @@ struct ManifestSystem: ProbedSystem {
     }
 
     var manualSteps: ManualSteps {
-        ManualSteps(in: sandbox) { try await profile.operatorSide.introduce($0, in: testbed) }
+        var steps = ManualSteps(in: sandbox) { try await profile.operatorSide.introduce($0, in: testbed) }
+        steps.repair = lasting.repair
+        return steps
     }
 
     func status() async -> String {

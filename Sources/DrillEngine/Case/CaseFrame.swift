@@ -41,7 +41,7 @@ struct CaseFrame: Sendable {
 
     /// Writes the verdict that `judge` gives for the ending, and the logs that may explain it if it is no pass.
     func finish(
-        after ending: (any Error)?, judge: ((any Error)?) async -> Verdict
+        after ending: (any Error)?, keepingLogs: Bool = true, judge: ((any Error)?) async -> Verdict
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         // While the sandboxes are being closed, an error says nothing about the runbook.
         let isCutOff = ending != nil && OpenSandboxes.areClosing
@@ -51,7 +51,7 @@ struct CaseFrame: Sendable {
             : await Self.blamingHost(of: system.sandbox, asleep: sleep.duration, for: ending)
         var verdict = await judge(explained)
         learnSecrets()
-        if verdict.result != .passed, !isCutOff, draft.refusal == nil { await explain(&verdict) }
+        if verdict.result != .passed, !isCutOff, draft.refusal == nil, keepingLogs { await explain(&verdict) }
         // Plays and scripts are read from the checkout while the drill runs, so an edit since the run began may have
         // been part of what was tested.
         let commit = await Commit(of: draft.checkout)
@@ -80,8 +80,8 @@ struct CaseFrame: Sendable {
 
     /// What ended a drill, or an unproven ending if the host was to blame.
     ///
-    /// The host is to blame if it slept, if something on it killed a machine, or if its disk is full: a machine then
-    /// halts or fails when a write does not fit.
+    /// The host is to blame if it slept, if a machine was stopped for its sake, if something on it killed a machine, or if
+    /// its disk is full: a machine then halts or fails when a write does not fit.
     private static func blamingHost(
         of sandbox: Sandbox, asleep: Duration?, for ending: (any Error)?
     ) async -> (any Error)? {
@@ -90,6 +90,7 @@ struct CaseFrame: Sendable {
                 "this host slept for \(asleep.asTime) in the middle of the drill, which proves nothing: keep it awake "
                     + "and drill again" + (ending.map { "; last seen: \($0)" } ?? ""))
         }
+        if let reason = sandbox.diskWatch.reason { return DrillEnding.unproven(reason) }
         guard let ending else { return nil }
         for machine in sandbox.machines.values where await machine.wasKilled {
             return DrillEnding.unproven(

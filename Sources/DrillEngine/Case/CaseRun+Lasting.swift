@@ -6,11 +6,12 @@ extension CaseRun {
     /// Checks that the lab's health lasts: nothing keeps dying, and the probes hold again.
     func staysHealthy() async throws {
         guard let system = system as? any ProbedSystem, let injected else { return }
+        stage = "the lab did not stay healthy"
         let watch = CrashWatch(
             services: { [journal = evidence.journal] in
                 try await system.services(since: injected, in: journal)
             },
-            say: { self.say($0) })
+            say: { [withholdsOutput] in self.say(withholdsOutput ? "watching what was restarted" : $0) })
         // Side by side, so that a calm lab pays for only one of the two.
         async let holds = (try? await system.becomesHealthy(within: .zero)) != nil
         let finding = try await watch.run()
@@ -58,7 +59,9 @@ extension CaseRun {
     func stopProbing() async {
         guard let task = probing.take() else { return }
         task.cancel()
-        let failures = await task.value
+        let failures = await task.value.map {
+            ProbeFailure(probe: $0.probe, from: $0.from, to: $0.to, seen: shown($0.seen))
+        }
         for failure in failures { _ = try? evidence.journal.record(failure.entry) }
         guard !failures.isEmpty else { return }
         verdict.probeFailedSeconds = Dictionary(failures.map { ($0.probe, $0.seconds) }, uniquingKeysWith: +)

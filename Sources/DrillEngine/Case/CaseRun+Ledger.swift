@@ -8,6 +8,7 @@ extension CaseRun {
     /// No acknowledged write may be missing, changed or there twice, and nothing may be there that was refused or never
     /// sent. If the fault destroyed the only copy of a store, the last seconds that its backups concede may be gone.
     public func checkLedger() async throws {
+        stage = "the ledger is not in order"
         try await clients.end()
         let accounts = try await clients.settleAccounts(since: injected ?? 0, conceding: allowedLoss)
         try verdict.take(accounts, recordingIn: evidence.journal)

@@ -16,6 +16,8 @@ extension CaseRun {
         await drill.stopProbing()
         if ending != nil { await drill.readBackWhatAnswers() }
         await drill.clients.abandon()
-        return try await frame.finish(after: ending) { await drill.course.verdict(drill.verdict, after: $0) }
+        return try await frame.finish(
+            after: drill.withholdOutput(after: ending), keepingLogs: !drill.withholdsOutput
+        ) { await drill.course.verdict(drill.verdict, after: $0) }
     }
 }

@@ -45,7 +45,8 @@ extension CaseRun {
     private func check(_ notice: Scenario.LossNotice, in said: [String]) throws {
         guard said.contains(where: { $0.contains(notice.words) }) else {
             throw DrillEnding.failed(
-                "writes are lost, but no step of the section printed \"\(notice.words)\"")
+                (backup == nil && system is any ProbedSystem ? "" : "writes are lost, but ")
+                    + "no step of the section printed \"\(notice.words)\"")
         }
         guard let lastSurvivor = notice.lastSurvivor else { return }
         guard let time = lastSurvivor(said) else {
@@ -64,9 +65,11 @@ extension CaseRun {
             system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,
             human: plan.human,
             stepDeadline: plan.stepDeadline, say: { self.say($0) }, bindings: plan.bindings,
-            slips: plan.slips,
+            slips: plan.slips, withholdsOutput: withholdsOutput,
             beforeTouchingMachines: { try await self.keepWorking(survivors) })
+        stage = "the section could not be followed"
         let (outcome, ending) = try await player.follow(section)
+        stage = outcome.failureWithoutOutput ?? stage
         verdict.take(outcome)
         if outcome.steps.contains(where: \.succeeded) { course.hasSucceededStep = true }
         humanSeconds += outcome.humanMinutes * 60

@@ -8,6 +8,7 @@ extension CaseRun {
     public func settle() async throws {
         do {
             var served = try await becomesHealthy()
+            stage = "the fault is still there"
             let end = try await (fault as? any RecheckedFault)?.awaitEnd(
                 within: plan.isByHand ? plan.settling : nil)
             switch end {
@@ -17,8 +18,12 @@ extension CaseRun {
             case .noted(let note): verdict.note(note)
             }
             // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
+            stage = "a store takes no writes after the recovery"
             try await clients.getThrough(since: served)
         } catch let error where error is WaitError || error is Unhealthy {
+            if let error = error as? Unhealthy {
+                stage = "\(complaint): \(error.names.joined(separator: ", "))"
+            }
             throw DrillEnding.failed("\(complaint): \(error)")
         }
     }
@@ -26,10 +31,15 @@ extension CaseRun {
     /// Waits until the lab is healthy, and takes that as the end of the recovery; returns when the probes held.
     private func becomesHealthy() async throws -> Double {
         let began = now
+        stage = "the lab is not as before the fault"
         var (seen, served) = try await health()
         // What was healthy before a wait may have broken meanwhile, above all while a person works on the lab.
         while try await returnsToBaseline() { (seen, served) = try await health() }
-        if let silentLoss { throw silentLoss }
+        if let silentLoss {
+            stage = "\(silentLoss)"
+            throw silentLoss
+        }
+        seen = seen.mapValues(shown)
         let healthy = try evidence.journal.record(.whole(.init(seen: seen, seconds: now - began)))
         say("healthy again: \(seen.inOneLine)")
         verdict.recoverySeconds = healthy.at - (injected ?? 0) + humanSeconds

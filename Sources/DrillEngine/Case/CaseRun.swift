@@ -43,6 +43,12 @@ public actor CaseRun {
     private(set) var restless: Set<String> = []
     /// What asks the probes now and then, from the fault until the lab is healthy.
     var probing: Task<[ProbeFailure], Never>?
+    /// Whether nothing that the lab prints may reach the evidence, because it may quote a real backup.
+    var withholdsOutput = false
+    /// The reason in that case, should it end now; nil before the section has begun.
+    var stage: String?
+    /// The verdict's notes in that case.
+    var notesWithoutOutput: [String]?
 
     init(system: any SystemUnderTest, plan: DrillPlan, in frame: CaseFrame, baseline: (any Baseline)?) throws
     {
@@ -71,6 +77,7 @@ public actor CaseRun {
     ///
     /// Damage from before the fault must not be blamed on the section, so a lab that is not healthy is unproven.
     public func steadyState(of scenario: Scenario) async throws {
+        try await openRealBackups(of: scenario)
         let began = now
         do {
             try await scenario.arrange?()

@@ -21,6 +21,8 @@ struct SectionPlayer: Sendable {
     var bindings: [String: String] = [:]
     /// What the simulated operator types instead of a secret, by its name.
     var slips: [String: String] = [:]
+    /// Whether the journal gets no word that a step prints.
+    var withholdsOutput = false
     /// What must hold before the simulated operator touches a machine.
     var beforeTouchingMachines: @Sendable () async throws -> Void = {}
 
@@ -56,7 +58,7 @@ struct SectionPlayer: Sendable {
             ) { event in
                 // A step may rotate a secret, and print it.
                 if case .stepFinished = event { learnSecrets() }
-                do { try journal.record(JournalEntry(event)) } catch {
+                do { try journal.record(entry(for: event)) } catch {
                     unwritten.withLock { $0 = $0 ?? error }
                 }
                 if case .stepStarted(let line, _, let item, _) = event {
@@ -68,6 +70,12 @@ struct SectionPlayer: Sendable {
             throw DrillEnding.unproven("a step could not be entered in the journal: \(error)")
         }
         return (outcome, ended.withLock(\.self) ?? Self.ending(of: outcome))
+    }
+
+    private func entry(for event: SectionEvent) -> JournalEntry {
+        guard withholdsOutput, case .stepFinished(var record) = event else { return JournalEntry(event) }
+        (record.stdout, record.stderr) = (RealBackups.withheld, "")
+        return JournalEntry(.stepFinished(record))
     }
 
     /// How the drill ends if a manual step failed because of the harness or the host.

@@ -5,6 +5,8 @@ public import Operator
 public struct ManualSteps: Sendable {
     private let sandbox: Sandbox
     private let introduce: @Sendable (any Machine) async throws -> Void
+    /// Ends the faults that only a person can end, such as a bad cable, and names them.
+    package var repair: @Sendable () async -> [String] = { [] }
 
     /// How long a machine may take from being switched on until it answers.
     ///
@@ -49,6 +51,7 @@ public struct ManualSteps: Sendable {
             let names = loose.joined(separator: ", ")
             report.add(saw: "\(names) without a cable", did: "plugged in \(names)")
         }
+        for fault in await repair() { report.add(saw: fault, did: "repaired that") }
         for name in hung {
             try await switchOffAndOn(name)
             report.add(saw: "\(name)'s screen stands still", did: "switched \(name) off and on")

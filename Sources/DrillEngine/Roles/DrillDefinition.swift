@@ -34,6 +34,10 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     public let healsItself: Bool
     /// Words of the step after which it strikes again; nil if it strikes once.
     public let relapse: String?
+    /// Whether it also needs machines that enforce limits of memory and processes.
+    package var needsLimits = false
+    /// Whether its section restores files of production, so that nothing may leave its sandbox.
+    package var readsRealBackups = false
 
     /// Describes a case; see the properties.
     public init(
@@ -53,6 +57,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
 
     /// The names of the capabilities that it needs and a provider lacks, sorted.
     public func missing(from provider: any Provider) -> [String] {
-        needs.subtracting(provider.capabilities).map(\.rawValue).sorted()
+        let limits = needsLimits && !provider.enforcesLimits ? [ResourceLimits.name] : []
+        return (needs.subtracting(provider.capabilities).map(\.rawValue) + limits).sorted()
     }
 }

@@ -56,6 +56,8 @@ public struct Scenario: Sendable {
     public var expect: Check?
     /// Whether the lab recovers without the section, which only finds that out.
     public var healsItself = false
+    /// Finds the files of production that the section restores, and shows them to it.
+    package var realBackups: (@Sendable () async throws -> RealBackups)?
 
     /// A scenario with nothing but its fault and the check before it.
     public init(fault: any FaultInjector, steady: @escaping Check) {

@@ -58,7 +58,12 @@ public protocol Baseline: Sendable {
 public struct Unhealthy: Error, CustomStringConvertible {
     /// All of it, in one line.
     public let description: String
+    /// What each part's line has before its first colon: of a manifest, the probes' names.
+    let names: [String]
 
     /// Makes the error from one line for each part.
-    public init(_ parts: [String]) { description = parts.joined(separator: "; ") }
+    public init(_ parts: [String]) {
+        description = parts.joined(separator: "; ")
+        names = parts.map { String($0.prefix { $0 != ":" }) }
+    }
 }

@@ -86,7 +86,8 @@ public struct DrillFixture: Sendable {
         return try await run.withLab(named: plan, of: self) { sandbox, draft in
             let ended = try await drill(sandbox, draft)
             result = ended.verdict.result
-            if run.shelf == .verdicts, result != .passed {
+            // A lab that has seen real backups is always deleted.
+            if run.shelf == .verdicts, result != .passed, ended.verdict.backups == nil {
                 await Hold.ifAsked(try environment.profile.system(in: sandbox), because: ended.verdict.reason)
             }
             return ended

@@ -84,6 +84,8 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var probeFailedSeconds: [String: Double]?
     /// The stores that could not be read back while others could; ``ledger`` counts no loss of theirs.
     public var unreadStores: [String]?
+    /// The real backups that the section was given; absent if it was given none.
+    public var backups: [Backup]?
     /// What the drill ran in.
     public var sandbox: Sandbox
     /// When the case began.

@@ -37,7 +37,7 @@ extension CheckpointBuilder {
         do {
             try await body()
         } catch {
-            let explained = Disk.explaining(error, at: sandbox.folder)
+            let explained = sandbox.explaining(error)
             if let keeper = BuildKeeper.current, !Task.isCancelled, sandbox.namespace.isOpen {
                 keeper.take(.init(sandbox: sandbox, builder: self, isProvisioned: isProvisioned))
             } else {

@@ -22,6 +22,8 @@ public struct LabPlan: Sendable {
     public var playsNeedVMs = false
     /// Whether its machines have a default route, and show their own memory and processors also as containers.
     package var hasStockServers = false
+    /// Whether containers are held to ``diskMB`` too.
+    package var isBounded = false
     /// The ports of machines that the harness reaches through a Unix socket.
     public var forwards: [Forward]
 

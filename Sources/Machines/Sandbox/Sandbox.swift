@@ -20,6 +20,9 @@ public final class Sandbox: Sendable {
     package let site: Site
     /// The host's folder with the operator's tools; inside the namespace it is `/tools`.
     public let tools: String
+    /// What keeps its machines from filling the host's disk.
+    package let diskWatch: DiskWatch
+    private let watching: Task<Void, Never>
     private let claim: Claim
     /// The cache entries below its disks, held so that they are not pruned while it exists.
     private let keeps: [CacheEntry]
@@ -37,6 +40,10 @@ public final class Sandbox: Sendable {
         self.keeps = request.runtime.image + request.source.stages
         self.machines = Dictionary(uniqueKeysWithValues: machines.map { ($0.name, $0) })
         self.claim = claim
+        let watch = DiskWatch(of: machines, boundMB: site.plan.isBounded ? site.plan.diskMB : nil) {
+            Disk.freeMB(at: site.folder)
+        }
+        (diskWatch, watching) = (watch, Task { await watch.run() })
         OpenSandboxes.noteOpen(id) { await self.close() }
     }
 
@@ -74,7 +81,7 @@ public final class Sandbox: Sendable {
             await close()
             return value
         } catch {
-            let explained = Disk.explaining(error, at: folder)
+            let explained = explaining(error)
             await close()
             throw explained
         }
@@ -84,6 +91,7 @@ public final class Sandbox: Sendable {
     ///
     /// It runs in its own task, so that it also works for a test that exceeded its time, whose task is cancelled.
     public func close() async {
+        watching.cancel()
         await Task { [namespace, claim] in await claim.end(namespace) }.value
         OpenSandboxes.remove(id)
     }

@@ -66,6 +66,7 @@ struct SwitchDesk: Sendable {
             case .plug(let name):
                 try await system.sandbox.machine(name).plugIn()
                 answer("\(name) has its network cable")
+                for fault in await system.manualSteps.repair() { answer("repaired: \(fault)") }
             case .new(let name):
                 try await system.manualSteps.replace(name)
                 answer("a blank machine is \(name) now; your safe has its host key")

@@ -1,0 +1,19 @@
+import Boundary
+import DrillEngine
+import DrillManifest
+
+extension ManifestCase {
+    /// Adds what the case's components and real backups need to a scenario.
+    func complete(_ scenario: inout Scenario, in system: ManifestSystem) {
+        let (profile, testbed) = (system.profile, system.testbed)
+        scenario.arrange = {
+            var hasBooted = false
+            for action in prepare + inject where try await action.arrange(in: testbed) { hasBooted = true }
+            guard hasBooted else { return }
+            try await profile.afterBoot.run(in: testbed)
+            _ = try await system.becomesHealthy(within: profile.manifest.settle * testbed.slowdown)
+        }
+        guard !realBackups.isEmpty else { return }
+        scenario.realBackups = { try await system.backups.open(realBackups, ofProfileIn: profile.folder) }
+    }
+}

@@ -1,0 +1,91 @@
+import Synchronization
+
+/// Stops the machines of a sandbox before they fill the host's disk.
+///
+/// An ordinary user can set no quota. So the free space is read ten times a second, which costs nothing, and the
+/// machines are measured only when some of it has gone.
+package final class DiskWatch: Sendable {
+    /// The free space that is kept for the host, in mebibytes.
+    static let reserveMB = 1024
+
+    private let machines: [any Machine]
+    private let boundMB: Int?
+    private let freeMB: @Sendable () -> Int?
+    private let firstReason = Mutex<String?>(nil)
+
+    /// Describes a watch; `boundMB` is what each machine without a disk of its own may write.
+    init(of machines: [any Machine], boundMB: Int?, freeMB: @escaping @Sendable () -> Int?) {
+        (self.machines, self.boundMB, self.freeMB) = (machines, boundMB, freeMB)
+    }
+
+    /// Why a machine was stopped, and what to do next; nil if none was.
+    package var reason: String? { firstReason.withLock(\.self) }
+
+    /// Watches until its task is cancelled.
+    func run() async {
+        guard let free = freeMB() else { return }
+        // Side by side, since a measurement may take seconds.
+        async let bound: Void = keepBound(from: free)
+        // A host that is short of room already may still run a small lab.
+        await keepReserve(of: min(Self.reserveMB, free / 2))
+        await bound
+    }
+
+    /// All machines are stopped: a file that is deleted while it is open has no owner that could be found.
+    private func keepReserve(of reserve: Int) async {
+        while let free = await nextReading() {
+            guard free < reserve else { continue }
+            var running: [any Machine] = []
+            for machine in machines where await machine.isOn { running.append(machine) }
+            guard !running.isEmpty else { continue }
+            note(
+                "the machines were stopped, because the host's disk was nearly full (\(free) MiB free); next: "
+                    + "see whether one of them writes without end, or make room (\(Disk.makeRoom))")
+            await withDiscardingTaskGroup { group in
+                for machine in running { group.addTask { try? await machine.cutPower() } }
+            }
+        }
+    }
+
+    private func keepBound(from first: Int) async {
+        let measurable = machines.compactMap { $0 as? any DisklessMachine }
+        guard let boundMB, !measurable.isEmpty else { return }
+        var (last, taken) = (first, 0)
+        while let free = await nextReading() {
+            // What others free meanwhile is not set off against it.
+            taken += max(0, last - free)
+            last = free
+            guard taken >= boundMB / 16 else { continue }
+            taken = 0
+            for machine in measurable {
+                guard let written = try? await machine.writtenMB(), written > boundMB else { continue }
+                // One that was shut down in good order is being frozen, and its files must stay.
+                guard await machine.isOn || reason != nil else { continue }
+                note(
+                    "\(machine.name) was stopped, because it wrote \(written) MiB and `image.disk` is \(boundMB) MiB; "
+                        + "next: use `disk.fill` for a full disk, or raise `image.disk`")
+                try? await machine.destroy()
+            }
+        }
+    }
+
+    /// The free space a moment from now; nil once the watch has ended.
+    private func nextReading() async -> Int? {
+        while (try? await Task.sleep(for: .milliseconds(100))) != nil {
+            if let free = freeMB() { return free }
+        }
+        return nil
+    }
+
+    private func note(_ reason: String) { firstReason.withLock { $0 = $0 ?? reason } }
+}
+
+extension Sandbox {
+    /// The error that the sandbox ends with: the given one, unless the host's disk explains it.
+    func explaining(_ error: any Error) -> any Error {
+        guard let reason = diskWatch.reason, !(error is CancellationError) else {
+            return Disk.explaining(error, at: folder)
+        }
+        return MachineError(reason, lastSeen: "\(error)")
+    }
+}
