@@ -108,7 +108,7 @@ let package = Package(
             name: "DrillComponents", dependencies: engineParts + ["DrillEngine", subprocess],
             resources: [
                 "Tools/install.py", "Services/services.py", "Downloads/resolver.sh", "Downloads/haproxy.cfg",
-                "Downloads/tunnel.lua", "Longhorn/chain.py",
+                "Downloads/tunnel.lua", "Longhorn/chain.py", "Disk/disk.py",
             ].map { .embedInCode($0) },
             swiftSettings: strict),
         .target(

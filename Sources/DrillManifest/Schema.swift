@@ -21,6 +21,9 @@ extension ProfileManifest {
         /// Wildcards among `aliases`, sets of hosts and `duringDrills` come with it.
         package var hasResolver: Bool { self != .one }
 
+        /// Whether a container machine is held to `image.disk`.
+        package var boundsMachines: Bool { self != .one }
+
         /// Whether a folder with a `galaxy.yml` is that collection to the plays, in place of a release of it.
         package var findsOwnCollections: Bool { self != .one }
 
