@@ -58,6 +58,8 @@ read_settings() {
     done
     vm_cpus=${DRILL_VM_CPUS:-4} vm_memory=${DRILL_VM_MEMORY:-8} vm_disk=60 vm_dns=${DRILL_VM_DNS:-9.9.9.9}
     [[ $vm_dns =~ $ipv4 ]] || die "DRILL_VM_DNS='$vm_dns' is not an IPv4 address"
+    name=${XDG_CONFIG_HOME:-$HOME/.config}/recovery-drills/key
+    [ -n "${DRILL_KEY-}" ] || [ ! -f "$name" ] || DRILL_KEY=$name
     [ -z "${DRILL_KEY-}" ] || { [ -f "$DRILL_KEY" ] && [ -r "$DRILL_KEY" ]; } ||
         die "DRILL_KEY=$DRILL_KEY is not a file that you can read"
 

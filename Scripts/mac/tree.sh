@@ -121,6 +121,9 @@ fetch_changes() {
     while IFS= read -r -d '' path && IFS= read -r -d '' before && IFS= read -r -d '' after; do
         apply_change "$1" "$path" "$before" "$after" || die "cannot write $1/$path; the next command tries again"
     done <"$incoming/changes"
+    [ ! -f "$incoming/evidence.bundle" ] ||
+        git -C "$1" fetch --quiet "$incoming/evidence.bundle" +refs/heads/drill-evidence:refs/heads/drill-evidence ||
+        die "cannot update the branch drill-evidence, as told above; the next command tries again"
     ask confirm /dev/null "$scratch/reply" "$1"
     exit_on_signals
 }

@@ -130,3 +130,16 @@ def test_a_file_that_the_vm_cannot_see_is_named_after_a_failure(mac):
     mac.in_vm('cat "$@"')
     errors = mac.run(mac.drillctl, "RECOVERY_MAP.md", "../../RECOVERY.md", status=1).stderr
     assert errors.count("the VM does not see") == errors.count("the VM does not see ../../RECOVERY.md") == 1
+
+
+def test_the_evidence_branch_comes_back_signed_by_the_key_in_its_usual_place(mac):
+    mac.run("make", "install", "PREFIX=~/tools")
+    infra = infrastructure(mac)
+    write(mac.home, {".config/recovery-drills/key": "private"})
+    mac.in_vm(
+        "branch=refs/heads/drill-evidence; parent=$(git for-each-ref --format='-p %(objectname)' $branch)\n"
+        "git update-ref $branch $(git -c user.name=a -c user.email=a@b commit-tree $parent HEAD^{tree} <$DRILL_KEY)\n"
+    )
+    for count in 1, 2:
+        mac.run(mac.home / "tools/bin/drillctl", "gate", "--run", cwd=infra)
+        assert mac.git(infra, "log", "--format=%s", "drill-evidence").split() == ["private"] * count

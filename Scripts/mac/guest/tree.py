@@ -19,6 +19,8 @@ from wire import encode_list, read_list, read_text, unpack
 BUILD_PRODUCTS = {".git", ".build", ".swiftpm", "Package.resolved", "__pycache__", ".mypy_cache", ".ruff_cache"}
 # The only file whose removal is repeated on the Mac, for `drillctl use --forget`. Any other one is sent again.
 CHOSEN_PROFILE = ".drill-profile"
+# The only branch whose new commits go back to the Mac.
+EVIDENCE_BRANCH = "refs/heads/drill-evidence"
 
 
 def fingerprint(file: Path) -> str:
@@ -97,7 +99,7 @@ class Tree:
         if CHOSEN_PROFILE in self.agreed and not (self.root / CHOSEN_PROFILE).exists():
             changed[CHOSEN_PROFILE] = ""
         self._save("collected", changed)
-        if changed:
+        if self._bundle_evidence(outgoing / "evidence.bundle") or changed:
             changes = (word for path, after in changed.items() for word in (path, self.agreed.get(path, ""), after))
             (outgoing / "changes").write_bytes(encode_list(changes))
             subprocess.run(["tar", "--create", "--file", "-", "--directory", outgoing, "."], check=True)
@@ -107,6 +109,21 @@ class Tree:
         """Notes that the Mac has what `collect` last sent."""
         agreed = self.agreed | json.loads(read_text(self.state / "collected"))
         self._save("agreed", {path: known for path, known in agreed.items() if known})
+        self._save("refs", json.loads(read_text(self.state / "refs") or "{}") | self._load_bundled())
+
+    def _load_bundled(self) -> dict[str, str]:
+        return dict(json.loads(read_text(self.state / "bundled") or "{}"))
+
+    def _bundle_evidence(self, bundle: Path) -> bool:
+        """Writes the commits of the evidence branch that the Mac lacks, if there are any."""
+        known = json.loads(read_text(self.state / "refs") or "{}")
+        tip = self._git("for-each-ref", "--format=%(objectname)", EVIDENCE_BRANCH).strip()
+        is_new = bool(tip) and tip not in known.values()
+        self._save("bundled", {EVIDENCE_BRANCH: tip} if is_new else {})
+        if is_new:
+            others = "".join(f"^{commit}\n" for commit in known.values())
+            self._git("bundle", "create", "--quiet", str(bundle), EVIDENCE_BRANCH, "--stdin", given=others)
+        return is_new
 
     def _create(self) -> None:
         # The copy has the path that the repository has on the Mac, so the paths that commands print are right there.
@@ -179,6 +196,7 @@ class Tree:
         if gone:
             self._git("update-ref", "--stdin", given="".join(f"delete {name}\n" for name in gone))
         self._git("update-ref", "--stdin", given="".join(f"update {name} {tip}\n" for name, tip in refs.items()))
+        self._save("refs", refs)
         branch, commit = read_text(update / "branch").strip(), read_text(update / "commit").strip()
         if branch:
             self._git("symbolic-ref", "HEAD", branch)
