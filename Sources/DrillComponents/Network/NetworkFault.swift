@@ -3,7 +3,7 @@ import DrillManifest
 import Machines
 import StrictYAML
 
-/// A fault of the machines' network. It is made inside them, so it is the same on every provider.
+/// A fault of the machines' network, which is made inside them and so is the same on every provider.
 protocol NetworkFault: Action, Component {
     /// How it ends if its cause is out of the runbook's reach; nil if the runbook undoes it.
     var ending: FaultEnding? { get }
