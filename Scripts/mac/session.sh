@@ -24,6 +24,8 @@ here() { /bin/pwd -P; }
 
 # shellcheck source=Scripts/mac/tree.sh
 . "$scripts/tree.sh"
+# shellcheck source=Scripts/mac/backups.sh
+. "$scripts/backups.sh"
 
 # Loads lima.sh or multipass.sh. Each defines `vm_stop_command`, for messages, and:
 #   vm_state                   prints `Running`, another state, or nothing if there is no VM
@@ -212,6 +214,7 @@ run_in_vm() {
     write_job "$scratch/job" "$@"
     ask stage "$scratch/job.tar" "$scratch/reply" "$job_id"
     release_lock
+    send_backups "$@"
 
     trap 'pass_signal 129' HUP
     trap 'pass_signal 130' INT

@@ -61,6 +61,7 @@ class Job:
                 status = child.wait()
             finally:
                 key.unlink(missing_ok=True)
+                shutil.rmtree(self.folder / "backups", ignore_errors=True)
         return 128 - status if status < 0 else status
 
     def interrupt(self) -> None:
