@@ -89,7 +89,7 @@ struct LonghornStateTests {
         let listed = try await HostCommand.run(
             ["bash", "-c", script, volume] + RunningInstances.listing, deadline: .seconds(30))
         #expect(
-            RunningInstances.names(in: listed.text).filter { $0.hasPrefix(volume) }
+            RunningInstances.names(in: listed.text).sorted().filter { $0.hasPrefix(volume) }
                 == ["\(volume)-e-0", "\(volume)-r-b983f1d5"])
     }
 
