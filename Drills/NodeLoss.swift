@@ -5,11 +5,11 @@ import Testing
 /// A machine is lost for good: one of three is gone with its disk, and a blank one takes its place.
 ///
 /// - Breaks: a machine is destroyed while clients write, and nothing that was on its disk comes back.
-/// - The runbook: has a blank machine put in its place, removes the lost one from Vault's cluster, configures the new
-///   one with the plays, joins it to raft and the volume, and restores database and repositories from their backups if
-///   they were lost.
-/// - Fails: when the new machine does not join, a voter or a replica is missing, more acknowledged writes are lost than
-///   the backups of pi2 allow, the off-site box gets no copies from a new pi3, or a step fails.
+/// - The runbook: has a blank machine put in its place, configures it with the plays, and restores from backups what no
+///   other machine has. In `lab` it also joins it to raft and the volume; in `cluster` the backups are copies on the
+///   operator's side.
+/// - Fails: when the new machine does not join, more acknowledged writes are lost than the backups allow, or a step fails.
+///   In `lab` also when a voter or a replica is missing, or the off-site box gets no copies from a new pi3.
 struct NodeLoss {
     @Test("A machine is lost for good", arguments: try DrillCase.of("NodeLoss"))
     func aMachineIsLostForGood(_ one: DrillCase) async throws {

@@ -7,8 +7,9 @@ import Testing
 /// What it breaks, and when it fails, stands in the manifest: `drillctl explain` shows it.
 struct OtherDrills {
     private static let suites = [
-        "BadCertificates", "BadCommit", "BadMigration", "BadPlay", "BadPolicy", "DatabaseDrop",
-        "DatastoreLoss", "DiskTrouble", "GitDamage", "NodeKill", "NodeLoss", "PowerCut", "StorageCorruption",
+        "BadCertificates", "BadCommit", "BadMigration", "BadNetwork", "BadPlay", "BadPolicy", "DatabaseDrop",
+        "DatastoreLoss", "DiskFull", "DiskTrouble", "GitDamage", "NodeKill", "NodeLoss", "PowerCut",
+        "StorageCorruption",
         "TotalLoss", "VaultSeal", "VolumeLoss",
     ]
 

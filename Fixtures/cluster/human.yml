@@ -3,3 +3,6 @@
 - item: "[HUMAN] Go to the machines: switch on each one that is dark, and plug in each network cable that is out."
   minutes: 4
   does: bring-back
+- item: "[HUMAN] Put a new disk with the image into the machine, and switch it on."
+  minutes: 15
+  does: replace

@@ -202,3 +202,15 @@ components:
       - that prod would survive DatastoreLoss or a damaged document; it would not, until it takes these backups too
       - dumps that are out of reach because Longhorn is down
       - Gitea's issues and attachments coming back; its dump here is the repositories, and its database with PostgreSQL's
+  - component: copies of the backups
+    prod: none of the dumps leaves the Longhorn volume on the same three machines, and Vault has no backup
+    kind: substitution
+    here:
+      name: beyond prod, copies of the dumps, of PostgreSQL's passwords and of Vault on the operator's side
+      version: raft
+      observe: curl -fsS --cacert /etc/lab/lab-ca.crt https://vault.lab.test/v1/sys/seal-status | jq -r .storage_type
+      on: [pi3]
+    reason: a machine's dumps die with its disk here, so without these copies NodeLoss could not be recovered at all
+    cannotShow:
+      - that prod would survive NodeLoss; there it depends on Longhorn's other replicas, and PostgreSQL's passwords are in no dump
+      - the loss of pi1, and of the operator's own disk

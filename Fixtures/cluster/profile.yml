@@ -98,6 +98,7 @@ runbook:
     BadMigration: [A migration stopped halfway, A database or a table is gone]
     BadPlay: [A play broke the nodes, A machine is down, Vault is sealed]
     BadCertificates: [Certificates are refused, Vault is sealed]
+    NodeLoss: [A disk has died, Vault is sealed]
   steps:
     - heading: A claim has lost its volume
       cases: [the app's claim and volume deleted, all claims and volumes deleted, a renamed claim pruned, the root Application deleted]
@@ -105,6 +106,8 @@ runbook:
     - {heading: A commit is bad, cases: [a commit that renders and breaks the app, a renamed claim pruned]}
     - {heading: The root Application is gone, cases: the root Application deleted}
     - {prose: If the CA was replaced, cases: the CA replaced}
+    - {prose: If it was pi2, cases: ["pi2's disk, with PostgreSQL, Gitea and their dumps"]}
+    - {prose: If it was pi3, cases: ["pi3's disk, with Vault's data and the documents"]}
     - prose: Go to the machines
       under: A machine is down
       cases: ["pi1, the only control plane", "pi2, with PostgreSQL and Gitea", "pi3, with Vault and the app", "pi3, cut off while it runs"]
@@ -473,3 +476,79 @@ drills:
             run: (curl -sS https://gitea.lab.test/api/healthz 2>&1 || true) | grep 'SSL certificate problem'
           - name: psql refuses PostgreSQL
             run: (psql -c '' 2>&1 || true) | grep 'certificate verify failed'
+
+  DiskFull:
+    breaks: a disk or etcd has no room for another write
+    stepTimeout: 2m
+    cases:
+      - name: Gitea's archives fill the disk that it shares with PostgreSQL
+        inject: {use: disk.fill, on: pi2, path: /srv, file: gitea/data/repo-archive/16.zip}
+        keepsWorking: [vault, documents]
+      - name: etcd reaches its quota
+        prepare:
+          name: a quota of 24 MiB
+          on: pi1
+          run: |
+            printf '[Service]\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=25165824\n' | install -D /dev/stdin /etc/systemd/system/etcd.service.d/quota.conf
+            systemctl daemon-reload && systemctl restart etcd
+        inject:
+          name: one key is rewritten until etcd refuses
+          on: pi1
+          run: |
+            export ETCDCTL_CACERT=/etc/lab/etcd-ca.crt ETCDCTL_CERT=/etc/lab/etcd-client.crt ETCDCTL_KEY=/etc/lab/etcd-client.key
+            timeout 1m sh -c 'until etcdctl alarm list | grep NOSPACE; do head -c 1M /dev/urandom | etcdctl put /churn || true; done'
+        confirm:
+          name: the API server can store nothing
+          run: (kubectl create configmap "probe-$RANDOM" 2>&1 || true) | grep 'database space exceeded'
+        keepsWorking: *all-stores
+
+  BadNetwork:
+    breaks: every node is Ready, and some of the traffic between pods does not arrive
+    stepTimeout: 2m
+    cases:
+      - name: pi3 cannot reach pi2
+        inject: {use: network.partition, from: pi3, to: pi2, oneWay: true}
+        confirm:
+          name: every node is Ready, and the app cannot reach pgbouncer
+          run: |
+            kubectl wait nodes --all --for=condition=Ready --timeout=0
+            curl -sS -X POST https://erp.lab.test/selftest | grep 'pgbouncer.* timeout expired'
+        keepsWorking: [vault, postgres, git, documents]
+        mustReport: no ping between
+      - name: the cluster's DNS forwards to itself
+        inject:
+          name: CoreDNS gets itself as its upstream
+          run: |
+            kubectl -n kube-system get configmap coredns -o json |
+              jq '.data.Corefile |= sub("    hosts"; "    loop\n    forward . 127.0.0.1:1053")' | kubectl replace -f -
+            kubectl -n kube-system delete pods -l app=coredns
+        confirm:
+          - name: CoreDNS has detected the loop
+            run: (kubectl -n kube-system logs -l app=coredns 2>&1 || true) | grep plugin/loop
+          - name: the app cannot look up its database
+            run: curl -sS -X POST https://erp.lab.test/selftest | grep 'could not translate host name'
+        keepsWorking: [postgres, git]
+        mustReport: DNS forwards to itself
+
+  NodeLoss:
+    breaks: the disk of a machine dies, with the dumps on it
+    stepTimeout: 10m
+    cases:
+      - name: pi2's disk, with PostgreSQL, Gitea and their dumps
+        backup: &copy-backups
+          - *dump-postgres
+          - {run: systemctl start backup@gitea, on: pi2}
+          - {run: systemctl start backup@documents, on: pi3}
+          - {run: bash plays/scripts/copy-backups.sh}
+        inject: {use: machine.destroy, target: pi2}
+        confirm: {use: machine.unreachable, target: pi2}
+        keepsWorking: [vault, documents]
+        allowedLoss: [postgres, git, rows]
+        mustReport: LOST
+      - name: pi3's disk, with Vault's data and the documents
+        backup: *copy-backups
+        inject: {use: machine.destroy, target: pi3}
+        confirm: {use: machine.unreachable, target: pi3}
+        keepsWorking: [postgres, git]
+        allowedLoss: [vault, documents]
+        mustReport: LOST
