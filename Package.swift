@@ -108,7 +108,8 @@ let package = Package(
             name: "DrillComponents", dependencies: engineParts + ["DrillEngine", subprocess],
             resources: [
                 "Tools/install.py", "Services/services.py", "Downloads/resolver.sh", "Downloads/haproxy.cfg",
-                "Downloads/tunnel.lua", "Longhorn/chain.py", "Disk/disk.py",
+                "Downloads/tunnel.lua", "Longhorn/chain.py", "Disk/disk.py", "Profile/introduce.sh",
+                "Machine/loop_disk.sh", "Machine/damage.py", "Machine/containers.py", "OpenTofu/plan.sh",
             ].map { .embedInCode($0) },
             swiftSettings: strict),
         .target(
@@ -117,10 +118,10 @@ let package = Package(
         module(
             "DrillKit",
             engineParts + ["DrillEngine", "DrillComponents", "ContainerProvider", "QEMUProvider", subprocess]),
-        module(
-            "GameDay",
-            ["Runbooks", "Evidence", "Report", "Boundary", "Machines", "DrillKit", subprocess, system]),
-        module("DrillTesting", ["DrillKit", "Evidence"]),
+        module("DrillRunner", engineParts + ["DrillKit", "DrillComponents"]),
+        module("LiveLab", engineParts + ["DrillKit", "DrillComponents", "DrillRunner", subprocess, system]),
+        module("GameDay", ["Runbooks", "Evidence", "Report", "Machines", "DrillKit"]),
+        module("DrillTesting", ["DrillKit", "DrillRunner", "Evidence"]),
         .executableTarget(
             name: "ledger-client", dependencies: ["Ledger", "CCurl", "CPQ"],
             swiftSettings: strict + [selfContained], linkerSettings: [selfContainedLink]),
@@ -132,7 +133,7 @@ let package = Package(
             dependencies: [
                 "Runbooks", "Evidence", "Gate", "Ledger", "Report", "Boundary", "Machines", "Operator",
                 "DrillKit", "DrillComponents", "GameDay", "ProjectSetup", "keyless", argumentParser,
-                "ContainerProvider", subprocess, system,
+                "DrillRunner", "LiveLab", "ContainerProvider", subprocess, system,
             ],
             swiftSettings: strict),
         .testTarget(
@@ -175,10 +176,10 @@ let package = Package(
             name: "drillctlTests",
             dependencies: [
                 "drillctl", "drill-gate", "Evidence", "Ledger", "Runbooks", "Boundary", "DrillKit",
-                "DrillComponents", subprocess, system,
+                "DrillComponents", "DrillRunner", "LiveLab", subprocess, system,
             ],
             path: "Tests/drillctl",
-            exclude: ["Golden", "Support/drills-stand-in.py"], swiftSettings: strict),
+            exclude: ["Golden"], swiftSettings: strict),
         tests("DrillEngine", engineParts + ["QEMUProvider"]),
         tests("DrillComponents", engineParts + ["DrillEngine", "ContainerProvider"]),
         tests("ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", "Gate"]),

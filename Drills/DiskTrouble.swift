@@ -13,7 +13,7 @@ import Testing
 /// - Fails: when the lab is not healthy again, redundancy included, an acknowledged write is gone, or a step fails.
 struct DiskTrouble {
     @Test("A disk is full, read-only, slow or stuck", arguments: try DrillCase.of("DiskTrouble"))
-    func aDiskIsInTrouble(_ one: DrillCase) async throws {
+    func aDiskIsInProblem(_ one: DrillCase) async throws {
         try await drill(one) { drill, scenario in
             try await drill.steadyState(of: scenario)
             try await drill.inject(scenario.fault)

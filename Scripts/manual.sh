@@ -5,8 +5,10 @@ set -euo pipefail
 drillctl=$1
 # help [COMMAND...]: a command's help, as text that roff leaves as it is.
 help() {
+    local option=--help
+    [ $# -gt 0 ] || option=--help-hidden
     echo .nf
-    COLUMNS=72 "$drillctl" "$@" --help | sed 's/\\/\\e/g; s/-/\\-/g; s/^/\\\&/'
+    COLUMNS=72 "$drillctl" "$@" "$option" | sed 's/\\/\\e/g; s/-/\\-/g; s/^/\\\&/'
     echo .fi
 }
 

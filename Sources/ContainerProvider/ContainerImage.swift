@@ -112,7 +112,9 @@ package struct ContainerImage: Sendable {
             key.add("owners", string: "\(ids.firstUser) \(ids.firstGroup)")
             key.add("architecture", string: Architecture.host.rawValue)
             let progress = builder.progress
-            return try await builder.cache.entry(kind: kind, key: key, progress: progress.note) { staging in
+            return try await builder.cache.entry(
+                kind: kind, key: key, progress: progress.note, timings: progress.timings
+            ) { staging in
                 let scripts = Scripts(in: staging)
                 try scripts.write()
                 let command = try command(scripts, ContainerImage.layer(in: staging))

@@ -27,7 +27,7 @@ public struct ContainerMachines: Provider {
         let runtime = try await ContainerRuntime(for: builder)
         let key = try Self.key(over: runtime.image, for: builder)
         let entry = try await builder.cache.entry(
-            kind: "checkpoint", key: key, progress: builder.progress.note
+            kind: "checkpoint", key: key, progress: builder.progress.note, timings: builder.progress.timings
         ) {
             staging in
             try await builder.provision(with: runtime, into: staging)

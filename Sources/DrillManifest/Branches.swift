@@ -36,7 +36,7 @@ package struct Branches: Sendable {
     }
 
     private func line(_ arguments: String...) -> String? {
-        try? WorkingTree.git(arguments, in: folder).trimmingCharacters(in: .newlines)
+        Git(in: folder).answer(arguments)
     }
 
     /// The remote's default branch, or without a remote `main` or `master`.

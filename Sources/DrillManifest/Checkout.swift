@@ -67,13 +67,16 @@ public struct Checkout: Sendable {
         return path == Installation.share ? .installation : .sources
     }
 
+    /// Whether this program is built from its sources; an installed one is not, also where it drills a clone of them.
+    package var isSourceOfThisProgram: Bool { kind == .sources && Installation.share == nil }
+
     /// The path of RECOVERY_MAP.md.
     public var recoveryMap: String { "\(path)/RECOVERY_MAP.md" }
 
     /// The folder that gets `evidence/`: the project's own, unless that is an installation's.
     package var stateFolder: String {
         guard kind == .installation else { return path }
-        let variables = ProcessInfo.processInfo.environment
+        let variables = Settings.current.variables
         let state = variables["XDG_STATE_HOME"] ?? "\(variables["HOME"] ?? NSHomeDirectory())/.local/state"
         return "\(state)/recovery-drills"
     }

@@ -114,24 +114,14 @@ package struct WorkingTree: Sendable {
         try git(["ls-files", "-z"] + options, in: folder).split(separator: "\0").map(String.init)
     }
 
-    /// Uses Foundation's `Process`, because a manifest is decoded synchronously.
+    /// What git prints about a folder that must be in a repository.
     static func git(_ arguments: [String], in folder: String) throws -> String {
-        let (process, output, errors) = (Process(), Pipe(), Pipe())
-        process.executableURL = URL(filePath: "/usr/bin/env")
-        // A repository's configuration may name a program that watches its files.
-        process.arguments = ["git", "-C", folder, "-c", "core.fsmonitor=false"] + arguments
-        (process.standardInput, process.standardOutput, process.standardError) = (
-            FileHandle.nullDevice, output, errors
-        )
-        try process.run()
-        let printed = output.fileHandleForReading.readDataToEndOfFile()
-        let said = String(decoding: errors.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        process.waitUntilExit()
-        guard process.terminationStatus == 0 else {
+        do throws(Git.Failure) {
+            return String(decoding: try Git(in: folder).data(arguments), as: UTF8.self)
+        } catch {
             throw DrillError(
-                "git cannot list the files of \(folder)", lastSeen: String(said.prefix { !$0.isNewline }),
+                "git cannot list the files of \(folder)", lastSeen: error.said,
                 next: "work in a git repository (git init): it says which files a sandbox may see")
         }
-        return String(decoding: printed, as: UTF8.self)
     }
 }

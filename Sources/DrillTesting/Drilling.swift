@@ -38,7 +38,9 @@ private func take(
     var plan = try await bench.workshop.environment.judgedPlan(drill: name, case: label)
     plan.say = Workshop.announce
     adjust(&plan)
-    let (verdict, evidence) = try await bench.workshop.fixture(bench.checkpoint).run(plan, in: .on(shelf)) {
+    let (verdict, evidence) = try await bench.workshop.fixture(bench.checkpoint).inFreshLab(
+        for: plan, in: .on(shelf)
+    ) {
         try await Drill.run(plan, on: $0, draft: $1, body)
     }
     try attach(evidence)

@@ -18,11 +18,11 @@ enum Interruption {
             signal(SIGINT, SIG_IGN)
             let made = DispatchSource.makeSignalSource(signal: SIGINT, queue: .global())
             made.setEventHandler {
-                Workshop.announce("interrupted: ending \(OpenSandboxes.count) sandboxes")
+                Reporter.shared.tell("interrupted: ending \(OpenSandboxes.count) sandboxes")
                 Task {
                     await OpenSandboxes.closeAll()
-                    Workshop.announce("interrupted: \(OpenSandboxes.leftovers ?? "all is torn down")")
-                    exit(130)
+                    Reporter.shared.tell("interrupted: \(OpenSandboxes.leftovers ?? "all is torn down")")
+                    _exit(130)
                 }
             }
             made.resume()

@@ -34,7 +34,7 @@ public struct LabTrait: SuiteTrait, TestScoping {
         performing function: @Sendable @concurrent () async throws -> Void
     ) async throws {
         let bench: Result<LabBench, any Error>
-        Interruption.watch()
+        TestFront.begin()
         do {
             let workshop = try Workshop()
             if let reaped = try await Reaper(runs: workshop.runs).reap().message {

@@ -1,10 +1,7 @@
 public import DrillKit
+import DrillRunner
 import Evidence
-import Foundation
 public import Testing
-
-/// The profile of this process, with its checkpoint; the first case that needs it prepares it for all.
-private let fixture = Once<DrillFixture>()
 
 /// Runs one case of the chosen profile in a freshly restored lab, and records its verdict as the test's result.
 ///
@@ -15,11 +12,10 @@ public func drill(
     _ one: DrillCase, sourceLocation: SourceLocation = #_sourceLocation,
     _ body: @Sendable (CaseRun, Scenario) async throws -> Void = { try await $0.play($1) }
 ) async throws {
-    Interruption.watch()
-    let environment = try DrillEnvironment()
-    if environment.skipping(one) == nil { try await environment.judge([one]) }
-    let prepared = try await fixture.value { try await environment.prepare() }
-    switch try await prepared.run(one, body: body) {
+    TestFront.begin()
+    let runner = try TestFront.runner
+    if runner.environment.skipping(one) == nil { try await runner.environment.judge([one]) }
+    switch try await runner.lab().run(one, body: body) {
     case .notRun(let skipped):
         try Test.cancel(
             "not run by this provider; run it with: \(skipped.command)", sourceLocation: sourceLocation)
@@ -30,8 +26,8 @@ public func drill(
 
 /// Runs a fidelity gate of the chosen profile in a freshly restored lab, and records its verdict as the test's result.
 public func check(_ gate: FidelityGate, sourceLocation: SourceLocation = #_sourceLocation) async throws {
-    Interruption.watch()
-    let (verdict, evidence) = try await fixture.value { try await DrillEnvironment().prepare() }.run(gate)
+    TestFront.begin()
+    let (verdict, evidence) = try await TestFront.runner.lab().run(gate)
     try record(verdict, evidence, at: sourceLocation)
 }
 
@@ -45,9 +41,8 @@ private func record(_ verdict: Verdict, _ evidence: EvidenceCase, at location: S
 extension FidelityGate {
     /// The chosen profile's gate of a name, as the argument of a test; none if the profile has no such gate.
     public static func named(_ name: String) throws -> [FidelityGate] {
-        let checkout = try Checkout()
-        let gates = try checkout.profile(named: checkout.chosenProfile()).gates.filter { $0.name == name }
-        if gates.isEmpty { try EmptyFilter.check(name, in: checkout) }
+        let gates = try TestFront.runner.environment.profile.gates.filter { $0.name == name }
+        if gates.isEmpty { try TestFront.refuseEmpty(name) }
         return gates
     }
 }
@@ -59,26 +54,17 @@ extension DrillCase {
     ///
     /// - Throws: `DrillError` if CASES names a case that does not exist, or `--filter` leaves nothing to drill.
     public static func of(_ drill: String) throws -> [DrillCase] {
-        let cases = try chosen().filter { $0.drill == drill }
-        if cases.isEmpty { try EmptyFilter.check(drill, in: Checkout()) }
+        let cases = try TestFront.runner.chosen.cases.filter { $0.drill == drill }
+        if cases.isEmpty { try TestFront.refuseEmpty(drill) }
         return cases
     }
 
     /// The cases of all drills of the chosen profile but these, which have suites of their own.
     ///
-    /// CASES narrows them down as well, and so does DRILL_OTHERS, in which `make drill` names the drills that it means.
+    /// CASES narrows them down as well, and so does the choice of `make drill`.
     public static func ofDrills(except drills: [String]) throws -> [DrillCase] {
-        let meant = CaseSelection.names(in: ProcessInfo.processInfo.environment["DRILL_OTHERS"] ?? "")
-        return try chosen().filter {
-            !drills.contains($0.drill) && (meant.isEmpty || meant.contains($0.drill))
-        }
-    }
-
-    private static func chosen() throws -> [DrillCase] {
-        let checkout = try Checkout()
-        let names = CaseSelection.names(in: ProcessInfo.processInfo.environment["CASES"] ?? "")
-        return try checkout.profile(named: checkout.chosenProfile()).drills.flatMap(\.cases).filter {
-            names.isEmpty || names.contains($0.name)
-        }
+        // `make drill` always runs this suite, so the run is concluded even if every other test is skipped.
+        TestFront.begin()
+        return try TestFront.runner.chosen.cases.filter { !drills.contains($0.drill) }
     }
 }

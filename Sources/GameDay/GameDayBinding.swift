@@ -15,8 +15,8 @@ public struct GameDayBinding: Sendable, Codable, Equatable {
     /// runbook.
     public init(of checkout: Checkout, plan: GameDayPlan) async throws {
         var harness = CacheKey()
-        if checkout.kind != .sources { harness.add("version", string: PackageVersion.number) }
-        for name in ["Sources", "Drills", "Scripts", "Package.swift"] where checkout.kind == .sources {
+        if !checkout.isSourceOfThisProgram { harness.add("version", string: PackageVersion.number) }
+        for name in ["Sources", "Drills", "Scripts", "Package.swift"] where checkout.isSourceOfThisProgram {
             try harness.add(name, fileOrFolder: "\(checkout.path)/\(name)")
         }
         var map = CacheKey()

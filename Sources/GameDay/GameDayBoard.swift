@@ -11,16 +11,14 @@ public struct GameDayBoard: Sendable {
     /// Reads the runs of a game day, without those of another commit or runbook: an edit in the middle may have been
     /// undone before the end.
     ///
-    /// - Parameter running: Whether its drills still run, so that a case which has just got its verdict counts.
     /// - Throws: `EvidenceError` when the folder or the chain cannot be read.
-    public init(_ state: GameDayState, in store: EvidenceStore, running: Bool = false) throws {
+    public init(_ state: GameDayState, in store: EvidenceStore) throws {
         // Runs' names begin with the time at which they started, so older runs need not be opened.
         runs = try store.runs().filter { $0 >= state.started.compact }.filter {
             guard let run = try? RunRecord(run: store.runFolder($0)) else { return false }
             return run.gameDay == state.id && state.binding.covers(run)
         }
-        verdicts =
-            running ? try runs.flatMap { try store.verdicts(run: $0).cases } : try store.endedCases(of: runs)
+        verdicts = try store.endedCases(of: runs)
     }
 
     /// The verdict that counts for a case: its last passed or failed one, or else its last one; nil if it was never
@@ -40,11 +38,6 @@ public struct GameDayBoard: Sendable {
     /// Whether a case has passed or failed.
     func hasAnswer(_ one: AskedCase) -> Bool {
         (verdict(of: one)?.result ?? .unproven) != .unproven
-    }
-
-    /// The cases of a row that have begun and not ended.
-    func open(in row: RecoveryMap.Row) -> [VerdictList.Case] {
-        row.asked.compactMap { entries(of: $0).last }.filter { $0.verdict.finished == nil }
     }
 
     private func entries(of one: AskedCase) -> [VerdictList.Case] {

@@ -25,16 +25,9 @@ struct GameDayForecast: Sendable {
 
     /// The estimated seconds still to come: what the remaining cases took in past runs, times the pace of this sitting.
     ///
-    /// The pace is the time up to the last verdict, restores and waits included, divided by what the same cases took in
-    /// past runs. The time since that verdict is subtracted; the result is never below 0.
-    ///
-    /// - Parameters:
-    ///   - done: The cases that were done in this sitting.
-    ///   - verdict: When the last of these had its verdict, in seconds since the sitting began; 0 if there is none.
-    ///   - elapsed: How long the sitting has lasted, in seconds.
-    func remaining(_ left: [AskedCase], done: [AskedCase], by verdict: Double, elapsed: Double) -> Double? {
+    /// The pace is the time that the cases of this sitting have taken, divided by what they took in past runs.
+    func remaining(_ left: [AskedCase], done: [AskedCase], in elapsed: Double) -> Double? {
         guard let ahead = seconds(for: left), let behind = seconds(for: done) else { return nil }
-        let pace = behind > 0 ? verdict / behind : 1
-        return max(0, ahead * pace - (elapsed - verdict))
+        return ahead * (behind > 0 ? elapsed / behind : 1)
     }
 }

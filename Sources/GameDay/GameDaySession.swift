@@ -1,126 +1,96 @@
-import Boundary
-public import Evidence
-import Foundation
-public import Report
+package import DrillKit
+package import Evidence
+import Machines
+import Report
 import Runbooks
 
-/// Holds a game day: drills each row of the plan in turn, and follows the journals that its drills write.
-public struct GameDaySession: Sendable {
-    /// Shows the progress of a game day.
-    public protocol Teller: Sendable {
-        /// Shows an event, which stays on the screen.
-        func happened(_ line: String)
-        /// Shows the present state in one line; called every second.
-        func stands(_ line: String)
-    }
+/// Holds a game day: has each row of the plan drilled in turn, except for the cases that have their verdicts.
+package struct GameDaySession: Sendable {
+    /// Drills some cases of one drill as one run, and returns whether none has ended in an error.
+    package typealias Drilling = @Sendable (Selection, Settings) async throws -> Bool
 
-    /// The provider of each case; one that is not named runs on its profile's own.
-    public var providers: [AskedCase: String] = [:]
     private let plan: GameDayPlan
     private let store: EvidenceStore
-    private let shelf: GameDayShelf
-    private let command: [String]
-    private let teller: any Teller
-    private let forecast: GameDayForecast
+    private let providers: [AskedCase: String]
+    private let say: @Sendable (String) -> Void
+    private let drill: Drilling
 
-    /// The longest that the drills of one row may take.
-    private static let limit = Duration.seconds(12 * 3600)
-
-    /// Prepares a game day; `command` runs the drills of one row, which environment variables name.
-    public init(_ plan: GameDayPlan, in store: EvidenceStore, command: [String], teller: any Teller) throws {
-        self.plan = plan
-        self.store = store
-        self.command = command
-        self.teller = teller
-        shelf = GameDayShelf(of: store)
-        forecast = GameDayForecast(try RunHistory(of: store))
-    }
-
-    /// Drills everything that is left of the game day; if the task is cancelled, it tears down the lab before it
-    /// throws.
-    public func hold(_ state: GameDayState) async throws -> GameDayState {
-        var state = state
-        let began = ContinuousClock.now
-        let before = try GameDayBoard(state, in: store)
-        let kept = Set(plan.cases.filter(before.hasAnswer))
-        for (index, row) in plan.rows.enumerated() {
-            let left = try GameDayBoard(state, in: store).unanswered(in: row)
-            let title = "\(row.profile) \(row.drill)"
-            guard !left.isEmpty else {
-                teller.happened("\(title): all \(row.cases.count) cases have their verdicts already")
-                continue
-            }
-            teller.happened(
-                "\(title): \(left.count) of \(row.cases.count) cases, row \(index + 1) of \(plan.rows.count)")
-            let byProvider = Dictionary(grouping: left) {
-                providers[AskedCase(profile: row.profile, drill: row.drill, case: $0)] ?? ""
-            }
-            for (provider, cases) in byProvider.sorted(by: { $0.key < $1.key }) {
-                try await drill(row, cases, on: provider, in: &state, began: began, kept: kept)
+    /// Prepares a game day, in which each case runs on the fastest provider that can represent it.
+    package init(
+        _ plan: GameDayPlan, of checkout: Checkout, in store: EvidenceStore,
+        say: @escaping @Sendable (String) -> Void,
+        drill: @escaping Drilling
+    ) throws {
+        (self.plan, self.store, self.say, self.drill) = (plan, store, say, drill)
+        var providers: [AskedCase: String] = [:]
+        for name in plan.profiles {
+            let profile = try checkout.profile(named: name)
+            let candidates = [try Providers.named(profile.defaultProvider)] + Providers.all
+            for one in profile.drills.flatMap(\.cases) {
+                providers[AskedCase(profile: name, drill: one.drill, case: one.name)] =
+                    candidates.first { one.missing(from: $0).isEmpty }?.name
             }
         }
+        self.providers = providers
+    }
+
+    /// Drills everything that is left of the game day, until the task is cancelled.
+    package func hold(_ begun: GameDayState) async throws -> GameDayState {
+        var state = begun
+        let (shelf, forecast) = (GameDayShelf(of: store), GameDayForecast(try RunHistory(of: store)))
+        state.running = .current
+        try shelf.save(state)
+        let began = ContinuousClock.now
+        var board = try GameDayBoard(state, in: store)
+        let open = plan.cases.filter { !board.hasAnswer($0) }
+        for (index, row) in plan.rows.enumerated() {
+            let (title, left) = ("\(row.profile) \(row.drill)", row.asked.filter(open.contains))
+            guard !left.isEmpty else {
+                say("\(title): all \(row.cases.count) cases have their verdicts already")
+                continue
+            }
+            let done = plan.rows.prefix(index).flatMap(\.asked).filter(open.contains)
+            let ahead = forecast.remaining(
+                open.filter { !done.contains($0) }, done: done, in: began.duration(to: .now).seconds)
+            say(
+                "\(title): \(left.count) of \(row.cases.count) cases, row \(index + 1) of \(plan.rows.count)"
+                    + (ahead.map { "; about \($0.asTime) to go" } ?? ""))
+            let isClean = try await drill(left, of: row, on: state)
+            board = try GameDayBoard(state, in: store)
+            let unanswered = board.unanswered(in: row)
+            if !unanswered.isEmpty {
+                say("\(title): neither passed nor failed: \(unanswered.joined(separator: "; "))")
+            } else if !isClean {
+                state.problems =
+                    (state.problems ?? []) + ["\(title): every case has a verdict, but one ended in an error"]
+                try shelf.save(state)
+            }
+        }
+        state.running = nil
+        try shelf.save(state)
         return state
     }
 
-    private func drill(
-        _ row: RecoveryMap.Row, _ left: [String], on provider: String, in state: inout GameDayState,
-        began: ContinuousClock.Instant, kept: Set<AskedCase>
-    ) async throws {
-        try shelf.save(state)
-        let log = shelf.folder(of: state).appending(path: "\(row.profile)-\(row.drill).log").path
-        let (shelf, day) = (shelf, state)
-        let drills = DrillsProcess(
-            command, variables: variables(row, left, state).merging(["DRILL_PROVIDER": provider]) { $1 },
-            log: log, lock: shelf.lock.path
-        ) { identity in
-            var noted = day
-            noted.running = identity
-            try shelf.save(noted)
-        }
-        let running = Task { try await drills.run() }
-        let watch = GameDayWatch(
-            plan: plan, row: row, store: store, forecast: forecast, teller: teller, log: log)
-        let trouble: String?
-        do {
-            try await eventually("the drills of \(row.drill) end", within: Self.limit, every: .seconds(1)) {
-                // Does not read the evidence once the drills have ended, because an unreadable folder would prolong
-                // this wait.
-                let hasEnded = drills.hasEnded
-                if !hasEnded { try watch.look(day, elapsed: began.duration(to: .now), kept: kept) }
-                return hasEnded ? () : nil
-            }
-            trouble = try await running.value
-        } catch {
-            running.cancel()
-            _ = await running.result
-            try? shelf.save(state)
-            throw error
-        }
-        try watch.look(state, elapsed: began.duration(to: .now), kept: kept)
-        let board = try GameDayBoard(state, in: store)
-        let title = "\(row.profile) \(row.drill)"
-        let open = board.unanswered(in: row).filter(left.contains)
-        if !open.isEmpty {
-            teller.happened(
-                "\(title): neither passed nor failed: \(open.joined(separator: "; ")); see \(log)")
-        } else if let trouble,
-            row.asked.filter({ left.contains($0.name) }).allSatisfy({
-                board.verdict(of: $0)?.result == .passed
-            })
-        {
-            let words = "\(title): every case passed, but its drills ended with \(trouble); see \(log)"
-            teller.happened(words)
-            state.troubles = (state.troubles ?? []) + [words]
-        }
-        try shelf.save(state)
-    }
-
-    private func variables(_ row: RecoveryMap.Row, _ left: [String], _ state: GameDayState) -> [String:
-        String]
+    /// Drills cases, one run for each provider; an error ends only that run.
+    private func drill(_ cases: [AskedCase], of row: RecoveryMap.Row, on day: GameDayState) async throws
+        -> Bool
     {
-        [
-            "FILTER": "\(row.drill)/", "DRILL_PROFILE": row.profile, "CASES": left.joined(separator: ";"),
-            "DRILL_GAMEDAY": state.id, "DRILL_EVIDENCE": store.root.path, "KEEP": "", "STALE": "",
-        ]
+        var isClean = true
+        for (provider, own) in Dictionary(grouping: cases, by: { providers[$0] ?? "" }).sorted(by: {
+            $0.key < $1.key
+        }) {
+            var settings = Settings.current.with(profile: row.profile, provider: provider)
+            (settings.gameDay, settings.holdsFailedLabs) = (day.id, false)
+            do {
+                if try await !drill(Selection(drills: [row.drill], cases: own.map(\.name)), settings) {
+                    isClean = false
+                }
+            } catch {
+                if !Task.isCancelled { Reporter.shared.tell("\(row.profile) \(row.drill): \(error)") }
+                isClean = false
+            }
+            try Task.checkCancellation()
+        }
+        return isClean
     }
 }

@@ -10,9 +10,6 @@ public struct GameDayShelf: Sendable {
     /// Uses the folder of a store; no file is created yet.
     public init(of store: EvidenceStore) { root = store.root.appending(path: "gameday") }
 
-    /// The file that the drills of a game day keep locked while they run.
-    var lock: URL { root.appending(path: ".lock") }
-
     /// The folder of a game day.
     public func folder(of state: GameDayState) -> URL { root.appending(path: state.id) }
 

@@ -13,11 +13,11 @@ public struct GameDayStart: Sendable {
     /// How long after its start a game day can be resumed, in seconds.
     ///
     /// Half a game day from last month must not count for this month's.
-    static let patience = 3 * 24 * 3600.0
+    static let timeout = 3 * 24 * 3600.0
 
     /// Compares the last game day with the present state of the checkout, and decides.
     ///
-    /// - Throws: `DrillError` if drills of the last one still run, since two at once would share its verdicts.
+    /// - Throws: `DrillError` if the last one still runs, since two at once would share its verdicts.
     public init(
         after last: GameDayState?, binding: GameDayBinding, isNew: Bool = false, now: Timestamp = .now
     ) throws {
@@ -29,8 +29,8 @@ public struct GameDayStart: Sendable {
         }
         if let running = last.running, running.isAlive {
             throw DrillError(
-                "drills of the game day \(last.id) still run as process \(running.pid)",
-                next: "wait for their end, or end them with: kill -INT -- -\(running.pid)")
+                "the game day \(last.id) still runs as process \(running.pid)",
+                next: "wait for its end, or end it with: kill -INT \(running.pid)")
         }
         let changed = binding.differences(from: last.binding)
         let obstacle: String? =
@@ -38,7 +38,7 @@ public struct GameDayStart: Sendable {
                 "not resumed, as asked"
             } else if !changed.isEmpty {
                 "not resumed after changes to \(changed.joined(separator: ", "))"
-            } else if now.date.timeIntervalSince(last.started.date) > Self.patience {
+            } else if now.date.timeIntervalSince(last.started.date) > Self.timeout {
                 "not resumed: it began more than 3 days ago"
             } else {
                 nil

@@ -18,10 +18,15 @@ public struct GameDayState: Sendable, Codable, Equatable {
     public var binding: GameDayBinding
     /// When it was finished, its report included; nil until then.
     var finished: Timestamp?
-    /// The process of the drills that are running; nil if there is none.
+    /// The process that holds it, or held it until it was stopped.
     var running: ProcessIdentity?
-    /// Drills that ended with an error although all their cases passed, each with its log; nil if there are none.
-    public var troubles: [String]?
+    /// Drills that ended with an error although all their cases have verdicts; nil if there are none.
+    public var problems: [String]?
+
+    private enum CodingKeys: String, CodingKey {
+        case schema, id, started, binding, finished, running
+        case problems = "troubles"
+    }
 
     /// A game day that begins now.
     init(binding: GameDayBinding, started: Timestamp = .now) {

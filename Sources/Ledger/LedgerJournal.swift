@@ -9,7 +9,7 @@ public struct LedgerJournal: Sendable, Equatable {
         /// The readings, oldest first.
         public var readings: [Reading] = []
         /// Why the last write that got an answer was not acknowledged; nil when it was, or when no reason is known.
-        public var trouble: String?
+        public var lastError: String?
     }
 
     /// The prefix that contents are derived from; empty when nothing began.

@@ -85,7 +85,7 @@ struct LedgerReader {
         stores[store]?.history.writes[place].answered = line.at
         stores[store]?.history.writes[place].outcome = outcome
         // Once the store acknowledges again, an old error does not explain why a later write has no answer.
-        stores[store]?.trouble = outcome == .acknowledged ? nil : line.detail
+        stores[store]?.lastError = outcome == .acknowledged ? nil : line.detail
     }
 
     private mutating func close(_ line: LedgerLine, failure: String?, isDamaged: Bool = false) throws {

@@ -2,7 +2,7 @@ import Runbooks
 
 /// What the simulated human does: one entry for each [HUMAN] item, and nothing else.
 ///
-/// He may type named secrets at named prompts and run a declared errand. All commands come from the runbook.
+/// He may type named secrets at named prompts and run a declared manual action. All commands come from the runbook.
 public struct HumanTable: Sendable, Equatable {
     /// A prompt he answers.
     public struct Prompt: Sendable, Equatable {
@@ -23,7 +23,7 @@ public struct HumanTable: Sendable, Equatable {
         /// How many minutes a person takes for it; they count towards recovery.
         public var minutes: Double
         /// What he does at the machines or with the off-site disk before he types anything; nil for nothing.
-        public var errand: HumanErrand?
+        public var action: ManualAction?
         /// The prompts he answers there; none for an item that is done without the shell.
         public var prompts: [Prompt]
         /// The line of the table.

@@ -6,7 +6,7 @@ extension HumanTable {
     /// Reads a table; throws `OperatorError` with `NAME:LINE: …` for the first thing that is wrong.
     ///
     /// - Parameters:
-    ///   - yaml: A list of entries with `item` and `minutes`. Optional are `does`, which names an errand, and
+    ///   - yaml: A list of entries with `item` and `minutes`. Optional are `does`, which names a manual action, and
     ///     `answers`, a list of `prompt` and `type`.
     ///   - name: The file's name for messages.
     public init(yaml: String, name: String) throws(OperatorError) {
@@ -47,7 +47,7 @@ extension HumanTable.Entry {
         }
         self.init(
             item: item, minutes: try minutes.double(),
-            errand: try fields["does"]?.choice("action", of: HumanErrand.self),
+            action: try fields["does"]?.choice("action", of: ManualAction.self),
             prompts: prompts, line: node.line)
     }
 }

@@ -11,11 +11,11 @@ public enum SectionFollower {
     ///   - shell: A fresh shell; it cannot be used again after a failed step.
     ///   - bindings: What the runbook's placeholders stand for.
     ///   - stepDeadline: How long one step may take; after it the shell is killed.
-    ///   - errands: Runs the errands of the human's table.
+    ///   - errands: Runs the manual actions of the human's table.
     ///   - onEvent: Called for each event as it happens, in order.
     public static func follow(
         _ section: Section, in shell: OperatorShell, human: SimulatedHuman, bindings: [String: String],
-        stepDeadline: Duration, errands: ErrandRunner? = nil, onEvent: (SectionEvent) -> Void = { _ in }
+        stepDeadline: Duration, errands: ManualActionRunner? = nil, onEvent: (SectionEvent) -> Void = { _ in }
     ) async -> SectionOutcome {
         var outcome = SectionOutcome(end: .followed, file: section.file, steps: [], humanMinutes: 0)
         let steps: [Step]
@@ -27,7 +27,7 @@ public enum SectionFollower {
         }
         for step in steps where step.role == .human {
             let entry = human.entry(for: step)
-            guard entry == nil || (entry?.errand != nil && errands == nil) else { continue }
+            guard entry == nil || (entry?.action != nil && errands == nil) else { continue }
             outcome.end = .unplayed(line: step.line, item: step.item)
             return outcome
         }
@@ -40,7 +40,7 @@ public enum SectionFollower {
         var turns: [Int: HumanTurn] = [:]
         for step in steps {
             let entry = human.entry(for: step)
-            // An item with several blocks is one errand, and the human continues typing where he stopped in the block
+            // An item with several blocks is one manual action, and the human continues typing where he stopped in the block
             // before.
             let begins = turns[step.line] == nil
             if let entry {
@@ -51,7 +51,7 @@ public enum SectionFollower {
                 .stepStarted(
                     line: step.position, role: step.role, item: step.item,
                     command: runner.transcript(of: step)))
-            if begins, let failed = await runErrand(of: entry, at: step, errands, onEvent: onEvent) {
+            if begins, let failed = await perform(of: entry, at: step, errands, onEvent: onEvent) {
                 outcome.end = failed
                 let reason = if case .failed(_, let why) = failed { why } else { "the run was cut off here" }
                 let record = StepRecord(step, notDone: reason)
@@ -69,20 +69,20 @@ public enum SectionFollower {
         return outcome
     }
 
-    /// Runs the item's errand, if it has one, before the human types; returns the section's end if that fails.
-    private static func runErrand(
-        of entry: HumanTable.Entry?, at step: Step, _ errands: ErrandRunner?,
+    /// Runs the item's manual action, if it has one, before the human types; returns the section's end if that fails.
+    private static func perform(
+        of entry: HumanTable.Entry?, at step: Step, _ errands: ManualActionRunner?,
         onEvent: (SectionEvent) -> Void
     ) async -> SectionOutcome.End? {
-        guard let errand = entry?.errand, let errands else { return nil }
+        guard let action = entry?.action, let errands else { return nil }
         do {
-            let report = try await errands(errand)
+            let report = try await errands(action)
             onEvent(.errandRun(line: step.position, saw: report.saw, did: report.did))
             return nil
         } catch is CancellationError {
             return .interrupted(line: step.position)
         } catch {
-            return .failed(line: step.position, reason: "`\(errand.rawValue)` could not be done: \(error)")
+            return .failed(line: step.position, reason: "`\(action.rawValue)` could not be done: \(error)")
         }
     }
 }

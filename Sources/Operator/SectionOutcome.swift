@@ -6,7 +6,7 @@ public enum SectionEvent: Sendable, Equatable {
     case stepStarted(line: Int, role: Role, item: String, command: String)
     /// The human answered a prompt by typing the named secret.
     case humanAnswered(line: Int, prompt: String, secretName: String)
-    /// The human ran an errand: what he saw, and what he did about it.
+    /// The human ran a manual action: what he saw, and what he did about it.
     case errandRun(line: Int, saw: String, did: String)
     /// A step ended, well or not.
     case stepFinished(StepRecord)
@@ -20,7 +20,7 @@ public struct SectionOutcome: Sendable, Equatable {
         case followed
         /// A step failed; none after it was run.
         case failed(line: Int, reason: String)
-        /// Nothing was run: the human's table has no entry for this [HUMAN] item, or its errand cannot be run here.
+        /// Nothing was run: the human's table has no entry for this [HUMAN] item, or its manual action cannot be run here.
         ///
         /// The verdict is unproven.
         case unplayed(line: Int, item: String)

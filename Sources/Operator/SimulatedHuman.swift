@@ -45,7 +45,7 @@ public struct SimulatedHuman: Sendable {
     func entry(for step: Step) -> HumanTable.Entry? {
         guard let manual = step.manual else { return step.role == .human ? table.entry(for: step.item) : nil }
         return HumanTable.Entry(
-            item: step.item, minutes: manual.minutes, errand: manual.action.flatMap(HumanErrand.init),
+            item: step.item, minutes: manual.minutes, action: manual.action.flatMap(ManualAction.init),
             prompts: manual.answers.map { .init(text: $0.prompt, secretNames: $0.secrets, line: step.line) },
             line: step.line)
     }

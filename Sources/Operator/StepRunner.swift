@@ -68,8 +68,8 @@ struct StepRunner {
                 messages.append("`\(name)` of the safe is not one plain line")
             }
         }
-        if let action = step.manual?.action, HumanErrand(rawValue: action) == nil {
-            let known = HumanErrand.allCases.map(\.rawValue).joined(separator: ", ")
+        if let action = step.manual?.action, ManualAction(rawValue: action) == nil {
+            let known = ManualAction.allCases.map(\.rawValue).joined(separator: ", ")
             messages.append("`does: \(action)` is unknown; it is one of \(known)")
         }
         return messages

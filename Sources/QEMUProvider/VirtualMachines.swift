@@ -38,7 +38,7 @@ public struct VirtualMachines: Provider {
         key.add("provider", string: "\(name) \(runtime.fingerprint.sorted(by: <))")
         key.add("layout", string: "checkpoint/5")
         let entry = try await builder.cache.entry(
-            kind: "checkpoint", key: key, progress: builder.progress.note
+            kind: "checkpoint", key: key, progress: builder.progress.note, timings: builder.progress.timings
         ) {
             staging in
             try await builder.freezeRunning(

@@ -1,4 +1,5 @@
 import ArgumentParser
+import DrillKit
 import Evidence
 import Foundation
 import Gate
@@ -11,19 +12,6 @@ struct Drillctl: AsyncParsableCommand {
         commandName: "drillctl",
         abstract: "Recovery drills on a lab that cannot reach prod.",
         discussion: """
-            In the git repository of your own lab:
-              drillctl setup       install what this host lacks
-              drillctl init        describe the lab, from its inventory and playbooks
-              drillctl validate    what is left to fill in or fix
-              drillctl run         break a sandbox, follow the runbook, print the verdicts
-
-            To look around in a lab:
-              drillctl doctor      what this host lacks, and the one command that fixes it
-              drillctl up          the lab, healthy, in seconds (minutes the first time)
-              drillctl ssh pi1     look around, break something
-              drillctl restore     the lab as it was
-              drillctl down        and gone
-
             Exit status:
               0    done; or the answer is yes
               1    the answer is no: something is missing, not drillable, or not passed
@@ -63,6 +51,10 @@ struct Drillctl: AsyncParsableCommand {
     /// Runs the command that was named, and exits with a status from the table above.
     static func main() async {
         ProgramOutput.prepare()
+        Reporter.shared.speak(as: "drillctl")
+        if Overview.isAsked(by: Array(CommandLine.arguments.dropFirst())) {
+            return print(Overview.helpMessage())
+        }
         do {
             var command = try parseAsRoot()
             if var asynchronous = command as? any AsyncParsableCommand {
@@ -70,7 +62,7 @@ struct Drillctl: AsyncParsableCommand {
             } else {
                 try command.run()
             }
-            if let trouble = Output.trouble { throw trouble }
+            if let problem = Output.problem { throw problem }
         } catch let help as CleanExit {
             // A group such as `drillctl map` does nothing by itself. It must fail, or a script that left out the
             // subcommand would go on.
@@ -84,14 +76,14 @@ struct Drillctl: AsyncParsableCommand {
 
     /// Prints an error and exits; the parser prints help and usage errors itself.
     private static func leave(with error: any Error) -> Never {
-        let trouble = error is ExitCode ? Output.trouble : nil
-        if trouble == nil, error is ExitCode || exitCode(for: error) != .failure { exit(withError: error) }
+        let problem = error is ExitCode ? Output.problem : nil
+        if problem == nil, error is ExitCode || exitCode(for: error) != .failure { exit(withError: error) }
         if let mistakes = error as? RunbookError {
             for mistake in mistakes.problems { tell("\(mistake)") }
         } else if let failure = error as? BringUpFailure {
             failure.lines.forEach(tell)
         } else {
-            tell(inWords(trouble ?? error))
+            tell(inWords(problem ?? error))
         }
         Foundation.exit(ExitStatus.couldNot.rawValue)
     }

@@ -26,15 +26,15 @@ struct LedgerClient {
         signal(SIGCHLD, SIG_DFL)
         let plan: LedgerPlan = decode(arguments[2])
         let lines = LineWriter(epoch: plan.epoch)
-        let visits: [Visit]
+        let sessions: [StoreSession]
         do {
             let builtIn = try plan.stores.map { try $0.client(decode(plan.credentials), of: plan) }
             let named = try (plan.clients ?? []).map { (store: $0, secret: try $0.readSecret()) }
-            visits = try (builtIn + named).map { store, secret in
-                let visit = Visit(store: store, plan: plan, secret: secret, lines: lines)
+            sessions = try (builtIn + named).map { store, secret in
+                let session = StoreSession(store: store, plan: plan, secret: secret, lines: lines)
                 // Opened once here to find out what is missing; each thread opens its own.
-                _ = try visit.openDoor()
-                return visit
+                _ = try session.openClient()
+                return session
             }
         } catch {
             fail("\(error)", status: 78)
@@ -42,13 +42,13 @@ struct LedgerClient {
         let stop = arguments[0] == "write" ? StopSignal() : nil
         lines.put(.began, prefix: plan.prefix, detail: arguments[0], listing: plan.listing, synced: true)
         let everyone = DispatchGroup()
-        for visit in visits {
+        for session in sessions {
             everyone.enter()
             let thread = Thread {
-                if let stop { visit.write(until: stop) } else { visit.read() }
+                if let stop { session.write(until: stop) } else { session.read() }
                 everyone.leave()
             }
-            thread.name = visit.store.name
+            thread.name = session.store.name
             thread.stackSize = 4 << 20
             thread.start()
         }

@@ -3,7 +3,7 @@ import Foundation
 /// A store that is reached through two commands of the profile.
 ///
 /// A command that fails may have stored the record before it did, so no write of this client counts as refused.
-final class ScriptClient: Door {
+final class ScriptClient: StoreClient {
     let namePrefix = ""
     private let writeScript: String
     private let readScript: String
@@ -16,10 +16,10 @@ final class ScriptClient: Door {
         self.folder = folder
     }
 
-    func write(_ number: Int, _ content: String, patience: Int) -> Answer {
+    func write(_ number: Int, _ content: String, timeout: Int) -> Answer {
         let ending = run(
             #"bash -euo pipefail -c "$1" write "$2" <<<"$3""#, [writeScript, "\(number)", content],
-            by: Deadline(milliseconds: patience))
+            by: Deadline(milliseconds: timeout))
         guard let ending else { return .refused("`write` could not be started") }
         return ending.exit == 0 ? .acknowledged : .unknown(ending.words)
     }
@@ -30,7 +30,7 @@ final class ScriptClient: Door {
             #"{ said=$(bash -euo pipefail -c "$1" readAll 2>&1 >&3); } 3>&1 || { echo "$said"; exit 1; }"#
         let ending = run(script, [readScript], by: deadline)
         guard let ending, ending.exit == 0 else {
-            throw DoorError("`readAll`: \(ending?.words ?? "it could not be started")")
+            throw StoreError("`readAll`: \(ending?.words ?? "it could not be started")")
         }
         return ending.output.split(separator: "\n").map { line in
             let name = line.prefix { $0 != "\t" }

@@ -21,7 +21,7 @@ struct Playing {
     /// An empty list of prod's networks: a namespace that knew them would refuse the name above.
     private static let nobodys = ProdAddresses.none
     /// The deadline of a play; each takes seconds of processor time, and up to sixteen run at once.
-    private static let patience = Duration.seconds(600)
+    private static let timeout = Duration.seconds(600)
 
     /// The inventory's text.
     var inventory: String
@@ -39,12 +39,12 @@ struct Playing {
                     hosts: Self.names, mounts: [Mount(source: folder, target: "/play")], prod: Self.nobodys
                 ) { inner, _ in
                     try await inner.run(
-                        command(in: "/play"), environment: environment, deadline: Self.patience)
+                        command(in: "/play"), environment: environment, deadline: Self.timeout)
                 }
             case .operator:
                 let root = OperatorRoot(home: folder, environment: environment)
                 result = try await HostCommand.run(
-                    namespace.operatorCommand(root, command(in: "/home/operator")), deadline: Self.patience)
+                    namespace.operatorCommand(root, command(in: "/home/operator")), deadline: Self.timeout)
             }
             return (result.exit, result.text + result.errorText)
         }

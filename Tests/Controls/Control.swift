@@ -32,8 +32,8 @@ struct Control: CustomTestStringConvertible, Sendable {
         one.history = history ?? one.history
         return try await rehearse(experiment.name, case: one.name, control: label) { plan in
             if nothing { plan.section = plan.section.emptied }
-            let patience: Duration = .seconds(nothing && staysBroken ? 30 : 120)
-            if !dueToPass { plan.settling = patience }
+            let timeout: Duration = .seconds(nothing && staysBroken ? 30 : 120)
+            if !dueToPass { plan.settling = timeout }
             adjust(&plan)
         } _: { [one] drill in
             try await drill.steadyState(of: one)

@@ -47,10 +47,10 @@ struct TotalLossControls {
         "Wait until each of them lets you in": "a new machine's ssh comes up about when the hands are done"
     ]
 
-    /// If the plays find no backups, they create everything anew, and empty.
+    /// If the plays find no backups, they create everything again, and empty.
     static let playsFirst = Swap(
         first: "Put back what pi3 kept", second: "Configure all three as the plays say",
-        reason: "the plays make everything anew where they find no backups")
+        reason: "the plays make everything again where they find no backups")
 
     @Test func playsBeforeTheBackupsAreFoundOut() async throws {
         try await Self.all.comesToWhatIsDue(Self.playsFirst)

@@ -37,7 +37,7 @@ import Testing
         (blank.commit, blank.sandbox.profile) = ("c0ffee", "lab")
         try await missed.open(run, blank: blank)
         try await missed.add(
-            plan("one"), because: DrillEnding.unproven("pi2 refused hunter2hunter2"),
+            plan("one").label, because: DrillEnding.unproven("pi2 refused hunter2hunter2"),
             redactor: Redactor(["token": "hunter2hunter2"]))
 
         let verdict = try #require(try VerdictList(run: run.folder).verdicts.first)
@@ -47,11 +47,11 @@ import Testing
         #expect(verdict.case == "one" && verdict.section?.title == "Sealed" && verdict.budgetSeconds == 600)
         #expect(verdict.commit == "c0ffee" && verdict.sandbox.profile == "lab")
         let trail = try EvidenceTrail(verifying: root)
-        #expect(trail.cases.count == 1 && trail.troubles.isEmpty)
+        #expect(trail.cases.count == 1 && trail.problems.isEmpty)
     }
 
     @Test func `waits until another case has completed the run's record, and is entered once`() async throws {
-        try await missed.add(plan("one"), because: DrillEnding.unproven("no answer"), redactor: .none)
+        try await missed.add(plan("one").label, because: DrillEnding.unproven("no answer"), redactor: .none)
         #expect(try VerdictList(run: run.folder).verdicts.isEmpty)
 
         try run.update { $0.boundary = [.init(check: "routes", ok: true, seen: "none", seconds: 0)] }

@@ -48,8 +48,8 @@ import Testing
 
     @Test func isKeptWell() throws {
         try withSafe { folder in
-            let troubles = try SafeKeeping(folder: folder).troubles()
-            #expect(troubles == [])
+            let problems = try SafeKeeping(folder: folder).problems()
+            #expect(problems == [])
         }
     }
 
@@ -61,8 +61,8 @@ import Testing
     ]) func tellsWhatOthersCanRead(_ path: String, _ mode: Int, _ words: String) throws {
         try withSafe { folder in
             try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: folder + path)
-            let troubles = try SafeKeeping(folder: folder).troubles()
-            #expect(troubles == ["\(folder)\(path): \(words)"])
+            let problems = try SafeKeeping(folder: folder).problems()
+            #expect(problems == ["\(folder)\(path): \(words)"])
         }
     }
 
@@ -70,9 +70,9 @@ import Testing
         try withSafe { folder in
             try FileManager.default.createSymbolicLink(
                 atPath: "\(folder)/extra", withDestinationPath: "/etc/hosts")
-            let troubles = try SafeKeeping(folder: folder).troubles()
+            let problems = try SafeKeeping(folder: folder).problems()
             #expect(
-                troubles == [
+                problems == [
                     "\(folder)/extra: is neither a file nor a folder"
                 ])
         }

@@ -33,7 +33,7 @@ struct LastSearchTests {
         #expect(try one.finish(.sample()).notes == nil)
         #expect(try findings().isEmpty)
         #expect(
-            try LedgerJournal(contentsOf: ledger.path).stores["app"]?.trouble == "[redacted:new] is wrong")
+            try LedgerJournal(contentsOf: ledger.path).stores["app"]?.lastError == "[redacted:new] is wrong")
         #expect(try Journal.read(one.journal.url).events.count == 2)
     }
 

@@ -48,9 +48,9 @@ import Testing
         #expect(verdict.sandbox.accelerator == "none")
         #expect(
             try VerdictList(run: run.folder).table() == """
-                CASE                         VERDICT  OUTAGE    RECOVERY                   LOST
-                VaultSeal / sealed           passed   app 0 ms  3 min 45 s of 10 min 00 s  0 of 2
-                PowerCut / clocks long past  not run  -         -                          -
+                CASE                         VERDICT  LONGEST OUTAGE  RECOVERY                   LOST
+                VaultSeal / sealed           passed   none            3 min 45 s of 10 min 00 s  0 of 2
+                PowerCut / clocks long past  not run  -               -                          -
 
                 not run: PowerCut / clocks long past: needs clock; run it with: make drill PROVIDER=qemu
                 note: VaultSeal / sealed: At prod's schedule that is a day of writes.

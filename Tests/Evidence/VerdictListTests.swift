@@ -29,11 +29,11 @@ import Testing
         let list = try await list()
         #expect(
             list.table() == """
-                CASE             VERDICT   OUTAGE                          RECOVERY              LOST
-                Seal / killed    failed    postgres not back, vault 4.2 s  - of 5 min 00 s       3 of 120
-                Seal / operator  passed    postgres not back, vault 4.2 s  12.3 s of 5 min 00 s  3 of 120, 3 conceded
-                Seal / restart   unproven  -                               -                     not read back
-                Zone / x         passed    postgres not back, vault 4.2 s  12.3 s of 5 min 00 s  3 of 120, 3 conceded
+                CASE             VERDICT   LONGEST OUTAGE     RECOVERY              LOST
+                Seal / killed    failed    postgres not back  - of 5 min 00 s       3 of 120
+                Seal / operator  passed    postgres not back  12.3 s of 5 min 00 s  3 of 120, 3 allowed
+                Seal / restart   unproven  -                  -                     not read back
+                Zone / x         passed    postgres not back  12.3 s of 5 min 00 s  3 of 120, 3 allowed
 
                 failed: Seal / killed: CLUSTER_RECOVERY.md:52 exited 1 [2J
                 unproven: Seal / restart: no verdict yet: the case still runs, or its run was cut off
@@ -58,6 +58,23 @@ import Testing
         #expect(table.hasSuffix(words) == (lowered == true))
     }
 
+    @Test func `fits 120 columns, and says a repeated note once`() async throws {
+        let table = try await withScratch { folder in
+            let store = EvidenceStore(root: folder)
+            let run = try store.openRun(RunRecord(), signedBy: nil)
+            for name in ["short", String(repeating: "long ", count: 20) + "end"] {
+                var verdict = Verdict.sample(drill: "Seal", case: name)
+                verdict.notes = ["The same."]
+                try run.beginCase(verdict, redactor: .none).finish(verdict)
+            }
+            return try store.verdicts().table()
+        }
+        #expect(table.split(separator: "\n").allSatisfy { $0.count <= 120 })
+        #expect(table.ranges(of: "long").count == 20 && table.contains(" end\n"))
+        #expect(
+            table.ranges(of: "The same.").count == 1 && table.contains("note: 2 cases of Seal: The same."))
+    }
+
     @Test func `colours only when asked, and still lines up`() async throws {
         let list = try await list()
         #expect(!list.table().contains("\u{1b}"))
@@ -79,12 +96,12 @@ import Testing
         ("{\"schema\": \"drill-verdict/9\"}", "has the schema 'drill-verdict/9', not 'drill-verdict/1'"),
         ("{\"schema\": \"drill-verdict/1\"}", "is missing"),
     ])
-    func `reports a verdict that cannot be read as unproven`(content: String, trouble: String) async throws {
+    func `reports a verdict that cannot be read as unproven`(content: String, problem: String) async throws {
         let list = try await list(spoil: { try Data(content.utf8).write(to: $0) })
         let spoilt = try #require(list.verdicts.last)
         #expect(spoilt.drill == "Zone" && spoilt.case == "x")
         #expect(spoilt.result == .unproven)
-        #expect(spoilt.reason.contains("verdict.json") && spoilt.reason.contains(trouble))
+        #expect(spoilt.reason.contains("verdict.json") && spoilt.reason.contains(problem))
     }
 
     @Test func `reports a missing verdict as unproven`() async throws {

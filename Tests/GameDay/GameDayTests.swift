@@ -68,20 +68,13 @@ import Testing
         )
     }
 
-    @Test("What is left grows shorter while a case runs, and is taken anew from each verdict")
-    func forecast() throws {
+    @Test func theForecastFollowsThePaceOfThisSitting() throws {
         let cases = (1...24).map { AskedCase(profile: "lab", drill: "NodeKill", case: "\($0)") }
         let forecast = GameDayForecast(usual: Dictionary(uniqueKeysWithValues: cases.map { ($0, 100) }))
-        func remaining(_ done: Int, by verdict: Double, elapsed: Double) -> Double? {
-            forecast.remaining(
-                Array(cases.dropFirst(done)), done: Array(cases.prefix(done)), by: verdict, elapsed: elapsed)
-        }
-        #expect(remaining(0, by: 0, elapsed: 60) == 2340)
+        #expect(forecast.remaining(cases, done: [], in: 0) == 2400)
         // Three times as slow as usual.
-        #expect(remaining(1, by: 300, elapsed: 300) == 6900)
-        #expect(remaining(1, by: 300, elapsed: 590) == 6610)
-        #expect(remaining(23, by: 6900, elapsed: 9999) == 0)
-        #expect(GameDayForecast(usual: [:]).remaining(cases, done: [], by: 0, elapsed: 1) == nil)
+        #expect(forecast.remaining(Array(cases.dropFirst()), done: [cases[0]], in: 300) == 6900)
+        #expect(GameDayForecast(usual: [:]).remaining(cases, done: [], in: 1) == nil)
     }
 
     @Test func neverTwoAtOnce() throws {
@@ -131,13 +124,11 @@ import Testing
         }
         try run("pi1", [nil], of: state.id)
         #expect(try GameDayBoard(state, in: store).unanswered(in: row) == ["pi1", "pi2"])
-        #expect(try GameDayBoard(state, in: store).open(in: row).map(\.verdict.case) == ["pi1"])
         // Its process died after it had written the verdict, and before the chain had it.
         let begun = try #require(try store.verdicts().cases.first)
         var verdict = begun.verdict
         (verdict.result, verdict.finished) = (.passed, .now)
         try EvidenceJSON.pretty.encode(verdict).write(to: begun.folder.appending(path: "verdict.json"))
-        #expect(try GameDayBoard(state, in: store, running: true).unanswered(in: row) == ["pi2"])
         #expect(try GameDayBoard(state, in: store).unanswered(in: row) == ["pi1", "pi2"])
         try run("pi1", [.passed], of: state.id)
         try run("pi2", [.passed], of: "another")

@@ -10,8 +10,8 @@ struct ChecksTests {
     private static let play = "Fixtures/lab/plays/vault.yml"
     private static let files: [Material: String] = [.plays: "head"]
 
-    private static func law(_ checks: String) throws -> Law {
-        try Facts.readLaw(changing: "policy.yml") { "checks: \(checks)\n\($0)" }
+    private static func configuration(_ checks: String) throws -> GateConfiguration {
+        try Facts.readConfiguration(changing: "policy.yml") { "checks: \(checks)\n\($0)" }
     }
 
     private static func passed(_ name: String, _ change: (inout ProvenVerdict) -> Void = { _ in })
@@ -19,7 +19,9 @@ struct ChecksTests {
     {
         var verdict = ProvenVerdict(run: "r2", profile: "lab", drill: name, case: "any")
         (verdict.kind, verdict.appliedTo) = name == "Apply" ? (.apply, "base") : (.gate, nil)
-        (verdict.result, verdict.dirty, verdict.materials, verdict.wallTrouble) = (.passed, false, files, nil)
+        (verdict.result, verdict.dirty, verdict.materials, verdict.isolationProblem) = (
+            .passed, false, files, nil
+        )
         (verdict.substitutions, verdict.finished) = (Facts.substitutions, Facts.now)
         change(&verdict)
         return verdict
@@ -27,11 +29,13 @@ struct ChecksTests {
 
     /// The decision on an added line, with all drills passed.
     private func decide(
-        _ path: String, by law: Law, checks: [ProvenVerdict], asked: Set<ChangeClass> = []
+        _ path: String, by configuration: GateConfiguration, checks: [ProvenVerdict],
+        asked: Set<ChangeClass> = []
     ) throws -> Decision {
-        let drills = try Facts(law: law).verdicts("after", touching: [path], sections: "")
+        let drills = try Facts(configuration: configuration).verdicts("after", touching: [path], sections: "")
         var gate = PromotionGate(
-            law: law, verdicts: drills + checks, requiresSignature: false, asked: asked, now: Facts.now
+            configuration: configuration, verdicts: drills + checks, requiresSignature: false, asked: asked,
+            now: Facts.now
         ) { Facts.materials($0, touching: [path], sections: "") }
         gate.profiles = ["lab": ProfileDigests(head: Self.files, base: "base")]
         return try gate.decide(
@@ -42,16 +46,17 @@ struct ChecksTests {
     }
 
     @Test func `are wanted beside the drills, and the refusal says how to get them`() throws {
-        let law = try Self.law("{lab: {vault: [Apply, Canary], postgres: [Plan]}}")
-        let refused = try decide(Self.play, by: law, checks: [])
+        let configuration = try Self.configuration("{lab: {vault: [Apply, Canary], postgres: [Plan]}}")
+        let refused = try decide(Self.play, by: configuration, checks: [])
         #expect(refused.drills.filter { !$0.missing.isEmpty }.map(\.drill) == ["Apply", "Canary"])
         #expect(
-            Supply.lines(for: refused, under: law, digest: nil, base: "c0ffee") == [
+            Supply.lines(for: refused, under: configuration, digest: nil, base: "c0ffee") == [
                 "commit everything, then: drillctl apply --base c0ffee --profile lab",
                 "commit everything, then: make drill FILTER='Canary'",
                 "or add --run to `drillctl gate`, which does all of that",
             ])
-        let accepted = try decide(Self.play, by: law, checks: [Self.passed("Apply"), Self.passed("Canary")])
+        let accepted = try decide(
+            Self.play, by: configuration, checks: [Self.passed("Apply"), Self.passed("Canary")])
         #expect(accepted.isAccepted, "\(accepted.allReasons)")
     }
 
@@ -66,26 +71,27 @@ struct ChecksTests {
             default: $0.kind = nil
             }
         }
-        let decision = try decide(Self.play, by: Self.law("{lab: {vault: [Apply]}}"), checks: [verdict])
+        let decision = try decide(
+            Self.play, by: Self.configuration("{lab: {vault: [Apply]}}"), checks: [verdict])
         #expect(
             decision.allReasons.count == 1 && decision.allReasons[0].contains(words), "\(decision.allReasons)"
         )
     }
 
     @Test func `a fidelity gate stands for a class without a drill`() throws {
-        let law = try Self.law("{lab: {dns: [Plan]}}")
-        let refused = try decide("README.md", by: law, checks: [], asked: [.dns])
+        let configuration = try Self.configuration("{lab: {dns: [Plan]}}")
+        let refused = try decide("README.md", by: configuration, checks: [], asked: [.dns])
         #expect(refused.reasons.isEmpty && refused.drills.map(\.drill) == ["Plan"] && !refused.isAccepted)
         let without = try decide(
-            "README.md", by: Self.law("{}"), checks: [Self.passed("Plan")], asked: [.dns])
+            "README.md", by: Self.configuration("{}"), checks: [Self.passed("Plan")], asked: [.dns])
         #expect(without.reasons.contains { $0.hasPrefix("class dns has no drill") })
     }
 
     @Test func `a class that nothing in the profile can represent is refused before any drill`() throws {
-        let law = try Facts.readLaw(changing: "parity.yml") {
+        let configuration = try Facts.readConfiguration(changing: "parity.yml") {
             $0.replacing(#"["node lost*","#, with: #"["*","#)
         }
-        let decision = try decide("Fixtures/lab/plays/volume.yml", by: law, checks: [])
+        let decision = try decide("Fixtures/lab/plays/volume.yml", by: configuration, checks: [])
         #expect(
             decision.reasons == ["class storage needs the real Longhorn, which profile lab does not have"])
     }
@@ -94,7 +100,7 @@ struct ChecksTests {
         ("{lab: {vault: [Canery]}}", "Canary"), ("{lab: {valut: []}}", "vault"), ("{lob: {}}", "profile lob"),
     ])
     func `a misspelt name is refused, since it would ask for nothing`(checks: String, words: String) {
-        let error = #expect(throws: GateError.self) { try Self.law(checks) }
+        let error = #expect(throws: GateError.self) { try Self.configuration(checks) }
         #expect(error?.description.contains(words) == true)
     }
 }

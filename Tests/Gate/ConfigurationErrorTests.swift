@@ -18,7 +18,8 @@ import Testing
     private static let owned = grant + "    owner: ops\n"
 
     private func message(_ file: String, _ text: String) -> String? {
-        #expect(throws: GateError.self) { try Facts.readLaw(changing: file) { _ in text } }?.description
+        #expect(throws: GateError.self) { try Facts.readConfiguration(changing: file) { _ in text } }?
+            .description
     }
 
     @Test(arguments: [
@@ -74,7 +75,7 @@ import Testing
     }
 
     @Test func `anchors, aliases, merge keys and an empty why still open`() throws {
-        let law = try Facts.readLaw(changing: "rules.yml") { _ in
+        let configuration = try Facts.readConfiguration(changing: "rules.yml") { _ in
             """
             rules:
               - &first {paths: &zones [a, b], classes: [dns], decided: yes, why: zones}
@@ -84,8 +85,8 @@ import Testing
                 why:
             """
         }
-        #expect(law.rules.rules.map(\.paths) == [["a", "b"], ["a", "b"], ["a", "b"]])
-        #expect(law.rules.rules.map(\.classes) == [[.dns], [.pki], []])
-        #expect(law.rules.rules.map(\.needsDecision) == [true, true, false])
+        #expect(configuration.rules.rules.map(\.paths) == [["a", "b"], ["a", "b"], ["a", "b"]])
+        #expect(configuration.rules.rules.map(\.classes) == [[.dns], [.pki], []])
+        #expect(configuration.rules.rules.map(\.needsDecision) == [true, true, false])
     }
 }

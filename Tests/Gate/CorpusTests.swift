@@ -38,13 +38,14 @@ import Testing
     }
 
     private func decide(_ change: Change, _ entry: CorpusEntry) throws -> Decision {
-        let law = try Facts.shared.get()
+        let configuration = try Facts.shared.get()
         let paths = change.files.map(\.path)
         let sections = entry.said["sections"] ?? ""
         let evidence = try #require(entry.said["evidence"])
         let gate = PromotionGate(
-            law: law,
-            verdicts: try Facts(law: law).verdicts(evidence, touching: paths, sections: sections),
+            configuration: configuration,
+            verdicts: try Facts(configuration: configuration).verdicts(
+                evidence, touching: paths, sections: sections),
             requiresSignature: true, isDecided: evidence.contains("decided"), now: Facts.now
         ) { Facts.materials($0, touching: paths, sections: sections) }
         return try gate.decide(change)
@@ -59,7 +60,9 @@ import Testing
         ])
     func misspeltManifest(key: String, misspelt: String) {
         let error = #expect(throws: GateError.self) {
-            _ = try Facts.readLaw(changing: "parity.yml") { $0.replacingOccurrences(of: key, with: misspelt) }
+            _ = try Facts.readConfiguration(changing: "parity.yml") {
+                $0.replacingOccurrences(of: key, with: misspelt)
+            }
         }
         let word = misspelt.split(separator: " ").last ?? ""
         #expect(error?.description.contains(word) == true, "\(error.map(\.description) ?? "no error")")
@@ -67,16 +70,18 @@ import Testing
 
     @Test("What is a profile's own shows in its own lab alone")
     func ownFilesOfAProfile() throws {
-        let law = try Facts.readLaw { map in
+        let configuration = try Facts.readConfiguration { map in
             let row = map.split(separator: "\n").first { $0.contains("| VaultSeal |") } ?? ""
             return map.replacing(row, with: "\(row)\n\(row.replacing("| lab |", with: "| cluster |"))")
         }
         func decide(_ diff: String) throws -> Decision {
             let change = try Change(diff: diff)
             let paths = change.files.map(\.path)
-            let verdicts = try Facts(law: law).verdicts("after", touching: paths, sections: "")
+            let verdicts = try Facts(configuration: configuration).verdicts(
+                "after", touching: paths, sections: "")
             let gate = PromotionGate(
-                law: law, verdicts: verdicts.filter { $0.profile == "lab" }, requiresSignature: true,
+                configuration: configuration, verdicts: verdicts.filter { $0.profile == "lab" },
+                requiresSignature: true,
                 now: Facts.now
             ) { Facts.materials($0, touching: paths, sections: "") }
             return try gate.decide(change)
@@ -91,8 +96,9 @@ import Testing
 
     @Test("A drill that plays two sections of a profile is asked for both")
     func twoSectionsOfOneDrill() throws {
-        let verdicts = try Facts(law: Facts.shared.get()).verdicts("after", touching: [], sections: "")
-        let law = try Facts.readLaw { map in
+        let verdicts = try Facts(configuration: Facts.shared.get()).verdicts(
+            "after", touching: [], sections: "")
+        let configuration = try Facts.readConfiguration { map in
             let row = map.split(separator: "\n").first { $0.contains("| VaultSeal |") } ?? ""
             var cells = row.split(separator: "|", omittingEmptySubsequences: false).map(String.init)
             (cells[2], cells[4]) = (" Vault hangs ", " its process stands still ")
@@ -100,7 +106,9 @@ import Testing
         }
         let change = try Change(
             diff: try #require(CorpusEntry.all.first { $0.name == "vault-configuration" }).diff)
-        let gate = PromotionGate(law: law, verdicts: verdicts, requiresSignature: true, now: Facts.now) {
+        let gate = PromotionGate(
+            configuration: configuration, verdicts: verdicts, requiresSignature: true, now: Facts.now
+        ) {
             Facts.materials($0, touching: [], sections: "")
         }
         let missing = try gate.decide(change).drills.filter { !$0.missing.isEmpty }

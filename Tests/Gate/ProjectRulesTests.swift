@@ -1,3 +1,4 @@
+import DrillManifest
 import Foundation
 import Runbooks
 import StrictYAML
@@ -8,12 +9,13 @@ import Testing
 /// The files in this repository's `.gate/`, held against its profiles.
 @Suite struct ProjectRulesTests {
     private let repository: Repository
-    private let law: Law
+    private let configuration: GateConfiguration
 
     init() throws {
         let repository = try Repository(around: CorpusEntry.folder.path)
         self.repository = repository
-        law = try Law(among: repository.regularFiles(at: "HEAD").map(\.path)) { path throws(GateError) in
+        configuration = try GateConfiguration(among: repository.regularFiles(at: "HEAD").map(\.path)) {
+            path throws(GateError) in
             guard let data = FileManager.default.contents(atPath: "\(repository.path)/\(path)") else {
                 throw GateError("there is no \(path)")
             }
@@ -26,7 +28,7 @@ import Testing
         let paths = try repository.git("ls-files", "-z").split(separator: 0)
             .map { String(decoding: $0, as: UTF8.self) }
         try #require(paths.contains("Package.swift"))
-        let byPath = law.rules.rules.filter { $0.content == nil }
+        let byPath = configuration.rules.rules.filter { $0.content == nil }
         let unknown = paths.filter { path in !byPath.contains { $0.isAbout(path) } }
         #expect(unknown == [], "give each a rule in .gate/rules.yml")
     }
@@ -41,7 +43,7 @@ import Testing
     func `in cluster, what judges a change needs approval, and what is judged does not`(
         file: String, judges: Bool
     ) {
-        #expect(law.judgesChanges("Fixtures/cluster/\(file)") == judges)
+        #expect(configuration.judgesChanges("Fixtures/cluster/\(file)") == judges)
     }
 
     /// A grant under another name than `parity.yml` uses would silently grant nothing.
@@ -50,7 +52,7 @@ import Testing
             "lab": [.ansible, .vault, .postgres],
             "cluster": [.ansible, .vault, .postgres, .gitops, .kubernetes, .pki, .dns],
         ]
-        for (profile, classes) in promised where law.standIns[profile] != nil {
+        for (profile, classes) in promised where configuration.standIns[profile] != nil {
             let refused = try classesWithoutGrant(in: profile)
             #expect(refused.isDisjoint(with: classes) && refused.contains(.storage), "\(profile): \(refused)")
         }
@@ -59,12 +61,10 @@ import Testing
     private func classesWithoutGrant(in profile: String) throws -> Set<ChangeClass> {
         let parity = try YAMLNode(contentsOf: "\(repository.path)/Fixtures/\(profile)/parity.yml")
         var refused: Set<ChangeClass> = []
-        for node in try parity.mapping(keys: ["components"]).require("components").list() {
-            let part = try StandIns.Component(node)
-            guard part.kind != .same else { continue }
-            let here = try node.entries().first { $0.key == "here" }?.value
-            let name = try here?.entries().first { $0.key == "name" }?.value.string()
-            let grants = law.policy.grants.filter { $0.component == part.component && $0.covers(name) }
+        for part in try ParityManifest(forGate: parity).components where part.kind != .same {
+            let grants = configuration.policy.grants.filter {
+                $0.component == part.component && $0.covers(part.here?.name)
+            }
             refused.formUnion(part.changeClasses.subtracting(grants.flatMap(\.classes)))
         }
         return refused
@@ -115,8 +115,8 @@ import Testing
             +\(line)
 
             """
-        let classification = Classification(of: try Change(diff: diff), by: law)
-        #expect(classification.troubles == [])
+        let classification = Classification(of: try Change(diff: diff), by: configuration)
+        #expect(classification.problems == [])
         #expect(classification.classes == classes)
     }
 }

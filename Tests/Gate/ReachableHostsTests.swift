@@ -20,13 +20,15 @@ struct ReachableHostsTests {
         ),
     ])
     func `count only by a grant for each host and class`(grant: String, refusal: String?) throws {
-        let law = try Facts.readLaw(changing: "policy.yml") {
+        let configuration = try Facts.readConfiguration(changing: "policy.yml") {
             "\($0)  - {component: downloads, reason: r, owner: o, \(grant)}\n"
         }
-        var verdicts = try Facts(law: law).verdicts("after", touching: [Self.play], sections: "")
+        var verdicts = try Facts(configuration: configuration).verdicts(
+            "after", touching: [Self.play], sections: "")
         for index in verdicts.indices { verdicts[index].reachableHosts = ["*.quay.io", "quay.io"] }
         let gate = PromotionGate(
-            law: law, verdicts: verdicts, requiresSignature: false, asked: [], now: Facts.now
+            configuration: configuration, verdicts: verdicts, requiresSignature: false, asked: [],
+            now: Facts.now
         ) {
             Facts.materials($0, touching: [Self.play], sections: "")
         }

@@ -23,7 +23,7 @@ struct Following {
     /// A minute is enough on a busy host. Only tests of the deadline itself set less.
     var deadline: Duration = .seconds(60)
     var environment = ["PATH": "/usr/bin:/bin", "LANG": "C.UTF-8"]
-    var errands: ErrandRunner?
+    var errands: ManualActionRunner?
 
     /// A new folder, removed afterwards.
     static func inFolder<Value>(_ body: (String) async throws -> Value) async throws -> Value {

@@ -30,10 +30,10 @@ import Testing
         #expect(try HumanTable(yaml: "# nothing\n", name: "human.yml").entries.isEmpty)
     }
 
-    @Test func anErrandIsRead() throws {
+    @Test func aManualActionIsRead() throws {
         let table = try HumanTable(
             yaml: "- item: '[HUMAN] Switch it on.'\n  minutes: 4\n  does: bring-back", name: "human.yml")
-        #expect(table.entries.map(\.errand) == [.bringBack])
+        #expect(table.entries.map(\.action) == [.bringBack])
     }
 
     @Test(arguments: [

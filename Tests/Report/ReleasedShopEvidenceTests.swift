@@ -17,7 +17,7 @@ import Testing
 
     private func expectReleasedRuns(followedBy newer: [Verdict.Result]) throws {
         let trail = try EvidenceTrail(verifying: fixture.root, against: head, trusting: [key])
-        #expect(trail.troubles == [] && trail.notes == [])
+        #expect(trail.problems == [] && trail.notes == [])
         #expect(trail.cases.map(\.verdict.result) == [.passed, .failed, .passed] + newer)
         let released = trail.cases.prefix(3)
         #expect(released.allSatisfy { $0.isTrusted && $0.entry.shelf == .verdicts })

@@ -49,7 +49,7 @@ import Testing
         let steps = try #require(Timeline(of: one)).steps
         let point = try #require(FailingPoint(of: one, steps: steps))
         #expect(point.step == 1 && point.words == "cut off in the step at line 55")
-        #expect(one.troubles == ["The journal's last line was cut off and is left out."])
+        #expect(one.problems == ["The journal's last line was cut off and is left out."])
     }
 
     @Test(arguments: [

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import drillctl
+@testable import LiveLab
 
 /// Which saves the watcher finds, however an editor writes them.
 @Suite struct FileWatcherTests {

@@ -14,6 +14,10 @@ import Testing
         #expect(ended.exit == 0 && ended.out.contains("Keep at most"), "\(ended)")
     }
 
+    @Test func `the commands that the overview leaves out are one option away`() async throws {
+        try expectGolden(try await program.run(["--help-hidden"]).out, "help-hidden")
+    }
+
     @Test(
         "A command's help is word for word as kept, with an example",
         arguments: [

@@ -86,17 +86,4 @@ import Testing
         #expect(
             ended.exit == 2 && ended.err.hasPrefix("drillctl: Fixtures/shop/profile.yml:12: "), "\(ended)")
     }
-
-    @Test func aGameDayRunsEachCaseOnTheFastestProviderThatCanRepresentIt() async throws {
-        try program.write(
-            Dictionary(
-                uniqueKeysWithValues: ["Sources/a", "Drills/a", "Scripts/a", "Package.swift"].map { ($0, "") }
-            ))
-        let runner = "\(Program.checkout)/Tests/drillctl/Support/drills-stand-in.py"
-        let ended = try await program.run(["gameday", "--profile", "shop", "--runner", runner])
-        #expect(ended.exit == 0, "\(ended)")
-        #expect(
-            try String(contentsOfFile: "\(program.scratch)/providers.txt", encoding: .utf8)
-                == "containers: sealed\nqemu: clock behind\n")
-    }
 }

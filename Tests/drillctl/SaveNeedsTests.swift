@@ -4,7 +4,7 @@ import Foundation
 import Runbooks
 import Testing
 
-@testable import drillctl
+@testable import LiveLab
 
 /// What a save needs, in a copy of profile `cluster`.
 @Suite struct SaveNeedsTests {

@@ -47,7 +47,7 @@ import Testing
         try expectGolden(plain(stranger.out, key), "verify-stranger")
     }
 
-    @Test func `tells every trouble by its place`() async throws {
+    @Test func `tells every problem by its place`() async throws {
         let key = try trail()
         let head = try await program.run(["head"])
         try head.out.write(toFile: "\(program.scratch)/head.json", atomically: true, encoding: .utf8)
@@ -56,7 +56,7 @@ import Testing
         try "\(lines[1])\n\(lines[0])\ntorn".write(toFile: chain, atomically: true, encoding: .utf8)
         let ended = try await program.run(["verify", "--head", "\(program.scratch)/head.json"])
         #expect(ended.exit == 1)
-        try expectGolden(plain(ended.out, key), "verify-troubles")
+        try expectGolden(plain(ended.out, key), "verify-problems")
     }
 
     @Test func `verifies nothing where there is no entry`() async throws {

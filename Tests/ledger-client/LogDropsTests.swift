@@ -17,7 +17,7 @@ struct LogDropsTests {
     }
 
     @Test func aDropIsFoundOnBothSidesOfAMissingSegment() async throws {
-        let server = PostgresDoorTests()
+        let server = PostgresClientTests()
         try await server.withServer { stores, _ in
             let log = stores.folder + "/data/pg_wal"
             for table in ["before", "between", "after"] {

@@ -98,7 +98,7 @@ final class CurlTransfer: @unchecked Sendable {
                 reusedConnection: information(CURLINFO_NUM_CONNECTS) == 0))
     }
 
-    /// Opens the socket anew only if the held one is gone, so that the connection can be kept between requests.
+    /// Opens the socket again only if the held one is gone, so that the connection can be kept between requests.
     private func holdSocket() throws {
         guard let socket, held?.isGone ?? true else { return }
         held = nil

@@ -27,7 +27,7 @@ extension ProdAddresses {
     public init(networks entries: [String]) throws {
         var networks = Self.lab.networks
         for entry in entries {
-            do throws(NetworkTrouble) {
+            do throws(NetworkProblem) {
                 let network = try Self.network(entry)
                 if !networks.contains(where: { $0.addresses == network.addresses }) {
                     networks.append(network)
@@ -50,7 +50,7 @@ extension ProdAddresses {
         {
             let entry = line.prefix { $0 != "#" }.trimmingCharacters(in: .whitespaces)
             guard !entry.isEmpty else { continue }
-            do throws(NetworkTrouble) {
+            do throws(NetworkProblem) {
                 networks.append(try Self.network(entry))
             } catch {
                 throw BoundaryError.badNetwork(
@@ -60,7 +60,7 @@ extension ProdAddresses {
         return ProdAddresses(networks: networks)
     }
 
-    private static func network(_ entry: String) throws(NetworkTrouble) -> IPNetwork {
+    private static func network(_ entry: String) throws(NetworkProblem) -> IPNetwork {
         let parts = entry.split(separator: "/", omittingEmptySubsequences: false)
         let four = IPv4.strict(parts[0]).map(IPv6.mapped)
         guard parts.count <= 2, let base = four ?? IPv6.value(parts[0]) else { throw .notANetwork }
@@ -96,7 +96,7 @@ public struct InvalidNetwork: Error, CustomStringConvertible {
 }
 
 /// Why a line names no network of prod.
-private enum NetworkTrouble: Error, CustomStringConvertible {
+private enum NetworkProblem: Error, CustomStringConvertible {
     case notANetwork
     case badLength(Int)
     case notItsFirst(String)

@@ -36,7 +36,7 @@ public struct BoundaryProof: Sendable {
         let judge = WallJudge(hostAbstractSockets: WallJudge.abstractSocketsOfHost())
         let probe = WallProbe.command(trying: prod)
         async let harness = harnessCheck()
-        async let inside = namespace.run(probe, deadline: patience)
+        async let inside = namespace.run(probe, deadline: timeout)
         async let outside = probeAsOperator(namespace, root, probe)
         var checks = try judge.checks(
             WallProbe.facts(try await inside), vantage: "sandbox", mounts: namespace.layout.mounts,
@@ -56,11 +56,11 @@ public struct BoundaryProof: Sendable {
     ) async throws -> CommandResult? {
         guard let root else { return nil }
         return try await HostCommand.run(
-            namespace.operatorCommand(root, probe), deadline: patience)
+            namespace.operatorCommand(root, probe), deadline: timeout)
     }
 
     /// How long a probe may take on a busy host.
-    private static let patience = Duration.seconds(60)
+    private static let timeout = Duration.seconds(60)
 
     /// Checks that the open-socket callback refuses a transfer that has no Unix socket.
     ///

@@ -1,7 +1,6 @@
 import DrillEngine
 import DrillManifest
 import Foundation
-import Subprocess
 
 /// The operator's folder with real backups.
 ///
@@ -52,12 +51,7 @@ extension BackupFolder {
     init(forRepositoryOf folder: String) async throws {
         func git(_ arguments: String...) async -> String? {
             // Otherwise git would read the `config` of a tracked folder that looks like a bare repository.
-            let result = try? await Subprocess.run(
-                .name("git"),
-                arguments: Arguments(["-C", folder, "-c", "safe.bareRepository=explicit"] + arguments),
-                output: .string(limit: 1 << 16), error: .discarded)
-            guard let result, result.terminationStatus.isSuccess else { return nil }
-            return result.standardOutput.trimmingCharacters(in: .newlines)
+            await Git(in: folder).offPool { $0.answer(["-c", "safe.bareRepository=explicit"] + arguments) }
         }
         let next = "git config \(Self.setting) /the/folder/with/your/backups"
         guard let repository = await git("rev-parse", "--show-toplevel"),

@@ -30,7 +30,9 @@ struct Idempotence: GateComponent {
         if downloads.configuration != nil {
             await run.note("The plays could reach the hosts under `downloads`.")
         }
-        let progress = BringUp(timings: try Cache.standard().timings) { run.say($0) }
+        let timings = try Cache.standard().timings.of(
+            profile: profile.name, provider: testbed.sandbox.provider.name)
+        let progress = BringUp(timings: timings) { run.say($0) }
         try await downloads.offer(in: testbed, progress: progress) { testbed in
             try await replay(profile.playbooks, in: profile.viewOfPlays(in: testbed), recordingIn: run)
         }

@@ -37,7 +37,9 @@ package struct Parity: GateComponent {
         var checks = Self.checks(of: run.observed)
         if let prod {
             checks += try prod.checks(
-                against: ParityManifest(contentsOf: "\(folder)/parity.yml"), observed: run.observed)
+                against: ParityManifest(
+                    contentsOf: "\(folder)/parity.yml", architecture: Architecture.host.kernelName),
+                observed: run.observed)
             let missing = prod.missing(from: run.observed)
             if !missing.isEmpty {
                 await run.note("Prod's facts say nothing of: \(missing.joined(separator: ", ")).")

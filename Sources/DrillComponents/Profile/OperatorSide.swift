@@ -84,26 +84,7 @@ struct OperatorSide: Sendable {
     /// Both go through the provider's own channel and not the network, so that no key is trusted on first use.
     func introduce(_ machine: any Machine, in testbed: Testbed) async throws {
         let folder = "\(testbed.sandbox.safe)/\(Self.ssh)"
-        let script = #"""
-            key=$(cat)
-            for user; do
-                if ! id "$user" >/dev/null 2>&1; then
-                    getent group "$user" >/dev/null || groupadd "$user"
-                    useradd --create-home --shell /bin/bash --password '*' --gid "$user" "$user"
-                    printf '%s\n' "Defaults:$user !use_pty, !syslog, !pam_session, !pam_acct_mgmt, !fqdn" \
-                        "$user ALL=(ALL) NOPASSWD: ALL" | install -m 0440 /dev/stdin "/etc/sudoers.d/operator-$user"
-                fi
-                home=$(getent passwd "$user" | cut -d: -f6) group=$(id -g "$user")
-                install -d -m 0700 -o "$user" -g "$group" "$home/.ssh"
-                echo "$key" | install -m 0600 -o "$user" -g "$group" /dev/stdin "$home/.ssh/authorized_keys"
-                if [ "$user" = root ]; then
-                    echo PermitRootLogin prohibit-password >/etc/ssh/sshd_config.d/00-root.conf
-                    systemctl try-restart ssh
-                fi
-            done
-            systemctl start ssh
-            cut -d' ' -f1,2 /etc/ssh/ssh_host_ed25519_key.pub
-            """#
+        let script = String(decoding: PackageResources.introduce_sh, as: UTF8.self)
         let key = try SharedPath("\(folder)/id_ed25519.pub").text()
         // A machine answers its provider before systemd has got far.
         let hostKey = try await eventually(

@@ -63,7 +63,7 @@ extension CaseRun {
         let survivors = fault?.survivors ?? []
         let player = SectionPlayer(
             system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,
-            human: plan.human,
+            human: plan.human, title: plan.title,
             stepDeadline: plan.stepDeadline, say: { self.say($0) }, bindings: plan.bindings,
             slips: plan.slips, withholdsOutput: withholdsOutput,
             beforeTouchingMachines: { try await self.keepWorking(survivors) })

@@ -177,6 +177,6 @@ public actor CaseRun {
 
     /// Reports progress; what a probe saw may hold a secret.
     package nonisolated func say(_ line: String) {
-        plan.say("\(plan.caseName): \(evidence.journal.redact(line))")
+        plan.say("\(plan.title): \(evidence.journal.redact(line))")
     }
 }

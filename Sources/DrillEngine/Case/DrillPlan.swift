@@ -1,22 +1,9 @@
-package import Evidence
+import Evidence
 public import Operator
 public import Runbooks
 
-/// What a run needs to know of a case to give it a lab and a verdict.
-package protocol CasePlan: Sendable {
-    /// The suite's name.
-    var drill: String { get }
-    /// The case's name.
-    var caseName: String { get }
-    /// Reports a line of progress.
-    var say: @Sendable (String) -> Void { get }
-
-    /// A verdict that says which case it is of.
-    func naming(_ blank: Verdict) -> Verdict
-}
-
 /// What one case of a drill needs before anything runs: the section, the budgets and the human.
-public struct DrillPlan: CasePlan, Sendable {
+public struct DrillPlan: Sendable {
     /// The suite's name, as RECOVERY_MAP.md has it.
     public var drill: String
     /// The case's name.
@@ -64,8 +51,13 @@ public struct DrillPlan: CasePlan, Sendable {
         self.stepDeadline = stepDeadline
     }
 
+    /// How progress names it.
+    var title: String { "\(drill) / \(caseName)" + (mutation.map { " [\($0)]" } ?? "") }
+
+    var label: CaseLabel { CaseLabel(drill: drill, name: caseName, title: title, say: say, naming: naming) }
+
     /// A verdict that says which case it is of, with its section, its row and its budget.
-    package func naming(_ blank: Verdict) -> Verdict {
+    func naming(_ blank: Verdict) -> Verdict {
         var verdict = blank
         verdict.drill = drill
         verdict.case = caseName

@@ -15,6 +15,8 @@ struct SectionPlayer: Sendable {
     /// Has the journal redact the secrets that the sandbox has by now.
     let learnSecrets: @Sendable () -> Void
     let human: HumanTable
+    /// How progress names the case.
+    let title: String
     let stepDeadline: Duration
     let say: @Sendable (String) -> Void
     /// What `<placeholders>` stand for.
@@ -63,6 +65,8 @@ struct SectionPlayer: Sendable {
                 }
                 if case .stepStarted(let line, _, let item, _) = event {
                     say("\(section.file):\(line) \(item.prefix(80))")
+                } else if case .stepFinished(let step) = event, !withholdsOutput {
+                    Reporter.shared.quote(journal.redact("\(step.stdout)\n\(step.stderr)"), of: title)
                 }
             }
         }
@@ -82,7 +86,7 @@ struct SectionPlayer: Sendable {
     ///
     /// Nil if the runbook may be to blame, because it asked for something that cannot be done or left a machine unable
     /// to boot.
-    static func ending(ofManualStep error: any Error, at step: HumanErrand) -> DrillEnding? {
+    static func ending(ofManualStep error: any Error, at step: ManualAction) -> DrillEnding? {
         switch error {
         case let ending as DrillEnding: ending
         case let error as MachineError where error.isLostForGood: nil

@@ -35,11 +35,11 @@ extension DrillEnvironment {
         let commit = await Commit(of: checkout)
         var fixture = try await base.prepare()
         (fixture.subject, fixture.preparedAt) = (self, commit)
-        let plan = CheckPlan(
-            kind: .apply, drill: Verdict.applySuite, caseName: "the change", base: change.base, say: say)
-        return try await fixture.run(plan, in: run) { sandbox, draft in
-            try await CheckRun.run(plan, on: base.profile.system(in: sandbox), draft: draft) { [cache] in
-                try await $0.judge(change, timings: cache.timings)
+        let label = CaseLabel(
+            .apply, drill: Verdict.applySuite, name: "the change", base: change.base, say: say)
+        return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
+            try await CheckRun.run(label, on: base.profile.system(in: sandbox), draft: draft) {
+                try await $0.judge(change, timings: timings)
             }
         }
     }

@@ -2,22 +2,6 @@ package import Evidence
 package import Operator
 package import Runbooks
 
-/// The names of a fidelity gate or of an applied change, for its verdict.
-struct CheckPlan: CasePlan {
-    let kind: Verdict.Kind
-    let drill: String
-    let caseName: String
-    var base: String?
-    let say: @Sendable (String) -> Void
-
-    func naming(_ blank: Verdict) -> Verdict {
-        var verdict = blank
-        (verdict.kind, verdict.drill, verdict.case, verdict.base) = (kind, drill, caseName, base)
-        verdict.checks = []
-        return verdict
-    }
-}
-
 /// A fidelity gate or an applied change as it runs: it collects checks, and passes if all of them hold.
 package actor CheckRun {
     /// The lab, which was healthy when this began.
@@ -26,13 +10,13 @@ package actor CheckRun {
     package nonisolated let observed: [ParityObservation]
     nonisolated let evidence: EvidenceCase
     var verdict: Verdict
-    private nonisolated let plan: CheckPlan
+    private nonisolated let label: CaseLabel
     private let secrets: [String: String]
     private let learnSecrets: @Sendable () -> Void
 
-    private init(_ plan: CheckPlan, on system: any SystemUnderTest, in frame: CaseFrame, of run: EvidenceRun)
+    private init(_ label: CaseLabel, on system: any SystemUnderTest, in frame: CaseFrame, of run: EvidenceRun)
     {
-        self.plan = plan
+        self.label = label
         self.system = system
         observed = run.record.observed
         evidence = frame.evidence
@@ -43,11 +27,11 @@ package actor CheckRun {
 
     /// Runs `body`, and writes the verdict whatever happens on the way.
     static func run(
-        _ plan: CheckPlan, on system: any SystemUnderTest, draft: VerdictDraft,
+        _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft,
         _ body: @Sendable (CheckRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
-        let frame = try CaseFrame(plan.naming(draft.verdict), on: system, draft: draft)
-        let run = CheckRun(plan, on: system, in: frame, of: draft.run)
+        let frame = try CaseFrame(label.naming(draft.verdict), on: system, draft: draft)
+        let run = CheckRun(label, on: system, in: frame, of: draft.run)
         let ending = await frame.attempt { try await body(run) }
         return try await frame.finish(after: ending) { await judged(run.verdict, after: $0) }
     }
@@ -92,7 +76,7 @@ package actor CheckRun {
     package func follow(_ section: Section, human: HumanTable, stepDeadline: Duration) async throws {
         let player = SectionPlayer(
             system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,
-            human: human,
+            human: human, title: label.title,
             stepDeadline: stepDeadline,
             say: { self.say($0) })
         let (outcome, ending) = try await player.follow(section)
@@ -102,6 +86,6 @@ package actor CheckRun {
 
     /// Reports progress; what was seen may hold a secret.
     package nonisolated func say(_ line: String) {
-        plan.say("\(plan.drill): \(evidence.journal.redact(line))")
+        label.say("\(label.title): \(evidence.journal.redact(line))")
     }
 }

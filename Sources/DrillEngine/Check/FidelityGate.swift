@@ -33,12 +33,12 @@ extension DrillFixture {
     public func run(
         _ gate: FidelityGate, in run: CurrentRun = .on(.verdicts)
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
-        let plan = CheckPlan(kind: .gate, drill: gate.name, caseName: gate.summary, say: environment.say)
-        return try await self.run(plan, in: run) { sandbox, draft in
+        let label = CaseLabel(.gate, drill: gate.name, name: gate.summary, say: environment.say)
+        return try await inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
             return try await CheckRun.run(
-                plan, on: environment.profile.system(in: sandbox), draft: draft, gate.check)
+                label, on: environment.profile.system(in: sandbox), draft: draft, gate.check)
         }
     }
 }

@@ -73,7 +73,7 @@ package final class LedgerClients: Sendable {
 
     /// Ends the writing, and lets the clients finish the writes in progress.
     ///
-    /// A git push may take two times the store's patience, or four times (120 s) if it clones first. One such push may be
+    /// A git push may take two times the store's timeout, or four times (120 s) if it clones first. One such push may be
     /// in progress, and another may begin just before the end of the plan's `lastTries`.
     ///
     /// - Throws: ``DrillEnding`` if the clients had ended before, perhaps in the middle of a write.
@@ -173,7 +173,7 @@ package final class LedgerClients: Sendable {
                     throw Hopeless("ledger-client exited with \(exit): \(found.notes.last ?? "no message")")
                 }
                 let waiting = stores.filter { !isSo(found.stores[$0]?.history ?? WriteHistory()) }
-                let words = waiting.map { "\($0) (\(found.stores[$0]?.trouble ?? "no answer yet"))" }
+                let words = waiting.map { "\($0) (\(found.stores[$0]?.lastError ?? "no answer yet"))" }
                 guard waiting.isEmpty else { throw NotYet("not yet: \(words.joined(separator: ", "))") }
             }
         } catch let error as WaitError where error.hopeless || client?.exit != nil {

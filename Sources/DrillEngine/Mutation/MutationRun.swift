@@ -76,18 +76,20 @@ public final class MutationRun: Sendable {
     private func verdict(of mutation: Mutation, in one: DrillCase) async throws -> Verdict {
         var plan = try fixture.environment.plan(drill: one.drill, case: one.name)
         mutation.apply(to: &plan)
-        plan.say = { _ in }
         let known = earlier.verdict(
             of: mutation, like: plan.naming(Verdict(drill: one.drill, case: one.name)))
         let verdict: Verdict
         if let known {
             verdict = known
         } else {
-            verdict = try await fixture.run(one, as: plan, in: run) {
-                try await $0.play(mutation.applied(to: $1))
+            verdict = try await fixture.inFreshLab(for: plan, in: run) { [plan] sandbox, draft in
+                let system = try fixture.environment.profile.system(in: sandbox)
+                return try await CaseRun.run(plan, on: system, draft: draft) {
+                    try await $0.play(mutation.applied(to: system.scenario(of: one)))
+                }
             }.verdict
         }
-        announce("\(one.name), \(mutation.name): \(verdict.result.rawValue)", wasDrilled: known == nil)
+        announce("\(plan.title): \(verdict.result.rawValue)", wasDrilled: known == nil)
         return verdict
     }
 
@@ -98,9 +100,12 @@ public final class MutationRun: Sendable {
             return $0
         }
         let left = drilled == 0 ? 0 : began.duration(to: .now).seconds / Double(drilled) * Double(most - done)
-        let forecast =
-            wasDrilled ? (left > 0 ? "; at most about \(left.asTime) to go" : "") : "; as in an earlier run"
-        fixture.environment.say("\(done) of at most \(most): \(result)\(forecast)")
+        if !wasDrilled {
+            fixture.environment.say("\(result), as in an earlier run")
+        } else if left > 0 {
+            fixture.environment.say(
+                "\(done) of at most \(most) mutations are done; at most about \(left.asTime) to go")
+        }
     }
 
     /// Maps all items at the same time, and keeps their order.

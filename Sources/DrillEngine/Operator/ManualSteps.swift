@@ -20,7 +20,7 @@ public struct ManualSteps: Sendable {
     }
 
     /// Does a step and reports what was seen and done; nil for a step that is not done at the machines.
-    public func perform(_ step: HumanErrand) async throws -> ErrandReport? {
+    public func perform(_ step: ManualAction) async throws -> ManualActionReport? {
         switch step {
         case .bringBack: try await bringBack()
         case .powerCycle: try await powerCycle()
@@ -42,7 +42,7 @@ public struct ManualSteps: Sendable {
     }
 
     /// Switches on the machines that are off, plugs in loose network cables, and power-cycles hanging machines.
-    private func bringBack() async throws -> ErrandReport {
+    private func bringBack() async throws -> ManualActionReport {
         let hung = try await machines(where: { try await $0.isHanging })
         var report = try await forDarkMachines("switched on", switchOn)
         let loose = try await machines(where: { await !$0.isPluggedIn })
@@ -60,13 +60,13 @@ public struct ManualSteps: Sendable {
     }
 
     /// Power-cycles the machines whose disk light stays on.
-    private func powerCycle() async throws -> ErrandReport {
+    private func powerCycle() async throws -> ManualActionReport {
         let busy = try await machines(where: { await $0.isDiskBusy })
         for name in busy { try await switchOffAndOn(name) }
         let lights = sandbox.machines.keys.sorted().map {
             "\($0)'s disk light \(busy.contains($0) ? "stays on" : "blinks")"
         }
-        return ErrandReport(
+        return ManualActionReport(
             saw: lights.joined(separator: "; "),
             did: busy.isEmpty ? "nothing" : "switched \(busy.joined(separator: ", ")) off and on")
     }
@@ -79,11 +79,11 @@ public struct ManualSteps: Sendable {
     /// Checks each machine's light, and runs `act` for those that are off, all at the same time.
     private func forDarkMachines(
         _ deed: String, _ act: @escaping @Sendable (String) async throws -> Void
-    ) async throws -> ErrandReport {
+    ) async throws -> ManualActionReport {
         let dark = try await machines(where: { await !$0.isOn })
         let lights = sandbox.machines.keys.sorted().map { "\($0) \(dark.contains($0) ? "off" : "on")" }
         try await sandbox.everyMachine(dark) { try await act($0.name) }
-        return ErrandReport(
+        return ManualActionReport(
             saw: lights.joined(separator: "; "),
             did: dark.isEmpty ? "nothing" : "\(deed) \(dark.joined(separator: ", "))")
     }

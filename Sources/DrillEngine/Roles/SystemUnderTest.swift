@@ -31,14 +31,14 @@ public protocol SystemUnderTest: Sendable {
     /// Records what a recovery must leave as it is.
     func baseline() async throws -> any Baseline
     /// Does what a person does by hand, such as switching a machine on.
-    func perform(_ step: HumanErrand) async throws -> ErrandReport
+    func perform(_ step: ManualAction) async throws -> ManualActionReport
     /// The end of each machine's log, and any other log that may explain a case that did not pass.
     func lastLogs() async -> [JournalEntry.Logged]
 }
 
 extension SystemUnderTest {
     /// Does a step at the machines; a lab that has an off-site box brings its own implementation.
-    public func perform(_ step: HumanErrand) async throws -> ErrandReport {
+    public func perform(_ step: ManualAction) async throws -> ManualActionReport {
         guard let report = try await manualSteps.perform(step) else {
             throw DrillError("`\(step.rawValue)` needs an off-site box, which this profile does not have")
         }

@@ -59,16 +59,8 @@ public enum CaseSelection {
     ///
     /// - Throws: `DrillError` for a case that no drill has.
     public static func drills(of profile: any Profile, having text: String) throws -> [String] {
-        let (names, all) = (names(in: text), profile.drills.flatMap(\.cases))
-        for name in names where !all.contains(where: { $0.name == name }) {
-            throw DrillError(
-                "no drill has a case \"\(name)\"", lastSeen: "CASES: \(text)",
-                next:
-                    "`drillctl explain DRILL` lists a drill's cases; name them whole, with a semicolon between two"
-            )
-        }
-        guard !names.isEmpty else { return profile.drills.map(\.name) + profile.gates.map(\.name) }
-        return profile.drills.filter { $0.cases.contains { names.contains($0.name) } }.map(\.name)
+        let chosen = try Selection(cases: names(in: text)).choose(from: profile)
+        return chosen.names
     }
 
     static func drill(named name: String, of profile: some Profile) throws -> DrillDefinition {
@@ -93,7 +85,7 @@ extension DrillEnvironment {
         let quoted = one.name.replacing("'", with: #"'\''"#)
         return SkippedCase(
             drill: one.drill, case: one.name, missingCapabilities: missing,
-            command: checkout.kind == .sources
+            command: checkout.isSourceOfThisProgram
                 ? "make drill PROFILE=\(profile.name) PROVIDER=qemu CASES='\(quoted)'"
                 : "drillctl run \(one.drill) --profile \(profile.name) --provider qemu --case '\(quoted)'")
     }

@@ -23,7 +23,8 @@ extension Checkout {
         let clones = profile.profileFiles.clones.map { ($0.seed.name, $0.content) }
         digests.clones = clones.isEmpty ? nil : Dictionary(uniqueKeysWithValues: clones)
         digests.harness =
-            kind == .sources ? try? SourceDigest.of(SourceDigest.harness, in: path) : PackageVersion.digest
+            isSourceOfThisProgram
+            ? try? SourceDigest.of(SourceDigest.harness, in: path) : PackageVersion.digest
         return digests
     }
 }

@@ -1,7 +1,9 @@
 import Boundary
 import DrillManifest
 public import Evidence
+package import Foundation
 public import Machines
+import Synchronization
 
 /// One run: a folder of evidence, which is opened at its first case.
 ///
@@ -25,6 +27,7 @@ public actor CurrentRun {
     private let opened = Once<EvidenceRun>()
     private let observed = Once<Inspection.Parity>()
     private let baseline = Once<any Baseline>()
+    private nonisolated let knownFolder = Mutex<URL?>(nil)
     private let missed = MissedCases()
 
     /// Another run beside this process's own; without a store, its evidence goes to the shelf's usual folder.
@@ -35,8 +38,13 @@ public actor CurrentRun {
 
     /// The run's evidence, which is opened by the first call.
     public func evidence(of fixture: DrillFixture) async throws -> EvidenceRun {
-        try await opened.value { [shelf, store] in try await fixture.openRun(on: shelf, in: store) }
+        let run = try await opened.value { [shelf, store] in try await fixture.openRun(on: shelf, in: store) }
+        knownFolder.withLock { $0 = run.folder }
+        return run
     }
+
+    /// The folder of the run's evidence; nil until it is opened.
+    package nonisolated var folder: URL? { knownFolder.withLock(\.self) }
 
     /// Records the run's first proof, whether or not it holds.
     static func keep(_ proof: [BoundaryCheck], in run: EvidenceRun) throws {
@@ -58,16 +66,16 @@ public actor CurrentRun {
     public nonisolated(nonsending) func withLab<Value>(
         for plan: DrillPlan, of fixture: DrillFixture, _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
-        try await withLab(named: plan, of: fixture, body)
+        try await withLab(labelled: plan.label, of: fixture, body)
     }
 
     nonisolated(nonsending) func withLab<Value>(
-        named plan: some CasePlan, of fixture: DrillFixture,
+        labelled label: CaseLabel, of fixture: DrillFixture,
         _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
         var hasLab = false
         do {
-            let purpose = "\(plan.drill): \(plan.caseName)"
+            let purpose = "\(label.drill): \(label.name)"
             return try await fixture.builder.restore(fixture.checkpoint, purpose: purpose).closing {
                 sandbox in
                 let draft = try await draft(of: fixture, proving: sandbox)
@@ -77,7 +85,7 @@ public actor CurrentRun {
             }
         } catch let error where !hasLab && !Task.isCancelled && !OpenSandboxes.areClosing {
             // If the evidence cannot be written either, the first error says more.
-            try? await missed.add(plan, because: error, redactor: fixture.redactor())
+            try? await missed.add(label, because: error, redactor: fixture.redactor())
             throw error
         }
     }

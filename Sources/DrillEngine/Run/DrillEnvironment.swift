@@ -1,6 +1,5 @@
 public import DrillManifest
 public import Evidence
-import Foundation
 public import Machines
 import Runbooks
 
@@ -18,6 +17,8 @@ public struct DrillEnvironment: Sendable {
     public let runs: RunFolders
     /// Reports a line of progress.
     public let say: @Sendable (String) -> Void
+    /// What the operator has asked for.
+    package var settings = Settings.current
 
     /// Opens the caches of this user; nothing is built or started yet.
     public init(
@@ -32,24 +33,21 @@ public struct DrillEnvironment: Sendable {
         runs = try RunFolders.open()
     }
 
-    /// Writes a line, marked with `drill:`, to the file that DRILL_PROGRESS names, or else to standard error.
-    ///
-    /// If its output is not a terminal, `swift test` holds back what tests print until they end, so `Scripts/drill.sh`
-    /// shows that file.
-    @Sendable public static func announce(_ line: String) {
-        let named = ProcessInfo.processInfo.environment["DRILL_PROGRESS"]
-        let file = named.map { open($0, O_WRONLY | O_APPEND) } ?? -1
-        let handle = file < 0 ? .standardError : FileHandle(fileDescriptor: file, closeOnDealloc: true)
-        try? handle.write(contentsOf: Data("drill: \(line)\n".utf8))
-    }
+    /// Reports a line of progress on standard error, or in the file that DRILL_PROGRESS names.
+    @Sendable public static func announce(_ line: String) { Reporter.shared.say(line) }
+
+    /// How long each step of this lab took last time.
+    package var timings: Timings { cache.timings.of(profile: profile.name, provider: provider.name) }
 
     /// Where verdicts go: `evidence/` in the project, or the folder that DRILL_EVIDENCE names.
-    public var evidence: EvidenceStore { .standard(in: checkout.stateFolder) }
+    public var evidence: EvidenceStore {
+        .standard(in: checkout.stateFolder, environment: settings.variables)
+    }
 
     /// What builds and restores the profile's checkpoint.
     public func builder() async throws -> CheckpointBuilder {
         try await profile.builder(
-            on: provider, cache: cache, runs: runs, progress: BringUp(timings: cache.timings, say: say))
+            on: provider, cache: cache, runs: runs, progress: BringUp(timings: timings, say: say))
     }
 
     /// Removes what dead runs left, and finds the profile's checkpoint in the cache or builds it.
@@ -60,7 +58,7 @@ public struct DrillEnvironment: Sendable {
         let commit = await Commit(of: checkout)
         let log = BuildLog(in: cache)
         defer { log.close() }
-        let progress = BringUp(timings: cache.timings) { [say] line in
+        let progress = BringUp(timings: timings) { [say] line in
             log.add(line)
             say(line)
         }

@@ -2,7 +2,6 @@ import DrillManifest
 public import Evidence
 import Foundation
 public import Machines
-import Synchronization
 
 /// A profile whose checkpoint is ready, so that its cases can run, each in a sandbox of its own.
 public struct DrillFixture: Sendable {
@@ -25,9 +24,6 @@ public struct DrillFixture: Sendable {
     var preparedAt: Commit?
     /// The project that the evidence is about: the lab's own, or the one whose change is applied to it.
     var subject: DrillEnvironment
-
-    /// All cases of this process, whatever their drill.
-    private static let tally = Mutex(CaseTally())
 
     package init(environment: DrillEnvironment, builder: CheckpointBuilder, checkpoint: Checkpoint) {
         self.environment = environment
@@ -53,44 +49,50 @@ public struct DrillFixture: Sendable {
         }
         var plan = try await environment.judgedPlan(drill: one.drill, case: one.name)
         adjust(&plan)
-        let (verdict, evidence) = try await self.run(one, as: plan, in: run, body: body)
-        return .ran(verdict, evidence)
-    }
-
-    /// Runs a case by a given plan.
-    func run(
-        _ one: DrillCase, as plan: DrillPlan, in run: CurrentRun,
-        body: @Sendable (CaseRun, Scenario) async throws -> Void
-    ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
-        try await self.run(plan, in: run) { sandbox, draft in
+        let (verdict, evidence) = try await inFreshLab(for: plan, in: run) { [plan] sandbox, draft in
             let system = try environment.profile.system(in: sandbox)
             return try await CaseRun.run(plan, on: system, draft: draft) {
                 try await body($0, system.scenario(of: one))
             }
         }
+        return .ran(verdict, evidence)
     }
 
-    /// Restores a lab for `drill`, tells how the run stands afterwards, and holds a failed lab if KEEP asks for it.
-    package func run(
-        _ plan: some CasePlan, in run: CurrentRun,
-        drill: (Sandbox, VerdictDraft) async throws -> (verdict: Verdict, evidence: EvidenceCase)
-    ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
-        var result = Verdict.Result.unproven
-        Self.tally.withLock { $0.begin() }
-        defer {
+    /// What is done in a restored lab, up to the verdict.
+    package typealias Work = (Sandbox, VerdictDraft) async throws -> (
+        verdict: Verdict, evidence: EvidenceCase
+    )
+
+    package func inFreshLab(for plan: DrillPlan, in run: CurrentRun, _ work: Work) async throws -> (
+        verdict: Verdict, evidence: EvidenceCase
+    ) {
+        try await inFreshLab(plan.label, in: run, work)
+    }
+
+    /// Restores a lab for some work, reports its result, and holds a failed lab if KEEP asks for it.
+    func inFreshLab(_ label: CaseLabel, in run: CurrentRun, _ work: Work) async throws -> (
+        verdict: Verdict, evidence: EvidenceCase
+    ) {
+        func report(_ result: Verdict.Result) {
             // After Ctrl-C, every case that waited ends at once.
-            if !OpenSandboxes.areClosing, !Task.isCancelled {
-                plan.say("\(plan.drill) / \(plan.caseName): \(Self.tally.withLock { $0.end(result) })")
-            }
+            if !OpenSandboxes.areClosing, !Task.isCancelled { Reporter.shared.endCase(as: result) }
         }
-        return try await run.withLab(named: plan, of: self) { sandbox, draft in
-            let ended = try await drill(sandbox, draft)
-            result = ended.verdict.result
-            // A lab that has seen real backups is always deleted.
-            if run.shelf == .verdicts, result != .passed, ended.verdict.backups == nil {
-                await Hold.ifAsked(try environment.profile.system(in: sandbox), because: ended.verdict.reason)
+        return try await Reporter.shared.showingCase(label.title) {
+            // Unless it has its result by then.
+            defer { report(.unproven) }
+            return try await run.withLab(labelled: label, of: self) { sandbox, draft in
+                let ended = try await work(sandbox, draft)
+                report(ended.verdict.result)
+                // A lab that has seen real backups is always deleted.
+                if environment.settings.holdsFailedLabs, run.shelf == .verdicts,
+                    ended.verdict.result != .passed,
+                    ended.verdict.backups == nil
+                {
+                    await Hold.keep(
+                        try environment.profile.system(in: sandbox), because: ended.verdict.reason)
+                }
+                return ended
             }
-            return ended
         }
     }
 
@@ -101,10 +103,8 @@ public struct DrillFixture: Sendable {
 
     /// Opens the evidence of one run: host, provider, commit and digests are written at once.
     ///
-    /// Evidence of controls and of recoveries by hand is kept apart from verdicts of the runbook. The run's name goes
-    /// into the file that DRILL_RUN_NOTE names, for the script that started it: `latest` may soon be another run.
+    /// Evidence of controls and of recoveries by hand is kept apart from verdicts of the runbook.
     func openRun(on shelf: EvidenceShelf, in store: EvidenceStore?) async throws -> EvidenceRun {
-        let variables = ProcessInfo.processInfo.environment
         var record = RunRecord()
         record.provider = checkpoint.description.provider
         let limits = try checkpoint.limits + [LeftOutTasks(of: checkpoint)?.sentence].compactMap(\.self)
@@ -123,7 +123,7 @@ public struct DrillFixture: Sendable {
         let commit = await Commit(of: subject.checkout)
         record.commit = commit.id
         record.dirty = try isOutOfDate() || commit.dirty || commit != preparedAt ?? commit
-        record.gameDay = variables["DRILL_GAMEDAY"].flatMap { $0.isEmpty ? nil : $0 }
+        record.gameDay = subject.settings.gameDay
         record.digests = try digests()
         if record.digests.clones?.values.contains(ProfileFiles.Clone.edited) == true { record.dirty = true }
         let usual = subject.evidence
@@ -132,7 +132,7 @@ public struct DrillFixture: Sendable {
             ?? (shelf == .verdicts ? usual : EvidenceStore(root: usual.root.appending(path: shelf.rawValue)))
         let run = try store.openRun(record, signedBy: SigningKey.standard())
         try DownloadRecord.copy(from: checkpoint, to: run)
-        if let note = variables["DRILL_RUN_NOTE"] {
+        if let note = subject.settings.runNote {
             try run.record.id.write(toFile: note, atomically: false, encoding: .utf8)
         }
         return run
@@ -141,14 +141,14 @@ public struct DrillFixture: Sendable {
     /// Whether the program or the lab was built from other files than those that are there now; says so if it was.
     private func isOutOfDate() throws -> Bool {
         let checkout = subject.checkout
-        let newer = checkout.kind == .sources ? BuildAge.own.newerSource(in: checkout.path) : nil
+        let newer = checkout.isSourceOfThisProgram ? BuildAge.own.newerSource(in: checkout.path) : nil
         let reasons = [
             newer.map { "this program is older than \($0)" },
             try builder.isCurrent(checkpoint) ? nil : "image or plays were edited since this lab was built",
         ].compactMap(\.self)
         for reason in reasons {
             environment.say(
-                "\(reason), so its evidence counts as that of a dirty tree; next: \(checkout.kind == .sources ? "make drill" : "drillctl run")"
+                "\(reason), so its evidence counts as that of a dirty tree; next: \(checkout.isSourceOfThisProgram ? "make drill" : "drillctl run")"
             )
         }
         return !reasons.isEmpty

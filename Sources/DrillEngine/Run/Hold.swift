@@ -4,16 +4,15 @@ import Machines
 
 /// `KEEP=1`: a lab whose drill did not pass is held as it is, until somebody releases it.
 enum Hold {
-    /// Holds the sandbox if KEEP is set, and prints how to get in and how to release it.
-    static func ifAsked(_ system: any SystemUnderTest, because reason: String) async {
+    /// Holds the sandbox, and prints how to get in and how to release it.
+    static func keep(_ system: any SystemUnderTest, because reason: String) async {
         let sandbox = system.sandbox
-        guard ProcessInfo.processInfo.environment["KEEP"] == "1" else { return }
         let mark = "\(sandbox.folder)/hold"
         guard FileManager.default.createFile(atPath: mark, contents: nil) else { return }
         do {
             try WayIn.leave(to: system)
         } catch {
-            DrillEnvironment.announce("sandbox \(sandbox.id) cannot be entered: \(error)")
+            Reporter.shared.tell("sandbox \(sandbox.id) cannot be entered: \(error)")
         }
         // The program's own path is shown, because `swift run` would wait until the tests have ended.
         let (id, drillctl) = (sandbox.id, HostFiles.built("drillctl"))
@@ -22,7 +21,7 @@ enum Hold {
             "  get in:   \(drillctl) shell --sandbox \(id)      (or ssh MACHINE --sandbox \(id))",
             "  let go:   \(drillctl) release \(id)      (or Ctrl-C)",
         ] {
-            DrillEnvironment.announce(line)
+            Reporter.shared.tell(line)
         }
         // Long enough for a person's working day.
         _ = try? await eventually("\(id) is let go", within: .seconds(12 * 3600), every: .milliseconds(500)) {

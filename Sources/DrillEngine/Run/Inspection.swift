@@ -1,4 +1,5 @@
 import Boundary
+import DrillManifest
 import Evidence
 import Foundation
 import Machines
@@ -50,7 +51,7 @@ struct Inspection: Sendable {
     /// Asks the guests themselves what runs in them, because the plays only say what should.
     func observe() async throws -> Parity {
         let manifest = try ParityManifest(
-            contentsOf: "\(profile.folder)/parity.yml", architecture: sandbox.plan.architecture)
+            contentsOf: "\(profile.folder)/parity.yml", architecture: sandbox.plan.architecture.kernelName)
         let observations = try await withThrowingTaskGroup(of: (Int, ParityObservation).self) { group in
             for (place, component) in manifest.components.enumerated() {
                 group.addTask { (place, try await observe(component)) }
@@ -83,5 +84,21 @@ struct Inspection: Sendable {
         return ParityObservation(
             component: component.component, prod: component.prod, expected: here.version,
             observed: seen.sorted().joined(separator: " / "))
+    }
+}
+
+extension Profile {
+    /// Reads the profile's `parity.yml`, and throws its first mistake.
+    package func checkParityManifest() throws { _ = try ParityManifest(contentsOf: "\(folder)/parity.yml") }
+}
+
+extension ParityManifest {
+    /// Everything that is not the same as in prod, as verdicts declare it.
+    fileprivate var substitutions: [Substitution] {
+        components.filter { $0.kind != .same }.map {
+            Substitution(
+                component: $0.component, standIn: $0.standIn, reason: $0.reason ?? "not stated",
+                cannotShow: $0.cannotShow ?? [])
+        }
     }
 }

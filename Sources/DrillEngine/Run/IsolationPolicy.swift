@@ -1,6 +1,5 @@
 import DrillManifest
 import Evidence
-import Foundation
 
 /// Whether the isolation was lowered on purpose, and which of its checks may then fail.
 ///
@@ -20,7 +19,7 @@ struct IsolationPolicy: Sendable {
     ///
     /// - Throws: ``DrillError`` if the variable is neither empty nor `lowered`: a typo must not weaken a run, nor seem
     ///   to.
-    init(environment: [String: String] = ProcessInfo.processInfo.environment) throws {
+    init(environment: [String: String] = Settings.current.variables) throws {
         let said = environment[Self.variable] ?? ""
         guard said.isEmpty || said == "lowered" else {
             throw DrillError(

@@ -9,7 +9,7 @@ import Evidence
 /// until another one has got its lab. If none does, the run has no verdict at all.
 actor MissedCases {
     private struct Missed {
-        let plan: any CasePlan
+        let label: CaseLabel
         let reason: String
         let redactor: Redactor
         let moment = Timestamp.now
@@ -21,8 +21,8 @@ actor MissedCases {
     /// Enters a case, now or once the run is ready for it.
     ///
     /// - Throws: `EvidenceError` if it cannot be written.
-    func add(_ plan: some CasePlan, because error: any Error, redactor: Redactor) throws {
-        waiting.append(Missed(plan: plan, reason: "the case got no lab: \(error)", redactor: redactor))
+    func add(_ label: CaseLabel, because error: any Error, redactor: Redactor) throws {
+        waiting.append(Missed(label: label, reason: "the case got no lab: \(error)", redactor: redactor))
         try enterWaiting()
     }
 
@@ -38,7 +38,7 @@ actor MissedCases {
     private func enterWaiting() throws {
         guard let (run, blank) = ready else { return }
         while let one = waiting.popLast() {
-            var verdict = one.plan.naming(blank)
+            var verdict = one.label.naming(blank)
             (verdict.started, verdict.finished) = (one.moment, one.moment)
             (verdict.result, verdict.reason) = (.unproven, one.reason)
             try run.beginCase(verdict, redactor: one.redactor).finish(verdict)

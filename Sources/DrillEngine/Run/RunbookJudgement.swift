@@ -15,7 +15,7 @@ extension CheckedProfile {
     package func with(manualSteps: HumanTable, production: ProdAddresses) -> CheckedProfile {
         var profile = self
         profile.playedItems = Set(manualSteps.entries.map(\.item))
-        profile.manualActions = Set(HumanErrand.allCases.map(\.rawValue))
+        profile.manualActions = Set(ManualAction.allCases.map(\.rawValue))
         profile.addressCheck = { line in
             production.finding(in: line).map { found in
                 let what = found.token == found.address ? "" : " (\(found.address))"

@@ -9,7 +9,7 @@ extension Lab: SystemUnderTest {
         // On a slow host a push may take 60 s, or 120 s if it clones first. The next push begins 10 s later and may take
         // as long.
         var stores = Stores(clients: [], authority: "/safe/ca.pem", timeout: .seconds(250))
-        stores.builtIn = (doors, "/safe/ledger.json")
+        stores.builtIn = (storePlans, "/safe/ledger.json")
         stores.slow = [StoreKind.git.rawValue]
         return stores
     }
@@ -34,7 +34,7 @@ extension Lab: SystemUnderTest {
     public func baseline() async throws -> any Baseline { try await Standing(of: self) }
 
     /// Does a manual step at the machines or at the off-site box.
-    public func perform(_ step: HumanErrand) async throws -> ErrandReport {
+    public func perform(_ step: ManualAction) async throws -> ManualActionReport {
         try await HumanHands(sandbox: sandbox).run(step)
     }
 

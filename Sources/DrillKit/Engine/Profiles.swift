@@ -15,7 +15,7 @@ extension Checkout {
         named name: String, environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> any Profile {
         let folder = try folder(ofProfile: name)
-        let other = environment["CLUSTER_RECOVERY"].flatMap { $0.isEmpty ? nil : $0 }
+        let other = Settings(variables: environment).runbook
         let file = "\(folder)/\(ProfileManifest.fileName)"
         guard FileManager.default.fileExists(atPath: file) else {
             return try BuiltInProfile(name: name, in: self, otherRunbook: other)
@@ -23,6 +23,13 @@ extension Checkout {
         return try ManifestProfile(
             name: name, manifest: ProfileManifest(folder: folder, name: relativePath(of: file)),
             collections: ansibleCollections, otherRunbook: other)
+    }
+
+    /// The profile that some settings choose.
+    package func profile(as settings: Settings) throws -> any Profile {
+        try profile(
+            named: settings.profile ?? chosenProfile(environment: settings.variables),
+            environment: settings.variables)
     }
 }
 
@@ -53,15 +60,22 @@ extension DrillEnvironment {
         profile name: String? = nil, provider: String? = nil,
         say: @escaping @Sendable (String) -> Void = DrillEnvironment.announce
     ) throws {
-        let checkout = try Checkout()
-        let profile = try checkout.profile(named: name ?? checkout.chosenProfile())
-        let asked = provider ?? ProcessInfo.processInfo.environment["DRILL_PROVIDER"] ?? ""
-        let provider = try Providers.named(asked.isEmpty ? profile.defaultProvider : asked)
+        try self.init(settings: .current.with(profile: name, provider: provider), say: say)
+    }
+
+    /// The profile and provider that some settings choose.
+    package init(settings: Settings, say: @escaping @Sendable (String) -> Void = DrillEnvironment.announce)
+        throws
+    {
+        let checkout = try Checkout(environment: settings.variables)
+        let profile = try checkout.profile(as: settings)
+        let provider = try Providers.named(settings.provider ?? profile.defaultProvider)
         if profile is BuiltInProfile, provider.name != profile.defaultProvider {
             throw DrillError(
                 "profile `\(profile.name)` runs on VMs only, since its volume and its disk faults need a kernel of their own",
                 next: "leave the provider out, or choose another profile")
         }
         try self.init(checkout: checkout, profile: profile, provider: provider, say: say)
+        self.settings = settings
     }
 }

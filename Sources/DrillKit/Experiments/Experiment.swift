@@ -15,7 +15,7 @@ public struct Experiment: Sendable {
 
     /// The cases that CASES names, separated by semicolons as in RECOVERY_MAP.md (`one; another`); all if it names
     /// none.
-    public var asked: [ExperimentCase] { asked(by: ProcessInfo.processInfo.environment) }
+    public var asked: [ExperimentCase] { asked(by: Settings.current.variables) }
 
     func asked(by environment: [String: String]) -> [ExperimentCase] {
         let names = Self.names(environment["CASES"] ?? "")

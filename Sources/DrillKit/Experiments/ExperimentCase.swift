@@ -29,13 +29,13 @@ public struct ExperimentCase: Sendable, CustomStringConvertible {
 }
 
 extension Duration {
-    /// Long enough for each store to acknowledge a write, and for the slowest (``Lab/doors``) to acknowledge two.
+    /// Long enough for each store to acknowledge a write, and for the slowest (``Lab/storePlans``) to acknowledge two.
     static let shortHistory = Duration.seconds(20)
     /// How far a clock without a battery is behind after a long time off, as far as systemd lets it.
     static let year = Duration.seconds(365 * 24 * 3600)
 }
 
-/// A fault that strikes again in the middle of the recovery, after which the section is begun anew.
+/// A fault that strikes again in the middle of the recovery, after which the section is begun again.
 public struct Relapse: Sendable {
     /// Words of the last step that is done before the fault strikes again.
     public let after: String

@@ -3,36 +3,36 @@ import Machines
 
 /// The disk of a machine is slow or stops answering, as worn-out and overheated ones do, until its power is cut.
 struct DiskStall: Fault {
-    enum Trouble: Sendable {
+    enum Problem: Sendable {
         /// It reads and writes 16 KiB a second.
         case slow
         /// It does not answer.
         case stuck
     }
 
-    private let trouble: Trouble
+    private let problem: Problem
     let target: String
 
-    init(_ trouble: Trouble, on machine: String) {
-        self.trouble = trouble
+    init(_ problem: Problem, on machine: String) {
+        self.problem = problem
         target = machine
     }
 
-    var kind: String { trouble == .slow ? "slow disk" : "stuck disk" }
+    var kind: String { problem == .slow ? "slow disk" : "stuck disk" }
     var vantage: String {
-        trouble == .slow ? "a program on the machine that writes" : "another machine's GlusterFS, or the app"
+        problem == .slow ? "a program on the machine that writes" : "another machine's GlusterFS, or the app"
     }
 
     private static let bytesPerSecond = 16 << 10
     /// How many seconds a disk may take to write a mebibyte before it counts as slow.
     ///
     /// A healthy disk needs at most two, this one more than a minute.
-    private static let patience = 20
+    private static let timeout = 20
 
     /// Slows the disk at its controller, or stops its server.
     func inject(into lab: Lab) async throws {
         let machine = try lab.sandbox.machine(target)
-        switch trouble {
+        switch problem {
         case .slow: try await machine.slowDisk(bytesPerSecond: Self.bytesPerSecond)
         case .stuck: try await machine.hangDisk()
         }
@@ -45,7 +45,7 @@ struct DiskStall: Fault {
     /// already stuck by then, the check itself hangs: the replica stays connected and blocks everybody who writes to
     /// the volume (seen in a game day).
     func confirm(in lab: Lab) async throws -> String {
-        switch trouble {
+        switch problem {
         case .stuck:
             do {
                 return try await lab.volume.losesReplica(of: target, within: .seconds(90))
@@ -61,12 +61,12 @@ struct DiskStall: Fault {
             // `dd` runs in the background, because a process that waits for a disk cannot be killed.
             let script = """
                 dd if=/dev/zero of=/var/tmp/slow bs=64k count=16 conv=fsync >/dev/null 2>&1 &
-                sleep \(Self.patience)
+                sleep \(Self.timeout)
                 kill -0 $!
                 """
             try await machine.mustRun(
                 ["sh", "-c", script], deadline: .seconds(90), failing: "its disk is not slow")
-            return "\(target): a mebibyte was not written in \(Self.patience) s"
+            return "\(target): a mebibyte was not written in \(Self.timeout) s"
         }
     }
 }

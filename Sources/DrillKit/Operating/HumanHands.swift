@@ -15,10 +15,10 @@ public struct HumanHands: Sendable {
     /// Hands that reach a sandbox's machines.
     public init(sandbox: Sandbox) { self.sandbox = sandbox }
 
-    @Sendable func run(_ errand: HumanErrand) async throws -> ErrandReport {
-        if let report = try await steps.perform(errand) { return report }
+    @Sendable func run(_ action: ManualAction) async throws -> ManualActionReport {
+        if let report = try await steps.perform(action) { return report }
         let disk = OffsiteDisk(sandbox)
-        return switch errand {
+        return switch action {
         case .fetchDisk: try atTheBox("fetched the off-site disk", disk.fetch)
         case .takeDiskBack: try atTheBox("took the off-site disk back", disk.takeBack)
         default: try atTheBox("told the off-site box the host keys", disk.tellBox)
@@ -41,8 +41,8 @@ public struct HumanHands: Sendable {
         try await steps.replace(machine)
     }
 
-    private func atTheBox(_ deed: String, _ act: () throws -> Void) throws -> ErrandReport {
+    private func atTheBox(_ deed: String, _ act: () throws -> Void) throws -> ManualActionReport {
         try act()
-        return ErrandReport(saw: "the off-site box", did: deed)
+        return ManualActionReport(saw: "the off-site box", did: deed)
     }
 }

@@ -51,7 +51,7 @@ struct OperatorDesk: Sendable {
     /// The operator's SSH configuration: one connection to a machine serves all of a section's commands.
     ///
     /// A login costs an emulated machine 1 to 5 s. A connection to a dead machine is given up after 15 s, and the next
-    /// command connects anew. The limit is not shorter because ssh also applies it to each reply during a login, and a
+    /// command connects again. The limit is not shorter because ssh also applies it to each reply during a login, and a
     /// machine that is busy recovering is not down.
     private static func sshConfiguration(for machines: [String]) -> String {
         """

@@ -38,7 +38,7 @@ struct Safe: Sendable {
             guard !text.isEmpty else {
                 throw DrillError(
                     "the safe's \(name) is empty", lastSeen: "looked in \(folder)",
-                    next: "the plays put it there: `drillctl cache prune --all` makes the lab anew")
+                    next: "the plays put it there: `drillctl cache prune --all` makes the lab again")
             }
             return text
         }

@@ -26,10 +26,10 @@ public struct SafeKeeping: Sendable {
     /// What others could read in it, in words; empty if files have mode 0600 and folders 0700, or if the safe is gone.
     ///
     /// - Throws: ``DrillError`` when the folder cannot be listed.
-    public func troubles() throws -> [String] {
+    public func problems() throws -> [String] {
         // Certificates and public keys are not secret.
         let guarded = try names().filter { !$0.hasSuffix(".pem") && !$0.hasSuffix(".pub") }
-        return ([folder] + guarded.map { "\(folder)/\($0)" }).compactMap(Self.trouble)
+        return ([folder] + guarded.map { "\(folder)/\($0)" }).compactMap(Self.problem)
     }
 
     private func names() throws -> [String] {
@@ -40,7 +40,7 @@ public struct SafeKeeping: Sendable {
         return names.compactMap { $0 as? String }.sorted()
     }
 
-    private static func trouble(_ path: String) -> String? {
+    private static func problem(_ path: String) -> String? {
         var status = stat()
         guard lstat(path, &status) == 0 else {
             // A sandbox that ends meanwhile removes its safe.

@@ -38,7 +38,7 @@ struct BitrotDetection {
         let first = try sandbox.machine(sandbox.plan.machines[0].name)
         try await first.mustRun(["sh", "-ec", write], failing: "the volume takes no file")
         for attempt in 1...Self.attempts {
-            try await callAnew(from: first)
+            try await callAgain(from: first)
             do {
                 try await eventually(
                     "every machine has signed the standing files", within: .seconds(45), every: .seconds(3)
@@ -53,7 +53,7 @@ struct BitrotDetection {
             } catch let error as WaitError {
                 let next =
                     attempt < Self.attempts
-                    ? "the bricks call their signers anew" : "drills of a signed file will be unproven"
+                    ? "the bricks call their signers again" : "drills of a signed file will be unproven"
                 progress.note("bitrot detection: \(error.description); \(next)")
             }
         }
@@ -66,7 +66,7 @@ struct BitrotDetection {
     /// Makes every brick connect to its signer again.
     ///
     /// `volume start force` on a running volume restarts the signers on all machines and leaves the bricks alone.
-    private func callAnew(from first: any Machine) async throws {
+    private func callAgain(from first: any Machine) async throws {
         for machine in sandbox.machines.values {
             try await machine.mustRun(
                 ["sh", "-ec", Self.connectFirst], failing: "its brick has no thread that connects")

@@ -34,10 +34,10 @@ public struct Workshop: Sendable {
             environment.checkout, profile.files, environment.cache, environment.runs
         )
         builder = try profile.builder(
-            cache: cache, runs: runs, progress: BringUp(timings: cache.timings, say: say))
+            cache: cache, runs: runs, progress: BringUp(timings: environment.timings, say: say))
     }
 
-    /// Writes a line, marked with `drill:`, to the file that DRILL_PROGRESS names, or else to standard error.
+    /// Reports a line of progress, as `DrillEnvironment.announce(_:)` does.
     public static func announce(_ line: String) { DrillEnvironment.announce(line) }
 
     /// The plan of one case of a drill, from the runbook, the map and the human's table.

@@ -42,9 +42,9 @@ struct AppLeases {
         try await database.sandbox.everyMachine {
             try await $0.mustRun(
                 ["systemctl", "try-restart", CanaryApp.agent], deadline: .seconds(90),
-                failing: "the app's agent does not start anew")
+                failing: "the app's agent does not start again")
         }
-        try await eventually("the app has leased anew", within: deadline, every: .seconds(1)) {
+        try await eventually("the app has leased again", within: deadline, every: .seconds(1)) {
             let new = try await roles().filter { !before.contains($0) }
             guard !new.isEmpty else { throw NotYet("the database has no new role of it") }
         }

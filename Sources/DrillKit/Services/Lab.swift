@@ -62,7 +62,7 @@ public struct Lab: Sendable {
         seen["repositories"] = try await Repositories(in: sandbox).becomeMirrored(within: deadline)
         if offsite.isInUse {
             seen["offsite"] = try await offsite.getsCopies(
-                since: asked, within: max(deadline, Offsite.patience))
+                since: asked, within: max(deadline, Offsite.timeout))
         }
         // Parts that were seen whole too long ago are checked again.
         let passed = began.duration(to: .now).seconds
@@ -80,7 +80,7 @@ public struct Lab: Sendable {
     /// One look and a mirroring take about 30 on a quiet host.
     private static let oneLook = 40.0
 
-    /// The front doors that the ledger's clients write through, and how often.
+    /// The stores that the ledger's clients write to, and how often.
     ///
     /// The clients write as often as emulated machines can take beside their own work and a recovery. Outages are
     /// measured to within a second for the database, two for Vault and the app, five for the volume and ten for git.
@@ -88,7 +88,7 @@ public struct Lab: Sendable {
     /// At twice that rate, they kept the one processor of pi2 busy all the time on a slow host, a fifth of it with
     /// pushes, and a `psql` took 46 s. An upload costs the three machines more than a second of processor time, and a
     /// write to Vault a third of a second.
-    var doors: [StorePlan] {
+    var storePlans: [StorePlan] {
         let app = "https://\(CanaryApp.name):\(CanaryApp.port)"
         return [
             // A busy server must not look like one that is away: a write that takes longer than its client waits is not

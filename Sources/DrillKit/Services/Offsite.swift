@@ -20,7 +20,7 @@ public final class Offsite: Sendable {
     /// The stores that it copies, as `offsite/pull` names them.
     private static let stores = ["base", "git", "postgres", "vault", "volume"]
     /// How long it may take to have a copy of everything: its first base backup is the longest.
-    static let patience = Duration.seconds(300)
+    static let timeout = Duration.seconds(300)
 
     /// The most seconds between the beginnings of two copies that succeed.
     ///
@@ -71,7 +71,7 @@ public final class Offsite: Sendable {
         let started = try await sandbox.namespace.start(
             ["/profile/offsite/pull", "/sandbox/offsite"], environment: Lab.authority, log: log)
         process.withLock { $0 = started }
-        _ = try await getsCopies(since: began, within: Self.patience)
+        _ = try await getsCopies(since: began, within: Self.timeout)
     }
 
     /// Checks that its newest copies are at least ten seconds younger than ``interval`` allows.

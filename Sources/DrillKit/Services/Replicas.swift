@@ -55,7 +55,7 @@ struct Replicas {
 
     /// Prints nothing if the folder is gone.
     ///
-    /// A machine that joined anew may still have its old folder; the last one is in use.
+    /// A machine that joined again may still have its old folder; the last one is in use.
     private static let script = """
         set -e
         brick=$(ls -d \(Volume.bricks) 2>/dev/null | tail -n 1)

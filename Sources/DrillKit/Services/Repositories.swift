@@ -54,9 +54,9 @@ struct Repositories {
     ///
     /// - Returns: What was seen, in a line.
     func becomeMirrored(within deadline: Duration) async throws -> String {
-        let patience = max(deadline, .seconds(110))
+        let timeout = max(deadline, .seconds(110))
         let (own, backups) = try (sandbox.machine(Database.machine), sandbox.machine(Database.backups))
-        return try await eventually("the repositories are mirrored", within: patience, every: .seconds(1)) {
+        return try await eventually("the repositories are mirrored", within: timeout, every: .seconds(1)) {
             let head = try await own.mustRun(
                 ["runuser", "-u", "git", "--", "git", "-C", Self.own, "rev-parse", "main"],
                 deadline: Self.look, failing: "the repository does not tell its newest commit"

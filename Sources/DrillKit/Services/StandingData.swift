@@ -72,7 +72,7 @@ extension StandingData {
         return "SELECT 'catalogs', md5(concat(\(rows.joined(separator: ", '|', "))))"
     }()
 
-    /// Prints a digest of the definitions, without the token that pg_dump generates anew each time.
+    /// Prints a digest of the definitions, without the token that pg_dump generates again each time.
     private static let dump = """
         set -eu
         dump=$(pg_dump --schema-only --create "$1")

@@ -12,7 +12,7 @@ struct Volume: Sendable {
 
     /// The folders in which each machine keeps its replica, as a shell's pattern.
     ///
-    /// That of a machine that joined anew has a date in its name, and then the last one is in use.
+    /// That of a machine that joined again has a date in its name, and then the last one is in use.
     static let bricks = "/srv/brick/shared*"
 
     /// Where the files of the replica are.

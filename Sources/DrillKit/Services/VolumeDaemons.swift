@@ -1,7 +1,7 @@
 /// The daemons that GlusterFS runs on each machine to heal and check its replica.
 ///
 /// The replicas can be equal without them, but would not be after the next outage. When one of them ends, nothing starts
-/// it again until the management daemon starts anew.
+/// it again until the management daemon starts again.
 enum VolumeDaemons {
     /// Each daemon's name, and what is no longer done without it.
     private static let duties = [

@@ -43,7 +43,7 @@ extension HostLook {
         // A cache with a checkpoint needs no more room, unless the plays were edited since.
         if name == "cache", hasCheckpoint {
             return .note(
-                "disk for \(name)", "\(seen) to build the lab anew",
+                "disk for \(name)", "\(seen) to build the lab again",
                 mend: Disk.makeRoom)
         }
         return .missing("disk for \(name)", seen, mend: "free some space at \(folder)")

@@ -29,7 +29,7 @@ public struct HostReport: Sendable {
         guard let profile = environment.profile as? ManifestProfile else {
             return await look(cache: cache, runs: runs)
         }
-        var host = HostLook(cache: cache, runs: runs, path: ProcessInfo.processInfo.environment["PATH"] ?? "")
+        var host = HostLook(cache: cache, runs: runs, path: Settings.current.variables["PATH"] ?? "")
         host.neededMemoryMB = environment.provider.memoryMB(of: profile.plan) + LabPlan.hostReserveMB
         let ofProvider = await environment.provider.hostChecks().map { finding in
             finding.remedy.map { HostCheck.missing(finding.name, finding.seen, mend: $0) }
@@ -51,7 +51,7 @@ public struct HostReport: Sendable {
     /// Looks at this host; it opens a namespace for a moment and changes nothing.
     public static func look(cache: Cache, runs: RunFolders) async -> HostReport {
         let host = HostLook(
-            cache: cache, runs: runs, path: ProcessInfo.processInfo.environment["PATH"] ?? "")
+            cache: cache, runs: runs, path: Settings.current.variables["PATH"] ?? "")
         return HostReport(
             checks: host.programs(HostLook.needed) + [
                 await host.namespaces(), await host.owners(), host.tunnels, host.acceleration,

@@ -12,10 +12,7 @@ public struct ProfileFolder: Sendable {
     public let runbookPath: String
 
     /// The profile that DRILL_PROFILE names, or else `lab`.
-    public static var chosen: String {
-        let named = ProcessInfo.processInfo.environment["DRILL_PROFILE"] ?? ""
-        return named.isEmpty ? "lab" : named
-    }
+    public static var chosen: String { Settings.current.profile ?? Checkout.defaultProfile }
 
     /// Finds a profile in a checkout.
     ///
@@ -25,8 +22,7 @@ public struct ProfileFolder: Sendable {
         self.name = name
         // If this file is missing, reading it fails. Falling back to the profile's own runbook would drill another text
         // than the one that was asked for.
-        let asked = ProcessInfo.processInfo.environment["CLUSTER_RECOVERY"] ?? ""
-        runbookPath = asked.isEmpty ? "\(path)/CLUSTER_RECOVERY.md" : asked
+        runbookPath = Settings.current.runbook ?? "\(path)/CLUSTER_RECOVERY.md"
     }
 
     /// The names of all profiles of a checkout, sorted.

@@ -13,10 +13,10 @@ struct CaseChecker: Sendable {
     /// Checks one case; the result lists everything that is wrong with its evidence.
     ///
     /// It is a failure only if an entry cannot be read.
-    func check(_ pair: CasePairing.Pair) -> Result<TrailCase, TrailTrouble> {
+    func check(_ pair: CasePairing.Pair) -> Result<TrailCase, TrailProblem> {
         let began: Statement
         let ended: Statement?
-        do throws(TrailTrouble) {
+        do throws(TrailProblem) {
             began = try statement(pair.began, line: pair.line)
             ended = if let last = pair.ended { try statement(last, line: pair.lastLine) } else { nil }
         } catch {
@@ -26,31 +26,31 @@ struct CaseChecker: Sendable {
         let entry = statement.predicate.recoveryDrill
         var reader = CaseReader(statement, root: root)
         let found = reader.read(hasEnded: ended != nil)
-        var troubles = reader.complaints.map { TrailTrouble(folder: entry.folder, $0) }
+        var problems = reader.complaints.map { TrailProblem(folder: entry.folder, $0) }
         if let ended, !began.isOfSameCase(as: ended) {
-            troubles.insert(
-                TrailTrouble(
+            problems.insert(
+                TrailProblem(
                     line: pair.lastLine, folder: entry.folder, "it ends as another case than it began"),
                 at: 0)
         }
         let verdict: Verdict
-        if !troubles.isEmpty {
-            verdict = Verdict(unproven: entry, because: "its evidence does not verify: \(troubles[0].words)")
+        if !problems.isEmpty {
+            verdict = Verdict(unproven: entry, because: "its evidence does not verify: \(problems[0].words)")
         } else {
             verdict = found.verdict ?? Verdict(unproven: entry, because: Verdict.noVerdictYet)
         }
         return .success(
             TrailCase(
-                statement: statement, verdict: verdict, run: troubles.isEmpty ? found.run : nil,
-                signer: pair.signer, isTrusted: pair.signer.map(keys.contains) ?? false, troubles: troubles))
+                statement: statement, verdict: verdict, run: problems.isEmpty ? found.run : nil,
+                signer: pair.signer, isTrusted: pair.signer.map(keys.contains) ?? false, problems: problems))
     }
 
-    private func statement(_ entry: ChainEntry, line: Int?) throws(TrailTrouble) -> Statement {
+    private func statement(_ entry: ChainEntry, line: Int?) throws(TrailProblem) -> Statement {
         do {
             return try entry.statement()
         } catch {
-            throw TrailTrouble(
-                line: line, "this entry holds no statement of a drill: \(DecodingTrouble.text(error))")
+            throw TrailProblem(
+                line: line, "this entry holds no statement of a drill: \(DecodingProblem.text(error))")
         }
     }
 

@@ -15,7 +15,7 @@ struct CasePairing: Sendable {
     /// The cases, in the order in which they began.
     private(set) var cases: [Pair] = []
     /// Entries that do not fit in, with the reason.
-    private(set) var troubles: [TrailTrouble] = []
+    private(set) var problems: [TrailProblem] = []
     /// The index of each case in ``cases``, by the hash of the entry with which it began.
     private var places: [String: Int] = [:]
     /// The folders of the cases, below the evidence folder.
@@ -25,24 +25,24 @@ struct CasePairing: Sendable {
     init(_ reading: ChainReading) {
         for (index, (entry, signer)) in zip(reading.entries, reading.signers).enumerated() {
             guard let entry else { continue }
-            do throws(ChainEntry.Trouble) {
+            do throws(ChainEntry.Problem) {
                 try take(entry, signedBy: signer, line: index + 1)
             } catch {
-                troubles.append(TrailTrouble(line: index + 1, "this entry \(error.words)"))
+                problems.append(TrailProblem(line: index + 1, "this entry \(error.words)"))
             }
         }
     }
 
     private mutating func take(_ entry: ChainEntry, signedBy signer: PublicKey?, line: Int)
-        throws(ChainEntry.Trouble)
+        throws(ChainEntry.Problem)
     {
         let folder = entry.outline.folder
         guard let begun = entry.link.begun else {
             guard folders.insert(folder).inserted else {
-                throw ChainEntry.Trouble(words: "begins \(folder), which had begun before")
+                throw ChainEntry.Problem(words: "begins \(folder), which had begun before")
             }
             guard entry.outline.verdict == .unproven else {
-                throw ChainEntry.Trouble(words: "gives a verdict on \(folder), which only begins here")
+                throw ChainEntry.Problem(words: "gives a verdict on \(folder), which only begins here")
             }
             places[entry.sha256] = cases.count
             cases.append(Pair(line: line, began: entry, signer: signer))
@@ -51,14 +51,14 @@ struct CasePairing: Sendable {
         guard let place = places[begun.sha256], cases[place].line == begun.index + 1,
             cases[place].began.outline.folder == folder
         else {
-            throw ChainEntry.Trouble(words: "ends \(folder), which no entry before it begins")
+            throw ChainEntry.Problem(words: "ends \(folder), which no entry before it begins")
         }
         guard cases[place].ended == nil else {
-            throw ChainEntry.Trouble(words: "ends \(folder), which had ended before")
+            throw ChainEntry.Problem(words: "ends \(folder), which had ended before")
         }
         // Both entries of a case must have the same signer: otherwise somebody without its key could append an end.
         guard cases[place].signer == signer else {
-            throw ChainEntry.Trouble(words: "ends \(folder), and is not signed as its beginning is")
+            throw ChainEntry.Problem(words: "ends \(folder), and is not signed as its beginning is")
         }
         (cases[place].ended, cases[place].lastLine) = (entry, line)
     }

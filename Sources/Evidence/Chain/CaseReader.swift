@@ -67,7 +67,7 @@ struct CaseReader {
         do {
             return try EvidenceJSON.decoder.decode(type, from: data)
         } catch {
-            complaints.append("\(name) cannot be read: \(DecodingTrouble.text(error))")
+            complaints.append("\(name) cannot be read: \(DecodingProblem.text(error))")
             return nil
         }
     }

@@ -5,7 +5,7 @@ import Foundation
 /// It is a class because up to hundreds of thousands of entries are passed around, and copying a reference is cheap.
 final class ChainEntry: Sendable {
     /// Why a line is not a valid entry, worded to follow "this line".
-    struct Trouble: Error {
+    struct Problem: Error {
         var words: String
     }
 
@@ -27,32 +27,32 @@ final class ChainEntry: Sendable {
     }
 
     /// Parses a line without its line feed; the signature is verified by ``signer()`` only.
-    static func read(_ line: Data) -> Result<ChainEntry, Trouble> {
+    static func read(_ line: Data) -> Result<ChainEntry, Problem> {
         guard let envelope = Envelope(line: line) else {
-            return .failure(Trouble(words: "is no entry in canonical form: some of it was changed"))
+            return .failure(Problem(words: "is no entry in canonical form: some of it was changed"))
         }
         guard envelope.payloadType == Envelope.statementType,
             let outline = try? EvidenceJSON.decoder.decode(StatementOutline.self, from: envelope.payload)
-        else { return .failure(Trouble(words: "holds no statement of a drill")) }
+        else { return .failure(Problem(words: "holds no statement of a drill")) }
         guard outline.isOfKnownType else {
-            return .failure(Trouble(words: "holds a statement of another type or schema"))
+            return .failure(Problem(words: "holds a statement of another type or schema"))
         }
         // Other indices are computed from these by adding 1, which must not overflow.
         guard [outline.link.index, outline.link.begun?.index ?? 0].allSatisfy((0..<Int.max).contains) else {
-            return .failure(Trouble(words: "stands at no place that a chain has"))
+            return .failure(Problem(words: "stands at no place that a chain has"))
         }
         guard envelope.signatures.count < 2 else {
-            return .failure(Trouble(words: "has more than one signature"))
+            return .failure(Problem(words: "has more than one signature"))
         }
         return .success(ChainEntry(sha256: SHA256Hex.of(line), outline: outline, envelope: envelope))
     }
 
     /// Verifies the signature and returns the key that made it; nil if the entry is unsigned.
-    func signer() -> Result<PublicKey?, Trouble> {
+    func signer() -> Result<PublicKey?, Problem> {
         guard let signature = envelope.signatures.first else { return .success(nil) }
         guard let key = signature.signer(of: envelope.payload, type: envelope.payloadType) else {
             return .failure(
-                Trouble(words: "has a signature that is not of its statement: one of them was changed"))
+                Problem(words: "has a signature that is not of its statement: one of them was changed"))
         }
         return .success(key)
     }

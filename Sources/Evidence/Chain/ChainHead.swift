@@ -25,8 +25,8 @@ public struct ChainHead: Codable, Sendable, Equatable {
     ///   because a head must not cover up such errors.
     public init(of root: URL, signedBy key: SigningKey? = nil) throws {
         let reading = try ChainReading(contentsOf: root.appending(path: ChainLog.name))
-        if let trouble = reading.troubles.first {
-            throw EvidenceError(.brokenChain, "this trail has no head that could be trusted: \(trouble)")
+        if let problem = reading.problems.first {
+            throw EvidenceError(.brokenChain, "this trail has no head that could be trusted: \(problem)")
         }
         guard let head = ChainHead(reading) else {
             throw EvidenceError.noEntry(in: root)
@@ -60,7 +60,7 @@ public struct ChainHead: Codable, Sendable, Equatable {
         } catch {
             throw EvidenceError(
                 .unreadable,
-                "\(file.path) is no head of a trail: \(DecodingTrouble.text(error)); "
+                "\(file.path) is no head of a trail: \(DecodingProblem.text(error)); "
                     + "keep what 'drillctl head' prints")
         }
         guard count > 0, signatures.isEmpty || signer != nil else {

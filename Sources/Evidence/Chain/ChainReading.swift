@@ -11,7 +11,7 @@ struct ChainReading: Sendable {
     /// Bytes after the last whole line.
     let tornBytes: Int
     /// What is wrong, in the order of the lines.
-    let troubles: [TrailTrouble]
+    let problems: [TrailProblem]
     private let hashes: [String]
 
     /// Reads a log.
@@ -40,25 +40,25 @@ struct ChainReading: Sendable {
         }
         let checked = ChainSigners(of: read.map { try? $0.entry.get() }).check()
         let trail = read.lazy.compactMap { try? $0.entry.get().link.trail }.first
-        var troubles: [TrailTrouble] = []
+        var problems: [TrailProblem] = []
         var entries: [ChainEntry?] = []
         var signers: [PublicKey?] = []
         for (place, (line, signer)) in zip(read, checked).enumerated() {
-            do throws(ChainEntry.Trouble) {
+            do throws(ChainEntry.Problem) {
                 let entry = try line.entry.get()
                 signers.append(try signer.get())
                 entries.append(entry)
                 let previous = place == 0 ? nil : read[place - 1].sha256
                 if let words = Self.misplaced(entry.link, index: place, after: previous, trail: trail) {
-                    troubles.append(TrailTrouble(line: place + 1, words))
+                    problems.append(TrailProblem(line: place + 1, words))
                 }
             } catch {
-                troubles.append(TrailTrouble(line: place + 1, "this line \(error.words)"))
+                problems.append(TrailProblem(line: place + 1, "this line \(error.words)"))
                 entries.append(nil)
                 signers.append(nil)
             }
         }
-        (self.entries, self.signers, self.troubles) = (entries, signers, troubles)
+        (self.entries, self.signers, self.problems) = (entries, signers, problems)
         hashes = read.map(\.sha256)
         lastSHA256 = hashes.last
         tornBytes = torn

@@ -23,8 +23,8 @@ struct ChainSigners: Sendable {
     }
 
     /// For each entry the key that signed it, nil if it is unsigned, or what is wrong with its signature.
-    func check() -> [Result<PublicKey?, ChainEntry.Trouble>] {
-        let own = Processors.map(entries.count) { place -> Result<PublicKey?, ChainEntry.Trouble>? in
+    func check() -> [Result<PublicKey?, ChainEntry.Problem>] {
+        let own = Processors.map(entries.count) { place -> Result<PublicKey?, ChainEntry.Problem>? in
             ends[place] == nil ? entries[place]?.signer() ?? .success(nil) : nil
         }
         return Processors.map(entries.count) { place in

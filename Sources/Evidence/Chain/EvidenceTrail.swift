@@ -13,7 +13,7 @@ public struct EvidenceTrail: Sendable {
     /// The trail's present head, unsigned; nil if the chain is empty or its last line is not a valid entry.
     public let head: ChainHead?
     /// Everything that is wrong, in the chain's order; empty for a trail that verifies.
-    public let troubles: [TrailTrouble]
+    public let problems: [TrailProblem]
     /// What is not wrong but worth knowing: a torn end, a case that was cut off, folders that no entry names.
     public let notes: [String]
     /// How many entries each key signed; unsigned entries are not counted.
@@ -24,7 +24,7 @@ public struct EvidenceTrail: Sendable {
     public let trustedKeys: Set<PublicKey>
 
     /// Whether nothing is wrong.
-    public var isSound: Bool { troubles.isEmpty }
+    public var isSound: Bool { problems.isEmpty }
 
     /// Reads and checks an evidence folder.
     ///
@@ -46,7 +46,7 @@ public struct EvidenceTrail: Sendable {
         }
         let pairing = CasePairing(reading)
         let files = CaseChecker(root: root, trusting: keys)
-        var (cases, troubles): ([TrailCase], [TrailTrouble]) = ([], [])
+        var (cases, problems): ([TrailCase], [TrailProblem]) = ([], [])
         for first in stride(from: 0, to: pairing.cases.count, by: 64) {
             let last = min(first + 64, pairing.cases.count)
             for result in Processors.map(
@@ -55,16 +55,16 @@ public struct EvidenceTrail: Sendable {
                 switch result {
                 case .success(let one):
                     cases.append(one)
-                    troubles += one.troubles
-                case .failure(let trouble): troubles.append(trouble)
+                    problems += one.problems
+                case .failure(let problem): problems.append(problem)
                 }
             }
             progress(last, pairing.cases.count)
         }
         self.cases = cases
-        self.troubles =
-            reading.troubles + Self.troubles(of: reading, against: head, trusting: keys) + pairing.troubles
-            + troubles
+        self.problems =
+            reading.problems + Self.problems(of: reading, against: head, trusting: keys) + pairing.problems
+            + problems
         notes = Self.notes(reading) + files.strays(besides: pairing.folders)
         entries = reading.entries.count
         self.head = ChainHead(reading)
@@ -76,26 +76,26 @@ public struct EvidenceTrail: Sendable {
     }
 
     /// How the chain differs from the head that was kept.
-    private static func troubles(
+    private static func problems(
         of reading: ChainReading, against head: ChainHead?, trusting keys: Set<PublicKey>
-    ) -> [TrailTrouble] {
+    ) -> [TrailProblem] {
         guard let head else { return [] }
         if !keys.isEmpty, head.signer.map(keys.contains) != true {
-            return [TrailTrouble("the head is not signed by a trusted key, so it shows nothing")]
+            return [TrailProblem("the head is not signed by a trusted key, so it shows nothing")]
         }
         guard head.count <= reading.entries.count else {
             return [
-                TrailTrouble(
+                TrailProblem(
                     "the head counts \(head.count) entries and the chain has \(reading.entries.count): "
                         + "those at the end were removed")
             ]
         }
         guard reading.sha256(at: head.count - 1) == head.hash else {
             return [
-                TrailTrouble(
+                TrailProblem(
                     line: head.count,
                     "this is not the entry that the head names: it or one before it was changed, "
-                        + "or the whole trail was written anew")
+                        + "or the whole trail was written again")
             ]
         }
         return []
@@ -104,17 +104,17 @@ public struct EvidenceTrail: Sendable {
     /// What this check cannot rule out, in words; a kept head and trusted keys make the list shorter.
     public var limits: [String] {
         let hasKeys = !trustedKeys.isEmpty
-        let anew = hasKeys ? "by a holder of a trusted key" : "by anybody who can write to the folder"
+        let again = hasKeys ? "by a holder of a trusted key" : "by anybody who can write to the folder"
         guard let trustedHead else {
             return [
                 "removal of entries from the end (no --head to compare with)",
-                "a rewrite of the whole trail \(anew) (no --head to compare with)",
+                "a rewrite of the whole trail \(again) (no --head to compare with)",
             ]
         }
         let later = entries - trustedHead.count
         guard later > 0 else { return [] }
         return [
-            "removal of entries after the head (\(later) of \(entries)), or a rewrite of them \(anew)"
+            "removal of entries after the head (\(later) of \(entries)), or a rewrite of them \(again)"
         ]
     }
 

@@ -12,8 +12,8 @@ public struct TrailCase: Sendable {
     public let signer: PublicKey?
     /// Whether a key that was named as trusted signed it.
     public let isTrusted: Bool
-    /// What is wrong with it; also among the trail's troubles.
-    public let troubles: [TrailTrouble]
+    /// What is wrong with it; also among the trail's problems.
+    public let problems: [TrailProblem]
 
     /// What the statement says beyond in-toto's own fields.
     public var entry: DrillEntry { statement.predicate.recoveryDrill }

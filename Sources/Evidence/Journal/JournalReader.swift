@@ -40,7 +40,7 @@ extension Journal {
         do {
             event = try EvidenceJSON.decoder.decode(JournalEvent.self, from: line)
         } catch {
-            throw EvidenceError(.tornJournal, "\(path):\(number): \(DecodingTrouble.text(error))")
+            throw EvidenceError(.tornJournal, "\(path):\(number): \(DecodingProblem.text(error))")
         }
         guard event.n == number else {
             throw EvidenceError(

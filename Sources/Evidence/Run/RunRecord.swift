@@ -67,7 +67,7 @@ public struct RunRecord: Codable, Sendable, Equatable {
         do {
             self = try EvidenceJSON.decoder.decode(RunRecord.self, from: Data(contentsOf: file))
         } catch {
-            throw EvidenceError(.unreadable, "\(file.path) cannot be read: \(DecodingTrouble.text(error))")
+            throw EvidenceError(.unreadable, "\(file.path) cannot be read: \(DecodingProblem.text(error))")
         }
         guard schema == RunRecord.currentSchema else {
             throw EvidenceError(

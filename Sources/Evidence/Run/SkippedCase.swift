@@ -40,7 +40,7 @@ public struct SkippedCase: Codable, Sendable, Hashable {
         do {
             file = try EvidenceJSON.decoder.decode(File.self, from: Data(contentsOf: url))
         } catch {
-            throw EvidenceError(.unreadable, "\(url.path) cannot be read: \(DecodingTrouble.text(error))")
+            throw EvidenceError(.unreadable, "\(url.path) cannot be read: \(DecodingProblem.text(error))")
         }
         guard file.schema == schema else {
             throw EvidenceError(.unreadable, "\(url.path) has the schema '\(file.schema)', not '\(schema)'")

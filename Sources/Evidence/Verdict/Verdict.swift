@@ -136,11 +136,11 @@ extension Verdict {
         } catch let error as EvidenceError {
             throw error
         } catch let error as DecodingError {
-            throw EvidenceError(.unreadable, "\(file.path) cannot be read: \(DecodingTrouble.text(error))")
+            throw EvidenceError(.unreadable, "\(file.path) cannot be read: \(DecodingProblem.text(error))")
         } catch {
             let isThere = FileManager.default.fileExists(atPath: file.path)
-            let trouble = isThere ? "cannot be read: \(error.localizedDescription)" : "is missing"
-            throw EvidenceError(.unreadable, "\(file.path) \(trouble)")
+            let problem = isThere ? "cannot be read: \(error.localizedDescription)" : "is missing"
+            throw EvidenceError(.unreadable, "\(file.path) \(problem)")
         }
     }
 }

@@ -5,18 +5,12 @@ extension VerdictList {
     /// the provider cannot represent, and the counts.
     public func table(color: Bool = false) -> String {
         guard !verdicts.isEmpty || !skipped.isEmpty else { return "run \(run): no case was begun\n" }
-        let header = ["CASE", "VERDICT", "OUTAGE", "RECOVERY", "LOST"]
-        let rows = verdicts.map(Self.cells)
-        let skippedRows = skipped.map { [Self.name($0).withoutControls, "not run", "-", "-", "-"] }
-        let widths = header.indices.map { column in
-            ([header] + rows + skippedRows).map { $0[column].count }.max() ?? 0
-        }
-        var lines = [Self.line(header, widths: widths)]
-        for (verdict, row) in zip(verdicts, rows) {
-            let paint = color ? Self.color(of: verdict.result) : nil
-            lines.append(Self.line(row, widths: widths, paint: paint))
-        }
-        lines += skippedRows.map { Self.line($0, widths: widths) }
+        let header = ["CASE", "VERDICT", "LONGEST OUTAGE", "RECOVERY", "LOST"]
+        let rows =
+            [header] + verdicts.map(Self.cells)
+            + skipped.map { [Self.name($0).withoutControls, "not run", "-", "-", "-"] }
+        let widths = Self.widths(of: rows)
+        var lines = rows.flatMap { Self.lines($0, widths: widths, color: color) }
         for paragraph in [remarks, providers] where !paragraph.isEmpty {
             lines += [""] + paragraph.map(\.withoutControls)
         }
@@ -54,14 +48,18 @@ extension VerdictList {
             "not run: \(Self.name($0)): needs \($0.missingCapabilities.joined(separator: ", ")); "
                 + "run it with: \($0.command)"
         }
-        let notes = verdicts.flatMap { verdict in
-            (verdict.notes ?? []).map { "note: \(Self.name(verdict)): \($0)" }
+        return reasons + needs + once(each: "note", \.notes) + once(each: "warning", \.warnings)
+    }
+
+    /// A line for each sentence, however many verdicts have it.
+    private func once(each kind: String, _ sentences: (Verdict) -> [String]?) -> [String] {
+        var seen: Set<String> = []
+        return verdicts.flatMap { sentences($0) ?? [] }.filter { seen.insert($0).inserted }.map { sentence in
+            let own = verdicts.filter { sentences($0)?.contains(sentence) == true }
+            let drills = Set(own.map(\.drill)).sorted().joined(separator: ", ")
+            return
+                "\(kind): \(own.count == 1 ? Self.name(own[0]) : "\(own.count) cases of \(drills)"): \(sentence)"
         }
-        var warned: Set<String> = []
-        let warnings = verdicts.flatMap { verdict in
-            (verdict.warnings ?? []).map { "warning: \(verdict.drill): \($0)" }
-        }
-        return reasons + needs + notes + warnings.filter { warned.insert($0).inserted }
     }
 
     /// Each provider that names limits, with them.
@@ -84,36 +82,44 @@ extension VerdictList {
     }
 
     private static func cells(_ verdict: Verdict) -> [String] {
-        let outages = verdict.outageSeconds.sorted { $0.key < $1.key }.map { store, seconds in
-            "\(store) \(seconds?.asTime ?? "not back")"
-        }
+        // A store that is not back has the longest.
+        let outage = verdict.outageSeconds.sorted { $0.key < $1.key }
+            .max { $0.value ?? .infinity < $1.value ?? .infinity }
+            .map { store, seconds in seconds == 0 ? "none" : "\(store) \(seconds?.asTime ?? "not back")" }
         let recovery = verdict.recoverySeconds?.asTime ?? "-"
         let budget = verdict.budgetSeconds.map { " of \($0.asTime)" } ?? ""
-        let gone = verdict.ledger.conceded > 0 ? ", \(verdict.ledger.conceded) conceded" : ""
+        let gone = verdict.ledger.conceded > 0 ? ", \(verdict.ledger.conceded) allowed" : ""
         let unread = verdict.unreadStores.map { "; not read back: \($0.joined(separator: ", "))" } ?? ""
         let lost = verdict.ledger.lost.map { "\($0) of \(verdict.ledger.acknowledged)\(gone)\(unread)" }
         return [
-            name(verdict), verdict.result.rawValue, outages.isEmpty ? "-" : outages.joined(separator: ", "),
+            name(verdict), verdict.result.rawValue, outage ?? "-",
             recovery + budget, lost ?? (verdict.kind == .gate ? "-" : "not read back"),
         ].map(\.withoutControls)
     }
 
-    /// One row; `paint` is the colour of the verdict, whose escape codes do not count for the column's width.
-    private static func line(_ cells: [String], widths: [Int], paint: String? = nil) -> String {
-        var text = ""
-        for (column, cell) in cells.enumerated() {
-            let painted = if column == 1, let paint { "\u{1b}[\(paint)m\(cell)\u{1b}[0m" } else { cell }
-            let isLast = column == cells.count - 1
-            text += painted + (isLast ? "" : String(repeating: " ", count: widths[column] - cell.count + 2))
-        }
-        return text
+    /// The columns' widths, which fit 120 characters; the name gets what the others leave.
+    private static func widths(of rows: [[String]]) -> [Int] {
+        var widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
+        for column in widths.indices.dropFirst() { widths[column] = min(widths[column], 26) }
+        widths[0] = min(widths[0], 120 - widths.dropFirst().reduce(0) { $0 + $1 + 2 })
+        return widths
     }
 
-    private static func color(of result: Verdict.Result) -> String {
-        switch result {
-        case .passed: "32"
-        case .failed: "31"
-        case .unproven: "33"
+    /// One row; a cell that is too wide goes on in further lines, indented.
+    private static func lines(_ cells: [String], widths: [Int], color: Bool) -> [String] {
+        let parts = zip(cells, widths).map { cell, width in
+            cell.count <= width
+                ? [cell] : cell.wrapped(to: width - 2).enumerated().map { $0 == 0 ? $1 : "  " + $1 }
+        }
+        return (0..<(parts.map(\.count).max() ?? 0)).map { row in
+            var line = zip(parts, widths).enumerated().map { column, cell in
+                let text = row < cell.0.count ? cell.0[row] : ""
+                let padded = text.padded(to: cell.1 + 2)
+                guard color, column == 1, let result = Verdict.Result(rawValue: text) else { return padded }
+                return text.painted(result.color) + padded.dropFirst(text.count)
+            }.joined()
+            while line.last == " " { line.removeLast() }
+            return line
         }
     }
 }

@@ -13,15 +13,15 @@ extension EvidenceBranch {
         _ store: EvidenceStore, signedBy key: SigningKey, trusting keys: Set<PublicKey>,
         screen: ([URL]) throws -> Void
     ) throws -> Bool {
-        var (paths, heads, troubles) = ([String](), [ChainHead](), losses(in: store, trusting: keys))
+        var (paths, heads, problems) = ([String](), [ChainHead](), losses(in: store, trusting: keys))
         for (part, folder) in [(store, ""), (store.mutations, "mutations/")] where part.hasChain {
             let trail = try EvidenceTrail(verifying: part.root)
             paths += trail.files.map { folder + $0 }
             heads += [trail.head].compactMap(\.self)
-            troubles += trail.troubles.map(\.description)
+            problems += trail.problems.map(\.description)
         }
-        if let trouble = troubles.first {
-            throw GateError("\(store.root.path) does not verify, so it is not committed: \(trouble)")
+        if let problem = problems.first {
+            throw GateError("\(store.root.path) does not verify, so it is not committed: \(problem)")
         }
         let last = sealOfTip(by: keys)
         guard !heads.isEmpty, last?.heads != heads else { return false }

@@ -66,7 +66,7 @@ struct EvidenceBranch {
 
     /// Writes the files of a seal into a folder.
     func unpack(_ seal: EvidenceSeal, into folder: URL) throws {
-        let files = try repository.regularFiles(at: seal.tree).filter { PathTrouble.of($0.path) == nil }
+        let files = try repository.regularFiles(at: seal.tree).filter { PathProblem.of($0.path) == nil }
         for (file, content) in zip(files, try repository.blobs(files.map(\.id))) {
             let copy = folder.appending(path: file.path)
             try FileManager.default.createDirectory(

@@ -25,7 +25,7 @@ struct ChangedFile: Sendable, Equatable {
     var isNew = false
 
     /// Why the file's mode alone blocks the change, whatever the rules say about its path; nil for a plain file.
-    var modeTrouble: String? {
+    var modeProblem: String? {
         switch newMode {
         case "120000": "is a symbolic link, and no rule judges what it leads to"
         case "160000": "is a submodule, and no rule judges what it holds"

@@ -12,7 +12,7 @@ struct Classification: Sendable, Equatable {
     /// Every touch, in the order of the files and rules.
     private(set) var touches: [Touch] = []
     /// What cannot be judged at all, each with its path.
-    private(set) var troubles: [String] = []
+    private(set) var problems: [String] = []
     /// The paths that need a person's decision, in the order of the files.
     private(set) var toDecide: [String] = []
 
@@ -32,21 +32,22 @@ struct Classification: Sendable, Equatable {
         touches.contains { $0.changeClass == changeClass && owners[$0.path, default: []].isEmpty }
     }
 
-    init(of change: Change, by law: Law) {
+    init(of change: Change, by configuration: GateConfiguration) {
         // Compiled once for all files.
-        let rules = law.rules.rules.map { (rule: $0, expression: $0.expression) }
-        for file in change.files where !law.map.isWrittenByDrills(file) {
-            owners[file.path] = law.owners(of: file.path)
-            classify(file, by: rules, of: law)
+        let rules = configuration.rules.rules.map { (rule: $0, expression: $0.expression) }
+        for file in change.files where !configuration.map.isWrittenByDrills(file) {
+            owners[file.path] = configuration.owners(of: file.path)
+            classify(file, by: rules, of: configuration)
         }
     }
 
     private mutating func classify(
-        _ file: ChangedFile, by rules: [(rule: Rules.Rule, expression: Regex<AnyRegexOutput>?)], of law: Law
+        _ file: ChangedFile, by rules: [(rule: Rules.Rule, expression: Regex<AnyRegexOutput>?)],
+        of configuration: GateConfiguration
     ) {
         let path = file.path
-        if let trouble = PathTrouble.of(path) {
-            troubles.append("\(path.debugDescription) \(trouble)")
+        if let problem = PathProblem.of(path) {
+            problems.append("\(path.debugDescription) \(problem)")
             return
         }
         let about = rules.filter { $0.rule.isAbout(path) }
@@ -57,22 +58,24 @@ struct Classification: Sendable, Equatable {
             for changeClass in rule.classes { touch(changeClass, path, rule.why) }
         }
         let byPath = matching.filter { $0.content == nil }
-        if !byPath.isEmpty, byPath.allSatisfy(\.classes.isEmpty), law.bindsVerdicts(to: path) {
+        if !byPath.isEmpty, byPath.allSatisfy(\.classes.isEmpty), configuration.bindsVerdicts(to: path) {
             // Nothing says whether the plays or the runbook read it.
             for changeClass in [ChangeClass.ansible, .recovery] {
                 touch(changeClass, path, "verdicts are bound to it, so it is not harmless")
             }
         }
-        if matching.contains(where: \.needsDecision) || law.judgesChanges(path), !toDecide.contains(path) {
+        if matching.contains(where: \.needsDecision) || configuration.judgesChanges(path),
+            !toDecide.contains(path)
+        {
             toDecide.append(path)
         }
-        if let trouble = file.modeTrouble {
-            troubles.append("\(path) \(trouble)")
+        if let problem = file.modeProblem {
+            problems.append("\(path) \(problem)")
         } else if matching.isEmpty {
-            troubles.append("no rule of \(Law.rulesFile) knows \(path)")
+            problems.append("no rule of \(GateConfiguration.rulesFile) knows \(path)")
         }
         if !file.isDeleted, file.isUnseen, about.contains(where: { $0.rule.content != nil }) {
-            troubles.append("what \(path) holds cannot be seen in the diff, so it may be of any class")
+            problems.append("what \(path) holds cannot be seen in the diff, so it may be of any class")
             for changeClass in ChangeClass.allCases { touch(changeClass, path, "cannot be seen") }
         }
     }
@@ -94,7 +97,7 @@ extension ChangedFile {
 extension RecoveryMap {
     /// Whether a change to this map is only in the columns that `drillctl map update` writes.
     func isWrittenByDrills(_ file: ChangedFile) -> Bool {
-        guard file.path == Law.mapFile, !file.isNew, !file.isDeleted, !file.isUnseen,
+        guard file.path == GateConfiguration.mapFile, !file.isNew, !file.isDeleted, !file.isUnseen,
             file.oldMode == file.newMode, !file.added.isEmpty,
             // The line numbers must agree, because a row that is moved out of its table is no longer a row.
             file.removedAt == file.addedAt

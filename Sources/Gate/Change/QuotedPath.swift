@@ -12,12 +12,12 @@ enum QuotedPath {
 
     /// Reads the path from `a/PATH b/PATH`, which names the same file twice.
     static func twice(_ text: Substring) throws(GateError) -> String {
-        let trouble = GateError("the diff is not understood: \(text.prefix(120)) names two files")
+        let problem = GateError("the diff is not understood: \(text.prefix(120)) names two files")
         if text.first == "\"" {
             let (first, rest) = try quoted(text)
-            guard rest.first == " ", first.hasPrefix("a/") else { throw trouble }
+            guard rest.first == " ", first.hasPrefix("a/") else { throw problem }
             let second = try whole(rest.dropFirst())
-            guard second.hasPrefix("b/"), first.dropFirst(2) == second.dropFirst(2) else { throw trouble }
+            guard second.hasPrefix("b/"), first.dropFirst(2) == second.dropFirst(2) else { throw problem }
             return String(first.dropFirst(2))
         }
         // Nothing marks the end of the first path, but both have the same length.
@@ -26,7 +26,7 @@ enum QuotedPath {
         guard length > 0, bytes.count == 2 * length + 5, bytes.starts(with: Array("a/".utf8)),
             Array(bytes[(2 + length)..<(5 + length)]) == Array(" b/".utf8),
             bytes[2..<(2 + length)] == bytes[(5 + length)...]
-        else { throw trouble }
+        else { throw problem }
         return String(decoding: bytes[2..<(2 + length)], as: UTF8.self)
     }
 

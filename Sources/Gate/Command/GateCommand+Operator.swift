@@ -36,7 +36,7 @@ extension GateCommand {
         }
         guard let key, promotion.keysOfBase.contains(key.publicKey) else {
             throw GateError(
-                "\(SigningKey.standardPath()) is not a key of \(Law.keysFolder) in the base, and only such a key "
+                "\(SigningKey.standardPath()) is not a key of \(GateConfiguration.keysFolder) in the base, and only such a key "
                     + "can approve; name one in DRILL_KEY")
         }
         try EvidenceBranch(of: promotion.lab.changed.repository)

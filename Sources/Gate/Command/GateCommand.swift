@@ -1,4 +1,5 @@
 public import ArgumentParser
+import DrillManifest
 import Evidence
 import Foundation
 import Runbooks
@@ -87,7 +88,7 @@ public struct GateCommand: ParsableCommand {
     func promotion(isForRun: Bool) throws -> Promotion {
         try Promotion(
             repository: repository, base: base, evidence: evidence, trustedHead: trustedHead,
-            requiresSignature: requireSignature || ProcessInfo.processInfo.environment["CI"] == "true",
+            requiresSignature: requireSignature || Settings.current.variables["CI"] == "true",
             decided: decided, asked: Set(classes), isForRun: isForRun)
     }
 

@@ -5,7 +5,7 @@ import Runbooks
 /// One run of the gate, for a repository, a base and a trail of evidence.
 struct Promotion {
     let lab: LabRepositories
-    let law: Law
+    let configuration: GateConfiguration
     /// The clones that each profile seeds, by their names.
     let clones: [String: [String: LabRepositories.Member]]
     /// The keys that may approve, and those whose evidence counts; only an approved change makes them differ.
@@ -33,30 +33,37 @@ struct Promotion {
         let (lab, now) = (try LabRepositories(around: place, base: revision), Date())
         let (changed, project) = (lab.changed, lab.project.repository)
         let (base, head) = (lab.project.base, lab.project.head)
-        // The change's own law is read even if it is not applied: if an unreadable one were promoted, no later change
+        // The change's own configuration is read even if it is not applied: if an unreadable one were promoted, no later change
         // could be.
-        var lawOfHead = try Self.law(in: project, at: head)
+        var configurationOfHead = try Self.configuration(in: project, at: head)
         if !lab.isProjectChanged {
-            lawOfHead.clone = try ChangedClone(in: lab, among: lab.clones(of: lawOfHead, at: head))
+            configurationOfHead.clone = try ChangedClone(
+                in: lab, among: lab.clones(of: configurationOfHead, at: head))
         }
-        let lawOfBase = base == head ? lawOfHead : try Self.law(in: project, at: base)
+        let configurationOfBase =
+            base == head ? configurationOfHead : try Self.configuration(in: project, at: base)
         let change = try changed.repository.change(from: changed.base, to: changed.head)
-            .below(lawOfHead.clone?.place ?? "")
+            .below(configurationOfHead.clone?.place ?? "")
 
-        let toDecide = [lawOfBase, lawOfHead].flatMap { Classification(of: change, by: $0).toDecide }
+        let toDecide = [configurationOfBase, configurationOfHead].flatMap {
+            Classification(of: change, by: $0).toDecide
+        }
         let (branch, keysOfBase) = (
             try EvidenceBranch(of: changed.repository), try Self.keys(in: project, at: base)
         )
-        let approval = try Approval(of: toDecide, in: changed, clone: lawOfHead.clone)
+        let approval = try Approval(of: toDecide, in: changed, clone: configurationOfHead.clone)
         // A person's decision is bound to file contents, so it does not cover a later commit that changes them.
         let isDecided =
             approval.map {
                 decided == $0.digest
                     || branch.approves(
-                        $0.subject, by: keysOfBase, withinDays: lawOfBase.policy.maxAgeDays, of: now)
+                        $0.subject, by: keysOfBase, withinDays: configurationOfBase.policy.maxAgeDays, of: now
+                    )
             } ?? false
-        let (law, lawful) = isDecided ? (lawOfHead, head) : (lawOfBase, base)
-        let (keys, clones) = (try Self.keys(in: project, at: lawful), try lab.clones(of: law, at: lawful))
+        let (configuration, deciding) = isDecided ? (configurationOfHead, head) : (configurationOfBase, base)
+        let (keys, clones) = (
+            try Self.keys(in: project, at: deciding), try lab.clones(of: configuration, at: deciding)
+        )
 
         let requiresSignature = requiresSignature || (isForRun && !keys.isEmpty)
         let source = try EvidenceSource(
@@ -72,22 +79,27 @@ struct Promotion {
                 try clones[$1, default: [:]].mapValues { try $0.repository.content(at: $0.head) })
         }
         var gate = PromotionGate(
-            law: law, verdicts: trail.verdicts { try? lab.changedFiles(at: $0, profile: $1) },
-            evidenceTroubles: source.troubles + trail.troubles,
-            unplayed: lab.isProjectChanged ? try Self.unplayed(change, in: project, at: head, by: law) : [],
+            configuration: configuration,
+            verdicts: trail.verdicts { try? lab.changedFiles(at: $0, profile: $1) },
+            evidenceProblems: source.problems + trail.problems,
+            unplayed: lab.isProjectChanged
+                ? try Self.unplayed(change, in: project, at: head, by: configuration) : [],
             requiresSignature: requiresSignature, reserved: toDecide, isDecided: isDecided, asked: asked,
             now: now, materials: try Self.materials(in: project, at: head, files: files),
-            profiles: try law.policy.checks.keys.reduce(into: [:]) {
+            profiles: try configuration.policy.checks.keys.reduce(into: [:]) {
                 $0[$1] = try ProfileDigests(
                     head: files[$1] ?? [:], base: lab.changedFiles(at: changed.base, profile: $1))
             })
-        if law.policy.emptySectionMustFail {
-            let (controls, troubles) = try trail.controls()
+        if configuration.policy.emptySectionMustFail {
+            let (controls, problems) = try trail.controls()
             gate.controls = ControlJudge(
-                controls: controls, troubles: troubles, checks: lawOfHead.profiles.compactMapValues(\.checks),
+                controls: controls, problems: problems,
+                checks: configurationOfHead.profiles.compactMapValues(\.checks),
                 requiresSignature: requiresSignature)
         }
-        (self.lab, self.law, self.clones, self.keys, self.keysOfBase) = (lab, law, clones, keys, keysOfBase)
+        (self.lab, self.configuration, self.clones, self.keys, self.keysOfBase) = (
+            lab, configuration, clones, keys, keysOfBase
+        )
         (folder, verdicts, self.approval, self.isDecided) = (
             source.folder, gate.verdicts, approval, isDecided
         )
@@ -97,23 +109,26 @@ struct Promotion {
     /// What has to be done for the change to pass, one action for each line.
     func supply() -> [String] {
         Supply.lines(
-            for: decision, under: law, digest: missingApproval?.digest,
+            for: decision, under: configuration, digest: missingApproval?.digest,
             base: String(lab.changed.base.prefix(12)))
     }
 
-    private static func law(in repository: Repository, at commit: String) throws(GateError) -> Law {
+    private static func configuration(in repository: Repository, at commit: String) throws(GateError)
+        -> GateConfiguration
+    {
         do throws(GateError) {
             let paths = try repository.regularFiles(at: commit).map(\.path)
-            var law = try Law(among: paths) { path throws(GateError) in
+            var configuration = try GateConfiguration(among: paths) { path throws(GateError) in
                 guard let text = try repository.text(path, at: commit) else {
                     throw GateError("there is no \(path)")
                 }
                 return text
             }
-            for profile in law.profiles.values {
-                law.markdownInputs.formUnion(try repository.markdownInputs(of: profile.materials, at: commit))
+            for profile in configuration.profiles.values {
+                configuration.markdownInputs.formUnion(
+                    try repository.markdownInputs(of: profile.materials, at: commit))
             }
-            return law
+            return configuration
         } catch {
             throw GateError(
                 "at \(commit.prefix(12)), \(error.description) (the gate cannot decide without this file: docs/gate.md)"
@@ -125,7 +140,7 @@ struct Promotion {
     ///
     /// Nothing could show that these recover anything. Sections with a waiver are left out.
     private static func unplayed(
-        _ change: Change, in repository: Repository, at commit: String, by law: Law
+        _ change: Change, in repository: Repository, at commit: String, by configuration: GateConfiguration
     ) throws -> [String] {
         var runbooks: [String: Runbook] = [:]
         let changed = Set(change.files.map(\.path))
@@ -140,14 +155,15 @@ struct Promotion {
             guard names.contains(where: changed.contains) else { continue }
             runbooks[profile] = try repository.runbook(of: profile, at: commit)
         }
-        let check = MapCheck(map: law.map, runbooks: runbooks, drills: [:], today: Day(Date()))
+        let check = MapCheck(map: configuration.map, runbooks: runbooks, drills: [:], today: Day(Date()))
         let strays = runbooks.sorted { $0.key < $1.key }.flatMap(\.value.problemsBeforeSections)
         return (strays + check.uncovered()).map(\.description)
     }
 
     private static func keys(in repository: Repository, at commit: String) throws -> Set<PublicKey> {
         var keys: Set<PublicKey> = []
-        for file in try repository.names(in: Law.keysFolder, at: commit) where file.hasSuffix(".pub") {
+        for file in try repository.names(in: GateConfiguration.keysFolder, at: commit)
+        where file.hasSuffix(".pub") {
             guard let text = try repository.text(file, at: commit), let key = PublicKey(pem: text) else {
                 throw GateError("\(file) at \(commit.prefix(12)) is no public key of 'drillctl key new'")
             }
@@ -160,8 +176,8 @@ struct Promotion {
     private static func materials(
         in repository: Repository, at commit: String, files: [String: [Material: String]]
     ) throws -> @Sendable (RecoveryMap.Row) -> [Material: String] {
-        let map = try repository.text(Law.mapFile, at: commit).flatMap {
-            try? RecoveryMap(text: $0, name: Law.mapFile)
+        let map = try repository.text(GateConfiguration.mapFile, at: commit).flatMap {
+            try? RecoveryMap(text: $0, name: GateConfiguration.mapFile)
         }
         var runbooks: [String: Runbook] = [:]
         for profile in try repository.profiles(at: commit) {

@@ -40,7 +40,9 @@ package struct Shortfall {
         let lasting = decision.drills.flatMap(\.cases).flatMap(\.obstacles).filter {
             $0.remedy == .restoreControls
         }
-        let ungranted = decision.drills.flatMap { promotion.law.ungranted(in: $0.profile, for: $0.classes) }
+        let ungranted = decision.drills.flatMap {
+            promotion.configuration.ungranted(in: $0.profile, for: $0.classes)
+        }
         // Only a verdict tells whether a stand-in can represent its kind of fault.
         let unfaithful = decision.drills.flatMap(\.cases).flatMap(\.obstacles).filter {
             $0.remedy == .faithfulness
@@ -53,7 +55,7 @@ package struct Shortfall {
         if let digest = promotion.missingApproval?.digest { obstacles.append(Supply.approve(digest)) }
         if isSigned, !decision.drills.isEmpty, key.map({ promotion.keys.contains($0.publicKey) }) != true {
             obstacles.append(
-                "\(SigningKey.standardPath()) is \(key == nil ? "missing" : "not a key of \(Law.keysFolder)"), "
+                "\(SigningKey.standardPath()) is \(key == nil ? "missing" : "not a key of \(GateConfiguration.keysFolder)"), "
                     + "so CI would count nothing: put a trusted key there, or name one in DRILL_KEY")
         }
         if !items.isEmpty { obstacles += try Self.misplaced(in: promotion) }
@@ -122,7 +124,7 @@ package struct Shortfall {
     }
 }
 
-extension Law {
+extension GateConfiguration {
     /// Says which stand-ins of a profile matter for some classes, and have no valid grant for them.
     fileprivate func ungranted(in profile: String, for classes: [ChangeClass]) -> [String] {
         (standIns[profile]?.components ?? []).filter { $0.kind != .same }.flatMap { part in
@@ -134,7 +136,7 @@ extension Law {
                     }
             }.map {
                 "\(part.standIn ?? "nothing") stands in for \(part.component), which does not count for class \($0): "
-                    + "grant it in \(Law.policyFile)"
+                    + "grant it in \(GateConfiguration.policyFile)"
             }
         }
     }

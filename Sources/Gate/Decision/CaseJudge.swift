@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Foundation
 import Runbooks
@@ -12,7 +13,7 @@ struct ProfileDigests: Sendable {
 
 /// Looks for a verdict that counts for a case of a drill.
 struct CaseJudge {
-    let law: Law
+    let configuration: GateConfiguration
     /// In the order of their chain, which does not depend on any host's clock.
     let verdicts: [ProvenVerdict]
     /// The digests of the change's own materials, for a row of the map.
@@ -102,9 +103,9 @@ struct CaseJudge {
         }
         guard let found = known.first(where: { $0.materials == wanted }) else {
             let differing = Material.allCases.filter { wanted[$0] != newestKnown.materials?[$0] }
-            let hasManifest = law.manifestProfiles.contains(profile)
+            let hasManifest = configuration.manifestProfiles.contains(profile)
             let own: [Material: String] =
-                law.usersProfiles[profile] == nil
+                configuration.usersProfiles[profile] == nil
                 ? [:] : [.plays: "the profile's files", .harness: "the version of drillctl"]
             let names = differing.map { own[$0] ?? $0.inWords(hasManifest: hasManifest) }
                 .joined(separator: ", ")
@@ -136,7 +137,7 @@ struct CaseJudge {
 
     /// Why a lab that reached hosts outside does not count: a CDN that such a host is on may also lead to prod.
     private func ungrantedHosts(of verdict: ProvenVerdict, for classes: Set<ChangeClass>) -> [Obstacle] {
-        let valid = law.policy.grants.filter { $0.expires >= Day(now) }
+        let valid = configuration.policy.grants.filter { $0.expires >= Day(now) }
         let lacking = verdict.reachableHosts.filter { host in
             let granted = valid.filter { $0.hosts.contains(host) }.flatMap(\.classes)
             return granted.isEmpty || !classes.isSubset(of: granted)
@@ -144,7 +145,7 @@ struct CaseJudge {
         guard !lacking.isEmpty else { return [] }
         let hosts = lacking.map { $0.contains("*") ? "\"\($0)\"" : $0 }.joined(separator: ", ")
         let words =
-            "run \(verdict.run) could reach hosts outside, which counts only by a grant in \(Law.policyFile) with "
+            "run \(verdict.run) could reach hosts outside, which counts only by a grant in \(GateConfiguration.policyFile) with "
             + "`component: \(Policy.Grant.downloads)` and `hosts: [\(hosts)]`"
         return [.init(words: words, remedy: .faithfulness)]
     }
@@ -156,14 +157,15 @@ struct CaseJudge {
         if verdict.kind == nil, !verdict.faultConfirmed {
             words.append("\(run): its fault was never confirmed")
         }
-        if let trouble = verdict.wallTrouble { words.append("\(run): \(trouble)") }
+        if let problem = verdict.isolationProblem { words.append("\(run): \(problem)") }
         if !verdict.drift.isEmpty {
             words.append("\(run): not as declared: \(verdict.drift.joined(separator: ", "))")
         }
         // A passed verdict without an end time counts as infinitely old.
         let age = now.timeIntervalSince(verdict.finished ?? .distantPast) / 86_400
-        if age > Double(law.policy.maxAgeDays) {
-            words.append("\(run) is older than the \(law.policy.maxAgeDays) days that the policy takes")
+        if age > Double(configuration.policy.maxAgeDays) {
+            words.append(
+                "\(run) is older than the \(configuration.policy.maxAgeDays) days that the policy takes")
         }
         if age < -1.0 / 24 { words.append("\(run) ended in the future") }
         return words.map(Obstacle.drill)
@@ -174,7 +176,7 @@ struct CaseJudge {
         of verdict: ProvenVerdict, in profile: String, for classes: Set<ChangeClass>
     ) -> [Obstacle] {
         let named = Set(verdict.substitutions.map(\.component))
-        let silent = (law.standIns[profile]?.components ?? []).filter { part in
+        let silent = (configuration.standIns[profile]?.components ?? []).filter { part in
             part.kind != .same && !classes.isDisjoint(with: part.changeClasses)
                 && !named.contains(part.component)
         }.map { part in
@@ -182,7 +184,7 @@ struct CaseJudge {
         }
         return silent
             + verdict.substitutions.flatMap { substitution -> [Obstacle] in
-                guard let part = law.standIns[profile]?.component(substitution.component) else {
+                guard let part = configuration.standIns[profile]?.component(substitution.component) else {
                     let words = "\(substitution.words), which parity.yml does not declare"
                     return [.init(words: words, remedy: .faithfulness)]
                 }
@@ -193,7 +195,7 @@ struct CaseJudge {
 
     /// Why a stand-in does not count for a class of changes; nil if a valid grant of the policy covers it.
     private func obstacle(
-        _ substitution: Substitution, as part: StandIns.Component, of verdict: ProvenVerdict,
+        _ substitution: Substitution, as part: ParityManifest.Component, of verdict: ProvenVerdict,
         for changeClass: ChangeClass
     ) -> Obstacle? {
         let fault = verdict.faultKind ?? "?"
@@ -202,12 +204,13 @@ struct CaseJudge {
                 words: "\(substitution.words), and cannot represent \"\(fault)\" for class \(changeClass)",
                 remedy: .faithfulness)
         }
-        let grants = law.policy.grants.filter {
+        let grants = configuration.policy.grants.filter {
             $0.component == substitution.component && $0.classes.contains(changeClass)
                 && $0.covers(substitution.standIn)
         }
         if grants.contains(where: { $0.expires >= Day(now) }) { return nil }
-        let ended = grants.first.map { "; what \(Law.policyFile) granted ended on \($0.expires)" } ?? ""
+        let ended =
+            grants.first.map { "; what \(GateConfiguration.policyFile) granted ended on \($0.expires)" } ?? ""
         return .init(
             words: "\(substitution.words), which does not count for class \(changeClass)\(ended)",
             remedy: .faithfulness)

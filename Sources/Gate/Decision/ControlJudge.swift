@@ -9,7 +9,7 @@ struct ControlJudge: Sendable {
     /// The verdicts with an empty section, in the order of their chain.
     let controls: [ProvenVerdict]
     /// What is wrong with their trail; if there is anything, none of them counts.
-    var troubles: [String] = []
+    var problems: [String] = []
     /// The change's own cases, probes and stores, by profile; one without a manifest needs no control.
     let checks: [String: ManifestChecks]
     let requiresSignature: Bool
@@ -19,7 +19,7 @@ struct ControlJudge: Sendable {
         guard let checks = checks[row.profile], !checks.healsItself(drill: row.drill, case: name) else {
             return nil
         }
-        if let error = troubles.first {
+        if let error = problems.first {
             return Obstacle(
                 words: "the evidence of its control does not verify: \(error)", remedy: .restoreControls)
         }
@@ -51,7 +51,7 @@ struct ControlJudge: Sendable {
         if isUnsigned(control) { return "failed, but no trusted key signed it" }
         if control.dirty { return "failed, but in a dirty tree" }
         if !control.faultConfirmed { return "failed, but its fault was never confirmed" }
-        return control.wallTrouble.map { "failed, but \($0)" }
+        return control.isolationProblem.map { "failed, but \($0)" }
     }
 
     private func isUnsigned(_ control: ProvenVerdict) -> Bool { requiresSignature && !control.isTrusted }

@@ -25,12 +25,12 @@ enum JUnit {
     }
 
     private static func test(
-        _ suite: String, _ name: String, _ troubles: [String], as kind: String, warning: String? = nil
+        _ suite: String, _ name: String, _ problems: [String], as kind: String, warning: String? = nil
     ) -> String {
         let head = "  <testcase classname=\"\(escaped(suite))\" name=\"\(escaped(name))\""
-        let all = escaped(troubles.joined(separator: "\n"))
+        let all = escaped(problems.joined(separator: "\n"))
         let body =
-            (troubles.first.map { "<\(kind) message=\"\(escaped($0))\">\(all)</\(kind)>" } ?? "")
+            (problems.first.map { "<\(kind) message=\"\(escaped($0))\">\(all)</\(kind)>" } ?? "")
             + (warning.map { "<system-out>\(escaped($0))</system-out>" } ?? "")
         return head + (body.isEmpty ? "/>" : ">\(body)</testcase>")
     }

@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Foundation
 import Runbooks
@@ -5,16 +6,16 @@ import Runbooks
 /// Decides on a change from the facts below, without reading any file.
 struct PromotionGate: Sendable {
     /// The rules, the policy, the map and the stand-ins.
-    let law: Law
+    let configuration: GateConfiguration
     /// All verdicts, in the order of their chain.
     let verdicts: [ProvenVerdict]
     /// Everything that is wrong with the evidence, down to a single case; if there is anything, none of it counts.
-    var evidenceTroubles: [String] = []
+    var evidenceProblems: [String] = []
     /// The changed runbooks' sections that no drill plays, in words.
     var unplayed: [String] = []
     /// Whether only evidence that a trusted key signed counts.
     let requiresSignature: Bool
-    /// Paths that a person has to decide on, according to the base's law or to the change's own.
+    /// Paths that a person has to decide on, according to the base's configuration or to the change's own.
     var reserved: [String] = []
     /// Whether a person has decided on the reserved paths, with exactly the contents that the change gives them.
     var isDecided = false
@@ -37,12 +38,14 @@ struct PromotionGate: Sendable {
             throw GateError(
                 "nothing differs from the base; name with --base the revision to promote it into")
         }
-        let classification = Classification(of: change, by: law)
+        let classification = Classification(of: change, by: configuration)
         let classes = classification.classes.union(asked)
         let checks = checks(for: classes, touchedBy: classification)
         let undrilled = classes.sorted().flatMap { wanted in
-            let drilled = Set(law.map.rows.filter { $0.changeClasses.contains(wanted) }.map(\.profile))
-                .union(checks.filter { $0.classes.contains(wanted) }.map(\.profile))
+            let drilled = Set(
+                configuration.map.rows.filter { $0.changeClasses.contains(wanted) }.map(\.profile)
+            )
+            .union(checks.filter { $0.classes.contains(wanted) }.map(\.profile))
             return drilled.isEmpty
                 ? ["class \(wanted)"]
                 : classification.profiles(touching: wanted).subtracting(drilled).sorted()
@@ -50,18 +53,18 @@ struct PromotionGate: Sendable {
         }
         var toDecide = classification.toDecide
         for path in reserved where !toDecide.contains(path) { toDecide.append(path) }
-        var reasons = classification.troubles
+        var reasons = classification.problems
         if !toDecide.isEmpty, !isDecided {
             reasons.append(
                 "a person has to decide, because the gate relies on: \(toDecide.joined(separator: ", "))")
         }
         reasons += undrilled.map {
-            "\($0) has no drill in \(Law.mapFile), so nothing can show that it is safe"
+            "\($0) has no drill in \(GateConfiguration.mapFile), so nothing can show that it is safe"
         }
         reasons += classes.sorted().flatMap { unrepresented($0, in: classification.profiles(touching: $0)) }
         reasons += unplayed
         if !classes.isEmpty {
-            reasons += evidenceTroubles.map { "the evidence does not verify (see drillctl verify): \($0)" }
+            reasons += evidenceProblems.map { "the evidence does not verify (see drillctl verify): \($0)" }
         }
         return Decision(
             files: change.files.count, touches: classification.touches, asked: asked.sorted(),
@@ -71,14 +74,15 @@ struct PromotionGate: Sendable {
 
     private var judge: CaseJudge {
         CaseJudge(
-            law: law, verdicts: verdicts, materials: materials, requiresSignature: requiresSignature, now: now
+            configuration: configuration, verdicts: verdicts, materials: materials,
+            requiresSignature: requiresSignature, now: now
         )
     }
 
     /// Says which of these profiles lack a part of prod that no fault of a class can be shown without.
     private func unrepresented(_ changeClass: ChangeClass, in profiles: Set<String>) -> [String] {
         profiles.sorted().flatMap { profile in
-            (law.standIns[profile]?.components ?? [])
+            (configuration.standIns[profile]?.components ?? [])
                 .filter { $0.changeClasses.contains(changeClass) && $0.cannotRepresent.contains("*") }
                 .map {
                     "class \(changeClass) needs the real \($0.component), which profile \(profile) does not have"
@@ -91,12 +95,12 @@ struct PromotionGate: Sendable {
     /// A profile's checks are required if the change touches a class in that profile's own files. If a class is touched
     /// or asked for otherwise and has no drill, its fidelity gates stand for it.
     private func checks(for classes: Set<ChangeClass>, touchedBy change: Classification) -> [DrillFinding] {
-        law.policy.checks.sorted { $0.key < $1.key }.flatMap { profile, required in
+        configuration.policy.checks.sorted { $0.key < $1.key }.flatMap { profile, required in
             ([Verdict.applySuite] + Verdict.gateSuites).compactMap { name -> DrillFinding? in
                 let wanted = classes.sorted().filter { changeClass in
                     guard required[changeClass]?.contains(name) == true else { return false }
                     let isShared = change.sharedFileTouches(changeClass) || asked.contains(changeClass)
-                    let hasDrill = law.map.rows.contains { $0.changeClasses.contains(changeClass) }
+                    let hasDrill = configuration.map.rows.contains { $0.changeClasses.contains(changeClass) }
                     return change.profiles(touching: changeClass).contains(profile)
                         || (isShared && !hasDrill && name != Verdict.applySuite)
                 }
@@ -130,7 +134,7 @@ struct PromotionGate: Sendable {
         for changeClass in classes.sorted() {
             let own = change.profiles(touching: changeClass)
             let isShared = change.sharedFileTouches(changeClass) || asked.contains(changeClass)
-            let rows = law.map.rows.filter {
+            let rows = configuration.map.rows.filter {
                 $0.changeClasses.contains(changeClass) && (isShared || own.contains($0.profile))
             }
             for drill in Set(rows.map(\.drill)) {

@@ -3,7 +3,9 @@ import Evidence
 /// Lists what has to be done for a change to pass: a command or a person's action on each line.
 enum Supply {
     /// The lines for a decision; `digest` stands for the contents that a person must approve, nil if there are none.
-    static func lines(for decision: Decision, under law: Law, digest: String?, base: String = "BASE")
+    static func lines(
+        for decision: Decision, under configuration: GateConfiguration, digest: String?, base: String = "BASE"
+    )
         -> [String]
     {
         var lines: [String] = []
@@ -22,14 +24,14 @@ enum Supply {
             guard !own.isEmpty else { continue }
             let names = own.map(\.drill).joined(separator: "|")
             // Where there is a choice, `drillctl use` may have made another profile the default.
-            let other = Set(law.standIns.keys) == ["lab"] ? "" : " PROFILE=\(profile)"
+            let other = Set(configuration.standIns.keys) == ["lab"] ? "" : " PROFILE=\(profile)"
             let signed = own.contains { !$0.cases(needing: [.sign]).isEmpty }
             let command =
-                law.usersProfiles[profile] == nil
+                configuration.usersProfiles[profile] == nil
                 ? "make drill FILTER='\(names)'\(other)"
                 : "drillctl run \(own.map(\.drill).joined(separator: " ")) --profile \(profile)"
             lines.append("commit everything, then: \(command)\(signed ? withKey : "")")
-            if law.manifestProfiles.contains(profile), own.contains(where: { $0.section != nil }) {
+            if configuration.manifestProfiles.contains(profile), own.contains(where: { $0.section != nil }) {
                 lines.append(
                     "if that lists a case as not run, also run the command that it names for the case")
             }
@@ -48,7 +50,7 @@ enum Supply {
         if !drills([.faithfulness]).isEmpty {
             lines.append(
                 "drill in a profile that has the real thing; or a person grants the stand-in in "
-                    + "\(Law.policyFile) of the base, with reason, owner and expiry")
+                    + "\(GateConfiguration.policyFile) of the base, with reason, owner and expiry")
         }
         if let digest { lines.append(approve(digest)) }
         return lines
@@ -60,7 +62,7 @@ enum Supply {
             + "without a key, run again with --decided \(digest)"
     }
 
-    private static let withKey = ", with a key of \(Law.keysFolder) (docs/evidence.md)"
+    private static let withKey = ", with a key of \(GateConfiguration.keysFolder) (docs/evidence.md)"
 
     /// The line that supplies a drill's missing controls; without `--new`, one that does not count might be reused.
     private static func control(for drill: DrillFinding) -> String {

@@ -17,7 +17,7 @@ struct EvidenceSource {
     /// What is read.
     let store: EvidenceStore
     /// What the branch shows to be wrong with that.
-    let troubles: [String]
+    let problems: [String]
 
     /// Finds the evidence; ``close()`` must follow.
     init(
@@ -33,14 +33,14 @@ struct EvidenceSource {
         guard let tip = branch.tip, !isNamed,
             choice == .branchFirst || (choice == .folderFirst && !folder.hasChain)
         else {
-            (store, troubles) = (folder, branch.losses(in: folder, trusting: keys))
+            (store, problems) = (folder, branch.losses(in: folder, trusting: keys))
             return
         }
         store = EvidenceStore(
             root: FileManager.default.temporaryDirectory.appending(
                 path: "drill-evidence-\(UUID().uuidString)"))
         guard let seal = branch.sealOfTip(by: keys) else {
-            troubles = [
+            problems = [
                 "no trusted key has signed commit \(tip.prefix(12)) of branch \(EvidenceBranch.name); "
                     + "`git fetch`, `drillctl gate --run` and `git push` put the evidence back"
             ]
@@ -52,7 +52,7 @@ struct EvidenceSource {
             try? FileManager.default.removeItem(at: store.root)
             throw error
         }
-        troubles = branch.losses(in: store, trusting: keys)
+        problems = branch.losses(in: store, trusting: keys)
     }
 
     /// Removes the copy, if one was made.

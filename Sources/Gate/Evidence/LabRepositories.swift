@@ -33,7 +33,7 @@ struct LabRepositories {
             repository: repository, baseName: base.name, base: base.commit,
             head: try repository.commit("HEAD"))
         guard let link = try repository.text(ProjectLink.file, at: changed.base) else {
-            if try repository.text(Law.rulesFile, at: changed.base) == nil,
+            if try repository.text(GateConfiguration.rulesFile, at: changed.base) == nil,
                 try repository.text(ProjectLink.file, at: changed.head) != nil
             {
                 throw GateError(
@@ -54,8 +54,8 @@ struct LabRepositories {
     }
 
     /// The clones that each profile seeds at a commit of the project, by their names.
-    func clones(of law: Law, at commit: String) throws -> [String: [String: Member]] {
-        try law.manifestProfiles.reduce(into: [:]) { $0[$1] = try clones(of: $1, at: commit) }
+    func clones(of configuration: GateConfiguration, at commit: String) throws -> [String: [String: Member]] {
+        try configuration.manifestProfiles.reduce(into: [:]) { $0[$1] = try clones(of: $1, at: commit) }
     }
 
     private func clones(of profile: String, at commit: String) throws -> [String: Member] {

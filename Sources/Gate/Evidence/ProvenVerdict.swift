@@ -44,7 +44,7 @@ struct ProvenVerdict: Sendable, Equatable {
     /// Components that were not as the parity manifest declares.
     var drift: [String] = []
     /// Why the wall around the lab was not intact; nil if it was proven to be.
-    var wallTrouble: String? = "isolation was not proven"
+    var isolationProblem: String? = "isolation was not proven"
     /// When it ended; nil when it was cut off.
     var finished: Date?
     /// How long it took; nil when it was cut off.

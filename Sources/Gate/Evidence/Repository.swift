@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Foundation
 
@@ -8,7 +9,7 @@ struct Repository {
 
     /// Finds the repository around a folder.
     init(around folder: String) throws(GateError) {
-        let top = try Repository.git(["-C", folder, "rev-parse", "--show-toplevel"], in: folder)
+        let top = try Repository.git(["rev-parse", "--show-toplevel"], in: folder)
         path = String(decoding: top, as: UTF8.self).trimmingCharacters(in: .newlines)
     }
 
@@ -37,7 +38,7 @@ struct Repository {
     /// The contents of files by their ids, in that order.
     func blobs(_ ids: [String]) throws(GateError) -> [Data] {
         var rest = try Self.git(
-            ["-C", path, "cat-file", "--batch=%(objectsize)"], in: path, input: ids.map { "\($0)\n" }.joined()
+            ["cat-file", "--batch=%(objectsize)"], in: path, input: ids.map { "\($0)\n" }.joined()
         )[...]
         return try ids.map { id throws(GateError) in
             // SIZE, a line feed, the content and a line feed
@@ -72,7 +73,7 @@ struct Repository {
             "--files-with-matches", "--fixed-strings", "--no-color", "--no-recurse-submodules", "-z",
         ]
         let listing = try Self.git(
-            ["-C", path, "grep"] + options + ["-e", text, commit, "--"], in: path, succeeding: [0, 1])
+            ["grep"] + options + ["-e", text, commit, "--"], in: path, succeeding: [0, 1])
         // COMMIT:PATH
         return Set(
             listing.split(separator: 0).map {
@@ -102,7 +103,7 @@ struct Repository {
     }
 
     func git(_ arguments: String...) throws(GateError) -> Data {
-        try Self.git(["-C", path] + arguments, in: path)
+        try Self.git(arguments, in: path)
     }
 
     /// What git prints, without the last line feed.
@@ -115,7 +116,7 @@ struct Repository {
     func line(_ arguments: [String], input: String? = nil, variables: [String: String] = [:])
         throws(GateError) -> String
     {
-        let printed = try Self.git(["-C", path] + arguments, in: path, input: input, variables: variables)
+        let printed = try Self.git(arguments, in: path, input: input, variables: variables)
         return String(decoding: printed, as: UTF8.self).trimmingCharacters(in: .newlines)
     }
 
@@ -123,42 +124,12 @@ struct Repository {
         _ arguments: [String], in folder: String, succeeding statuses: [Int32] = [0], input: String? = nil,
         variables: [String: String] = [:]
     ) throws(GateError) -> Data {
-        let process = Process()
-        process.executableURL = URL(filePath: "/usr/bin/env")
-        process.arguments = ["git", "-c", "core.quotePath=true"] + arguments
-        process.environment = ProcessInfo.processInfo.environment.merging(
-            ["LC_ALL": "C", "GIT_OPTIONAL_LOCKS": "0", "GIT_NO_REPLACE_OBJECTS": "1"]
-        ) { $1 }.merging(variables) { $1 }
-        // It would override the number of lines of context.
-        process.environment?["GIT_DIFF_OPTS"] = nil
-        let (output, errors) = (Pipe(), Pipe())
-        (process.standardOutput, process.standardError, process.standardInput) = (
-            output, errors, FileHandle.nullDevice
-        )
-        // From a file, since git could block on its output while a pipe is still being filled.
-        let file = FileManager.default.temporaryDirectory.appending(path: "drill-git-\(UUID().uuidString)")
-        defer { if input != nil { try? FileManager.default.removeItem(at: file) } }
-        do {
-            if let input {
-                try Data(input.utf8).write(to: file, options: .withoutOverwriting)
-                process.standardInput = try FileHandle(forReadingFrom: file)
-            }
-            try process.run()
+        do throws(Git.Failure) {
+            return try Git(in: folder).data(
+                arguments, succeeding: statuses, input: input, variables: variables)
         } catch {
-            throw GateError("git cannot be run: \(error.localizedDescription); install it")
-        }
-        // Reads all output before waiting for git to exit, because git would block on a full pipe. Its error messages
-        // are too short to fill theirs.
-        let data = output.fileHandleForReading.readDataToEndOfFile()
-        let said = String(decoding: errors.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        process.waitUntilExit()
-        guard process.terminationReason == .exit, statuses.contains(process.terminationStatus) else {
-            let words =
-                said.split(separator: "\n").first.map(String.init) ?? "status \(process.terminationStatus)"
             throw GateError(
-                "git \(arguments.first { !$0.hasPrefix("-") && $0 != folder } ?? "") failed in \(folder): \(words)"
-            )
+                "git \(arguments.first { !$0.hasPrefix("-") } ?? "") failed in \(folder): \(error.said)")
         }
-        return data
     }
 }

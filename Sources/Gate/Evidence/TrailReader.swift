@@ -8,7 +8,7 @@ struct TrailReader {
     private let keys: Set<PublicKey>
     private let cases: [TrailCase]
     /// What is wrong with the trail.
-    let troubles: [String]
+    let problems: [String]
 
     /// Checks the trail of a store; it has no verdicts if there is none yet.
     init(
@@ -20,22 +20,22 @@ struct TrailReader {
         do {
             trail = try EvidenceTrail(verifying: store.root, against: head, trusting: keys)
         } catch let error as EvidenceError where error.code == .noTrail {
-            (cases, troubles) = ([], head == nil ? [] : ["there is a trusted head, and no evidence"])
+            (cases, problems) = ([], head == nil ? [] : ["there is a trusted head, and no evidence"])
             return
         } catch {
             throw GateError("the evidence cannot be read: \(error)")
         }
-        (cases, troubles) = (trail.cases, trail.troubles.map(\.description))
+        (cases, problems) = (trail.cases, trail.problems.map(\.description))
     }
 
     /// The verdicts with an empty section in the trail of the mutations, in its order, and what is wrong with it.
     ///
     /// The newest run has noted that trail's head, so nothing that was there before it can be removed unnoticed.
-    func controls() throws(GateError) -> (verdicts: [ProvenVerdict], troubles: [String]) {
+    func controls() throws(GateError) -> (verdicts: [ProvenVerdict], problems: [String]) {
         let head = cases.last { keys.isEmpty || $0.isTrusted }?.run?.mutationsHead
         let mutations = try TrailReader(store.mutations, of: repository, trusting: keys, against: head)
         let empty = mutations.cases.filter { $0.verdict.mutation == Verdict.emptySection }
-        return (empty.map(verdict), mutations.troubles)
+        return (empty.map(verdict), mutations.problems)
     }
 
     /// The verdicts of drills and checks, in the trail's order.
@@ -98,11 +98,11 @@ struct TrailReader {
         proven.finished = verdict.finished?.date
         proven.seconds = proven.finished?.timeIntervalSince(verdict.started.date)
         proven.drift = one.run?.observed.filter { $0.comparison == .drift }.map(\.component) ?? []
-        proven.wallTrouble = Self.wallTrouble(one.run, verdict)
+        proven.isolationProblem = Self.isolationProblem(one.run, verdict)
         return proven
     }
 
-    private static func wallTrouble(_ run: RunRecord?, _ verdict: Verdict) -> String? {
+    private static func isolationProblem(_ run: RunRecord?, _ verdict: Verdict) -> String? {
         guard let run else { return "isolation was not proven: its record is gone" }
         if run.wallLowered || verdict.sandbox.wallLowered == true {
             return "isolation was switched off (DRILL_WALL=lowered)"

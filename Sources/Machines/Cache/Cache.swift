@@ -34,16 +34,17 @@ public struct Cache: Sendable {
 
     /// The entry for a key: the one that is there, or a new one.
     ///
-    /// A damaged entry is set aside and built anew. If another process builds it, this one waits.
+    /// A damaged entry is set aside and built again. If another process builds it, this one waits.
     ///
     /// - Parameters:
     ///   - kind: Such as `image`, `provisioned` or `checkpoint`.
     ///   - deadline: How long to wait for another builder; the build itself has no deadline here.
     ///   - progress: Called with a line about what is waited for, set aside or built.
+    ///   - timings: Where the time of the last build is kept, if it differs from lab to lab.
     ///   - build: Fills the folder that it is given; when it throws, nothing is left of it.
     package func entry(
         kind: String, key: CacheKey, deadline: Duration = .seconds(7200),
-        progress: @escaping @Sendable (String) -> Void = { _ in },
+        progress: @escaping @Sendable (String) -> Void = { _ in }, timings: Timings? = nil,
         build: (_ staging: String) async throws -> Void
     ) async throws -> CacheEntry {
         let place = CachePlace(root: root, kind: kind, key: key.digest)
@@ -55,7 +56,8 @@ public struct Cache: Sendable {
             case .mine(let lock):
                 defer { lock.release() }
                 guard !Self.onlyFinds else { throw Missing() }
-                try await construct(at: place, progress: progress, build: build)
+                try await construct(
+                    at: place, progress: progress, timings: timings ?? self.timings, build: build)
                 // Clears the builder's record. The next pass finds the entry and takes the shared lock, as every other
                 // user does.
                 try lock.write(Data())
@@ -64,7 +66,8 @@ public struct Cache: Sendable {
     }
 
     private func construct(
-        at place: CachePlace, progress: @Sendable (String) -> Void, build: (String) async throws -> Void
+        at place: CachePlace, progress: @Sendable (String) -> Void, timings: Timings,
+        build: (String) async throws -> Void
     ) async throws {
         // Removes what a killed builder left, or an entry without its manifest.
         for left in [place.staging, place.folder] where exists(left) {

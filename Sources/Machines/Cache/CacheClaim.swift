@@ -68,7 +68,7 @@ struct CacheClaim: Sendable {
 
     private func setAside(because damage: String, _ progress: @Sendable (String) -> Void) async throws {
         try await place.setAside()
-        progress("\(place.title) is damaged (\(damage)): set aside as \(place.damaged), building it anew")
+        progress("\(place.title) is damaged (\(damage)): set aside as \(place.damaged), building it again")
     }
 
     private var waitingLine: String {

@@ -14,7 +14,7 @@ extension Cache {
         return try await Manifest.damage(of: item.path, key: item.name, deep: deep)
     }
 
-    /// Sets a damaged entry aside, so that the next start builds it anew.
+    /// Sets a damaged entry aside, so that the next start builds it again.
     ///
     /// A start checks only sizes and times, so it could miss damage that a deep check finds.
     ///

@@ -9,6 +9,11 @@ public struct Timings: Sendable {
 
     init(folder: String) { self.folder = folder }
 
+    /// The timings of one lab alone: the same step takes another time in another profile, or on another provider.
+    package func of(profile: String, provider: String) -> Timings {
+        Timings(folder: path("\(profile) on \(provider)"))
+    }
+
     /// How long the step took last time; nil if it never ran here.
     package func last(_ step: String) -> Duration? {
         guard let data = FileManager.default.contents(atPath: path(step)),

@@ -33,6 +33,7 @@ extension CheckpointBuilder {
             throw error
         }
         defer { turn?.release() }
+        if use == .drill { progress.note("restoring the lab") }
         let sandbox = try await start(request, claim: claim)
         try await attempt(on: sandbox, isProvisioned: true) {
             if strength == .disks { try await profile.awaken(sandbox, progress: progress) }

@@ -14,7 +14,7 @@ public struct AcceleratorChoice: Sendable, Codable {
     public let tried: [String]
     /// The reason for the choice, such as what a guest kernel did under the faster accelerator.
     public let reason: String
-    /// The host's boot and QEMU's version for which the choice is valid; with others, it is made anew.
+    /// The host's boot and QEMU's version for which the choice is valid; with others, it is made again.
     package let subject: String
 
     package init(accelerator: Accelerator, tried: [String], reason: String, subject: String) {

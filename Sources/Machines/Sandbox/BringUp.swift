@@ -4,7 +4,7 @@ import Synchronization
 /// Reports the progress of a bring-up: each step, how long it takes, and how long it took last time.
 public final class BringUp: Sendable {
     private let say: @Sendable (String) -> Void
-    private let timings: Timings
+    package let timings: Timings
     /// The time between the reports of a step that still runs.
     private let pause: Duration
 

@@ -61,7 +61,7 @@ public enum OpenSandboxes {
         closing.withLock { $0 = true }
         let ended = await endAll()
         do {
-            try await eventually("no sandbox is being opened", within: patience) {
+            try await eventually("no sandbox is being opened", within: timeout) {
                 guard opening.withLock(\.isEmpty) else { throw StillOpening() }
                 return ()
             }
@@ -77,7 +77,7 @@ public enum OpenSandboxes {
     /// How long ``closeAll()`` waits for sandboxes that are still being opened.
     ///
     /// One that takes longer is reported as left over.
-    private static let patience = Duration.seconds(30)
+    private static let timeout = Duration.seconds(30)
 
     /// Ends all sandboxes except those in `ended`, and returns the ids of those that it tried to end.
     @discardableResult

@@ -26,7 +26,7 @@ final class GuestAgent: Sendable {
     /// It asks repeatedly, since a guest that is booting or rebooting loses what was sent.
     func sync(deadline: Duration) async throws {
         let end = ContinuousClock.now + deadline
-        var patience = Duration.milliseconds(250)
+        var timeout = Duration.milliseconds(250)
         var asked: Set<String> = []
         while true {
             let id = connection.newID()
@@ -39,7 +39,7 @@ final class GuestAgent: Sendable {
                 // An answer to any earlier try will do as well.
                 _ = try await connection.wait(
                     operation: "\(ControlError.synchronising), asked \(asked.count) times",
-                    deadline: min(patience, end - .now)
+                    deadline: min(timeout, end - .now)
                 ) { [asked] in asked.contains($0["id"].string ?? "") }
                 return
             } catch let error as ControlError where error.kind == .timedOut {
@@ -50,7 +50,7 @@ final class GuestAgent: Sendable {
                 }
                 // A guest that has just booted answers all the earlier tries first, slowly if it is emulated. So the
                 // next try waits longer.
-                patience = min(patience * 2, .seconds(2))
+                timeout = min(timeout * 2, .seconds(2))
             }
         }
     }

@@ -91,7 +91,9 @@ struct PackedDisks: DiskSource {
     private func build(
         _ kind: String, _ key: CacheKey, step: String, _ body: @Sendable (Job) async throws -> Void
     ) async throws -> CacheEntry {
-        try await builder.cache.entry(kind: kind, key: key, progress: builder.progress.note) { staging in
+        try await builder.cache.entry(
+            kind: kind, key: key, progress: builder.progress.note, timings: builder.progress.timings
+        ) { staging in
             let job = Job(entry: staging, name: "to \(step)", ids: try .current(), progress: builder.progress)
             try job.scripts.write()
             try await builder.progress.step(step) { try await body(job) }

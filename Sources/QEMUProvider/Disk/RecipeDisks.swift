@@ -25,7 +25,9 @@ struct RecipeDisks: DiskSource {
         // mmdebstrap mounts this host's /dev/shm, among others, into the machine's tree. In a mount namespace of their own
         // these mounts end with the build, however it ends; outside one, removing the tree would empty what they show.
         let ownMounts = ImageRecipe.asRoot.isEmpty ? ["unshare", "--mount", "--"] : ImageRecipe.asRoot
-        let entry = try await builder.cache.entry(kind: "image", key: key, progress: progress.note) {
+        let entry = try await builder.cache.entry(
+            kind: "image", key: key, progress: progress.note, timings: progress.timings
+        ) {
             staging in
             try await progress.step("build the machines' image (\(architecture))") {
                 try await ImageRecipe(
@@ -43,7 +45,7 @@ struct RecipeDisks: DiskSource {
     func provisioned(with runtime: QEMURuntime) async throws -> (CacheEntry, digests: [String: String]) {
         let key = try builder.provisionedKey(over: runtime.image)
         let entry = try await builder.cache.entry(
-            kind: "provisioned", key: key, progress: builder.progress.note
+            kind: "provisioned", key: key, progress: builder.progress.note, timings: builder.progress.timings
         ) {
             staging in
             try await builder.provision(with: runtime, into: staging)

@@ -9,7 +9,7 @@ struct CasePage {
     /// Whether another attempt at the same case counts instead of this one.
     let isRepeated: Bool
     let reason: String
-    let notes: [String]
+    var notes: [String]
     let warnings: [String]
     let provider: String
     let failing: String?
@@ -41,7 +41,7 @@ struct CasePage {
     let timeline: TimelinePage?
     let transcript: TranscriptPage?
     let logs: [Log]
-    let troubles: [String]
+    let problems: [String]
 
     /// One check of a fidelity gate or of an applied change.
     struct CheckRow {
@@ -141,7 +141,7 @@ struct CasePage {
         }
         transcript = steps.isEmpty ? nil : TranscriptPage(steps, failing: point, prefix: "case-\(number)")
         logs = one.events.compactMap { if case .logged(let log) = $0.entry { Log(log) } else { nil } }
-        troubles = one.troubles
+        problems = one.problems
     }
 
     private static func fault(_ fault: Verdict.Fault?) -> String {

@@ -15,12 +15,19 @@ struct ReportPage {
         let command: String
     }
 
+    /// A note that several cases have, which is shown once.
+    struct SharedNote {
+        let about: String
+        let text: String
+    }
+
     let title: String
     let headline: String
     let headlineKind: String
     let summary: String
     let counts: [Count]
     let misses: [CasePage]
+    let sharedNotes: [SharedNote]
     let neverBegun: [String]
     let notRun: [Absent]
     /// What makes verdicts worthless whatever they say; shown above the cases.
@@ -44,10 +51,32 @@ struct ReportPage {
         func name(_ one: AskedCase) -> String {
             "\(one.drill) / \(one.name)" + (profiles.count > 1 ? " (\(one.profile))" : "")
         }
-        cases = found.enumerated().map {
+        // Failures come first. A run's own order is that of its folders, and a game day's that of its budgets.
+        func place(_ index: Int) -> (Int, String, String, Int) {
+            let verdict = found[index].verdict
+            let rank = [.failed: 0, .unproven: 1][
+                attendance.counting.contains(index) ? verdict.result : .passed]
+            return (rank ?? 2, verdict.drill, verdict.case, index)
+        }
+        let all = found.enumerated().map {
             CasePage(
                 $1, named: name(AskedCase(of: $1.verdict)), number: $0 + 1,
                 isRepeated: !attendance.counting.contains($0))
+        }
+        let cases = found.indices.sorted { place($0) < place($1) }.map { all[$0] }
+        var seen: Set<String> = []
+        let shared = cases.flatMap(\.notes).filter { note in
+            seen.insert(note).inserted && cases.count { $0.notes.contains(note) } > 1
+        }
+        sharedNotes = shared.map { note in
+            SharedNote(
+                about: cases.filter { $0.notes.contains(note) }.map(\.name).joined(separator: "; "),
+                text: note)
+        }
+        self.cases = cases.map { one in
+            var one = one
+            one.notes.removeAll(where: shared.contains)
+            return one
         }
         // A case that another of these runs drilled, or that was asked for, has its row already.
         var listed = Set(found.map { AskedCase(of: $0.verdict) } + asked)
@@ -64,9 +93,7 @@ struct ReportPage {
         showsProvider = Set(found.map(\.verdict.sandbox.provider)).subtracting(["unknown"]).count > 1
         let results = verdicts.map(\.result) + attendance.neverBegun.map { _ in .unproven }
         neverBegun = attendance.neverBegun.map(name)
-        let missed = cases.filter { $0.failing != nil && !$0.isRepeated }
-        let failed = Verdict.Result.failed.rawValue
-        misses = missed.filter { $0.verdict == failed } + missed.filter { $0.verdict != failed }
+        misses = cases.filter { $0.failing != nil && !$0.isRepeated }
         hasMisses = !misses.isEmpty || !neverBegun.isEmpty
         hasNoCase = found.isEmpty && neverBegun.isEmpty && notRun.isEmpty
         self.runs = runs.reduce(into: []) { $0.append(RunPage($1, after: $0)) }

@@ -28,7 +28,7 @@ struct RunPage {
     }
 
     let runName: String
-    let runTrouble: String?
+    let runProblem: String?
     let facts: [Fact]
     let standIns: [Substitution]
     let standInRows: [StandInRow]
@@ -47,7 +47,7 @@ struct RunPage {
 
     init(_ run: RunEvidence, after earlier: [RunPage]) {
         runName = run.name
-        runTrouble = run.trouble
+        runProblem = run.problem
         let record = run.record
         // The record of a run that was cut off early has no stand-ins yet, but its verdicts may have them.
         let standIns =

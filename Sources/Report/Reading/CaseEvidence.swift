@@ -12,37 +12,37 @@ struct CaseEvidence: Sendable {
     /// The clients' writes, by store.
     let writes: [String: WriteHistory]
     /// What is wrong with the evidence itself, one sentence each.
-    let troubles: [String]
+    let problems: [String]
 
-    /// Reads a case; unreadable files are reported in ``troubles``, and never make the case disappear.
+    /// Reads a case; unreadable files are reported in ``problems``, and never make the case disappear.
     init(_ found: VerdictList.Case) {
         folder = found.folder
         verdict = found.verdict
-        var troubles: [String] = []
+        var problems: [String] = []
         var events: [JournalEvent] = []
         var writes: [String: WriteHistory] = [:]
         do {
             let journal = try Journal.read(found.folder.appending(path: CaseFiles.journal))
             events = journal.events
             if journal.tornTail != nil {
-                troubles.append("The journal's last line was cut off and is left out.")
+                problems.append("The journal's last line was cut off and is left out.")
             }
         } catch {
-            troubles.append("The journal cannot be read: \(error).")
+            problems.append("The journal cannot be read: \(error).")
         }
         let ledger = found.folder.appending(path: CaseFiles.ledger)
         if FileManager.default.fileExists(atPath: ledger.path) {
             do {
                 let journal = try LedgerJournal(contentsOf: ledger.path)
                 writes = journal.stores.mapValues(\.history)
-                if journal.isTorn { troubles.append("The ledger's last line was cut off and is left out.") }
+                if journal.isTorn { problems.append("The ledger's last line was cut off and is left out.") }
             } catch {
-                troubles.append("The ledger cannot be read: \(ledger.path): \(error).")
+                problems.append("The ledger cannot be read: \(ledger.path): \(error).")
             }
         }
         self.events = events
         self.writes = writes
-        self.troubles = troubles
+        self.problems = problems
     }
 
     /// The second at which a kind of event was first seen.

@@ -7,7 +7,7 @@ struct RunEvidence: Sendable {
     /// The run's record; nil if `run.json` cannot be read.
     let record: RunRecord?
     /// Why there is no record.
-    let trouble: String?
+    let problem: String?
     /// Its cases, in the order in which they began.
     let cases: [CaseEvidence]
     /// The cases that its provider could not run.
@@ -19,10 +19,10 @@ struct RunEvidence: Sendable {
         name = folder.lastPathComponent
         do {
             record = try RunRecord(run: folder)
-            trouble = nil
+            problem = nil
         } catch {
             record = nil
-            trouble = "\(error)"
+            problem = "\(error)"
         }
         let list = try VerdictList(run: folder)
         cases = list.cases.map(CaseEvidence.init).sorted { $0.verdict.started < $1.verdict.started }

@@ -63,7 +63,7 @@ public struct MapCheck: Sendable {
     }
 
     /// What is wrong with the section that a line of the map names; nil if exactly one section has that title.
-    private func trouble(profile: String, section: String) -> String? {
+    private func mismatch(profile: String, section: String) -> String? {
         guard let runbook = runbooks[profile] else {
             let known = runbooks.keys.sorted().joined(separator: ", ")
             return "there is no profile \(profile); known are \(known)"
@@ -86,7 +86,7 @@ public struct MapCheck: Sendable {
         {
             return []
         }
-        return trouble(profile: row.profile, section: row.section).map { [problem(row.line, $0)] } ?? []
+        return mismatch(profile: row.profile, section: row.section).map { [problem(row.line, $0)] } ?? []
     }
 
     private func drillProblems(of row: RecoveryMap.Row) -> [RunbookProblem] {
@@ -118,8 +118,8 @@ public struct MapCheck: Sendable {
 
     private func problems(of waiver: RecoveryMap.Waiver) -> [RunbookProblem] {
         var messages: [String] = []
-        if let trouble = trouble(profile: waiver.profile, section: waiver.section) {
-            messages.append(trouble)
+        if let words = mismatch(profile: waiver.profile, section: waiver.section) {
+            messages.append(words)
         }
         if waiver.until < today {
             messages.append(

@@ -2,6 +2,7 @@ import DrillComponents
 import DrillKit
 import Evidence
 import Foundation
+import LiveLab
 import Machines
 
 /// Measures what an operator waits for after an edit: the line of `drillctl watch`, and the verdict of `drillctl apply`.
@@ -70,7 +71,7 @@ struct ChangeBench {
                     let began = ContinuousClock.now
                     try edit.save(isApplied: number.isMultiple(of: 2))
                     guard let event = try await lines.next() else { throw CancellationError() }
-                    guard case .healthy = event.outcome else {
+                    guard event.isHealthy else {
                         throw DrillError("the example is not harmless", lastSeen: event.text.line)
                     }
                     if number < count { samples.note(began.duration(to: .now)) }

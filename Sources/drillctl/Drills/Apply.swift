@@ -25,6 +25,7 @@ struct Apply: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The revision that production has.", valueName: "rev"))
     var base = "HEAD"
     @OptionGroup var choice: ProfileChoice
+    @OptionGroup var output: OutputChoice
 
     func run() async throws {
         let rehearsal = try Rehearsal(in: choice.environment(), since: base)

@@ -96,7 +96,7 @@ private struct Broken: Sendable {
             try await drill.confirm()
             Self.handOver(sandbox, plan, isBlind: isBlind)
             await drill.leaveToAPerson(scenario)
-            try await SwitchDesk(system: system).whileOpen { try await drill.settle() }
+            try await SwitchPrompt(system: system).whileOpen { try await drill.settle() }
             try await drill.checkLedger()
         }
     }
@@ -110,6 +110,6 @@ private struct Broken: Sendable {
         }
         answer("your laptop: \(CommandLine.arguments[0]) shell --sandbox \(sandbox.id)")
         answer("secrets:     \(sandbox.safe)")
-        answer("your hands:  type \(SwitchDesk.wishes) here")
+        answer("your hands:  type \(SwitchPrompt.wishes) here")
     }
 }

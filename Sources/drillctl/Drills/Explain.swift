@@ -19,11 +19,18 @@ struct Explain: ParsableCommand {
 
     @Argument(help: "The drill's name.") var drill: String?
     @OptionGroup var choice: ProfileChoice
-    /// For drill.sh: lists the drills that have one of these cases, or all of the profile.
+    /// For make: lists the drills that have one of these cases, or all of the profile.
     @Option(help: .hidden) var cases: String?
+    /// For drill.sh: lists the drills that FILTER, CASES and STALE choose, given `swift test list` on standard input.
+    @Flag(help: .private) var chosenByMake = false
 
     func run() throws {
         let profile = try choice.load()
+        if chosenByMake {
+            let selection = try Selection(
+                ofMake: .current, for: profile, tests: Array(AnyIterator { readLine() }))
+            return print(try selection.choose(from: profile).names.joined(separator: ";"))
+        }
         if let cases {
             return print(try CaseSelection.drills(of: profile, having: cases).joined(separator: "\n"))
         }
@@ -61,8 +68,8 @@ struct Explain: ParsableCommand {
         for one in drill.cases { lines += ["  \(one.name)"] + one.details.map { "    \($0)" } }
         lines += ["", "the section, to the letter:"]
         for step in section.steps {
-            let errand = human.entry(for: step.item)?.errand.map { " (\($0.rawValue))" } ?? ""
-            lines.append("  \(step.position)  \(step.item)\(errand)")
+            let action = human.entry(for: step.item)?.action.map { " (\($0.rawValue))" } ?? ""
+            lines.append("  \(step.position)  \(step.item)\(action)")
         }
         lines += [
             "", "the way of each case:",

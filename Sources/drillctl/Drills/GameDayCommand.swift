@@ -1,13 +1,12 @@
 import ArgumentParser
-import Boundary
 import DrillKit
+import DrillRunner
 import Evidence
 import Foundation
 import GameDay
 import Machines
 import Report
 import Runbooks
-import Subprocess
 
 /// Runs every drill of every profile and prints a summary.
 struct GameDayCommand: AsyncParsableCommand {
@@ -16,8 +15,7 @@ struct GameDayCommand: AsyncParsableCommand {
         abstract: "Run every drill of every profile, and sum up.",
         discussion: """
             Goes through RECOVERY_MAP.md profile by profile, the shortest recovery budget first, each case \
-            on the fastest provider that can represent it. It shows \
-            what runs, for how long, and how long it may still take. Even after failures it ends with one \
+            on the fastest provider that can represent it. Even after failures it ends with one \
             line for each section, one report, a check of the evidence chain and a search for secrets in all \
             that it left. It does not edit RECOVERY_MAP.md, since the gate ignores drills of a tree with \
             uncommitted changes.
@@ -30,56 +28,61 @@ struct GameDayCommand: AsyncParsableCommand {
             or any of these changed meanwhile, 2 when it could not be held.
 
             Examples:
-              $ make gameday
               $ drillctl gameday
+              $ drillctl gameday --profile cluster --new
             """)
 
     @Flag(help: "Start over, whatever is left of an earlier one.") var new = false
     @Option(help: ArgumentHelp("Only the drills of this profile.", valueName: "name")) var profile: String?
-    @Option(help: .hidden) var runner: String?
+    @OptionGroup var output: OutputChoice
 
     func run() async throws {
-        let checkout = try Checkout()
+        // Two at once would share their verdicts, and the first may not have left its name yet.
         let store = Verdicts.store
-        if runner == nil {
-            if await Commit(of: checkout).dirty {
-                tell("uncommitted changes: the gate will ignore this game day unless you commit first")
-            }
-            if checkout.kind == .sources { try await Self.build(checkout) }
+        let name = "gameday-\(SourceDigest.of(content: Data(store.root.path.utf8)).prefix(12))"
+        guard try await RunFolders.open().alone(name, { try await hold(in: store) }) != nil else {
+            throw DrillError(
+                "another game day still runs in \(store.root.path)", next: "wait for its end, or stop it")
+        }
+    }
+
+    private func hold(in store: EvidenceStore) async throws {
+        let checkout = try Checkout()
+        if await Commit(of: checkout).dirty {
+            tell("uncommitted changes: the gate will ignore this game day unless you commit first")
         }
         let plan = try plan(of: checkout)
         let shelf = GameDayShelf(of: store)
         let binding = try await GameDayBinding(of: checkout, plan: plan)
         let last = new ? try? shelf.latest() : try shelf.latest()
         let start = try GameDayStart(after: last, binding: binding, isNew: new)
-        let screen = GameDayScreen()
-        if let reason = start.reason { screen.happened(reason) }
-        var session = try GameDaySession(
-            plan, in: store, command: runner.map { [$0] } ?? Self.drills(of: checkout), teller: screen)
-        session.providers = try Self.fastestProviders(for: plan, in: checkout)
+        if let reason = start.reason { tell(reason) }
+        let session = try GameDaySession(plan, of: checkout, in: store, say: DrillEnvironment.announce) {
+            selection, settings in
+            let runner = try Runner(selection, in: DrillEnvironment(settings: settings))
+            try await runner.check()
+            return try await runner.drillAll()
+        }
         let ended: GameDayState
         do {
-            ended = try await Interrupt.guarding(
-                "the game day's lab", leftovers: Supervisor.leftovers
-            ) { [session] in try await session.hold(start.state) }
+            ended = try await Interrupt.guarding("the game day's lab") { try await session.hold(start.state) }
         } catch let code as ExitCode where code.rawValue > 128 {
             tell(
-                "the evidence is kept; go on with: \(checkout.kind == .sources ? "make" : "drillctl") gameday"
+                "the evidence is kept; go on with: \(checkout.isSourceOfThisProgram ? "make" : "drillctl") gameday"
             )
             throw code
         }
-        for words in ended.troubles ?? [] { tell(words) }
+        for words in ended.problems ?? [] { tell(words) }
         let folder = shelf.folder(of: ended)
         let board = try GameDayBoard(ended, in: store)
         // Each of these runs even if another one failed, so that one error does not hide the other results.
-        var results = [Result { try close(board, plan, store, folder: folder) }]
-        if runner == nil {
-            let runs = board.runs.map { store.root.appending(path: $0).path }
-            results.append(Result { try ask(["secrets", folder.path] + runs) })
-            results.append(Result { try ask(["verify"]) })
-        } else {
-            print("chain: not checked, since a stand-in's drills enter nothing there")
-        }
+        let results = [
+            Result { try close(board, plan, store, folder: folder) },
+            Result {
+                try ask(["secrets", folder.path] + board.runs.map { store.root.appending(path: $0).path })
+            },
+            Result { try ask(["verify"]) },
+        ]
         let changed = await changed(since: ended.binding, in: checkout)
         if !changed.isEmpty {
             tell("changed during the game day, so run it again: \(changed.joined(separator: ", "))")
@@ -90,14 +93,7 @@ struct GameDayCommand: AsyncParsableCommand {
         if wereWell.count < results.count { throw ExitStatus.couldNot }
         // Only now, so that the next start makes up for a missing report or check without drilling anything again.
         try shelf.finish(ended)
-        if wereWell.contains(false) || !changed.isEmpty || ended.troubles != nil { throw ExitStatus.no }
-    }
-
-    /// The command that drills one row: `swift test` where there are sources, and else this program.
-    private static func drills(of checkout: Checkout) -> [String] {
-        checkout.kind == .sources
-            ? ["\(checkout.path)/Scripts/drill.sh"]
-            : [HostFiles.built("drillctl"), "run", "--row-of-game-day"]
+        if wereWell.contains(false) || !changed.isEmpty || ended.problems != nil { throw ExitStatus.no }
     }
 
     /// The rows of the map, of all profiles or of the one that is asked for.
@@ -105,22 +101,6 @@ struct GameDayCommand: AsyncParsableCommand {
         if let profile { _ = try checkout.folder(ofProfile: profile) }
         let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows
         return GameDayPlan(rows.filter { profile == nil || $0.profile == profile })
-    }
-
-    /// For each case its profile's own provider or, if that cannot represent it, the fastest one that can.
-    private static func fastestProviders(for plan: GameDayPlan, in checkout: Checkout) throws -> [AskedCase:
-        String]
-    {
-        var providers: [AskedCase: String] = [:]
-        for name in Set(plan.cases.map(\.profile)) {
-            let profile = try checkout.profile(named: name)
-            let candidates = [try Providers.named(profile.defaultProvider)] + Providers.all
-            for one in profile.drills.flatMap(\.cases) {
-                providers[AskedCase(profile: name, drill: one.drill, case: one.name)] =
-                    candidates.first { one.missing(from: $0).isEmpty }?.name
-            }
-        }
-        return providers
     }
 
     /// Runs another command of this program; returns false if its answer is no.
@@ -131,17 +111,6 @@ struct GameDayCommand: AsyncParsableCommand {
             return true
         } catch let code as ExitCode where code == ExitStatus.no {
             return false
-        }
-    }
-
-    /// Builds the drills before they run, since their evidence records the digests of the sources as they are now.
-    private static func build(_ checkout: Checkout) async throws {
-        let built = try await Subprocess.run(
-            .name("make"), arguments: ["--directory", checkout.path, "build"],
-            output: .currentStandardError, error: .currentStandardError)
-        guard built.terminationStatus.isSuccess else {
-            throw DrillError(
-                "the drills could not be built, as told above", next: "fix that, then: make gameday")
         }
     }
 
@@ -161,7 +130,7 @@ struct GameDayCommand: AsyncParsableCommand {
         let closing = GameDayClosing(plan, board)
         print("\n" + Table.columns([GameDayClosing.heads] + closing.lines) + "\n")
         guard !board.runs.isEmpty else {
-            throw DrillError("the game day left no run", next: "see the logs in \(folder.path)")
+            throw DrillError("the game day left no run", next: "fix the errors above")
         }
         let report = folder.appending(path: "report.html")
         try RunReport(runs: board.runs, asked: plan.cases, in: store).html()

@@ -30,6 +30,7 @@ struct Mutate: AsyncParsableCommand {
     @Flag(help: "Drill every mutation again, whatever earlier runs found.") var new = false
     @Flag(help: "Print one JSON object.") var json = false
     @OptionGroup var choice: ProfileChoice
+    @OptionGroup var output: OutputChoice
 
     func run() async throws {
         let environment = try choice.environment()

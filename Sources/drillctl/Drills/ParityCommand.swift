@@ -1,6 +1,7 @@
 import ArgumentParser
 import DrillComponents
 import DrillKit
+import DrillRunner
 import Evidence
 import Foundation
 
@@ -26,18 +27,17 @@ struct ParityCommand: AsyncParsableCommand {
         help: ArgumentHelp("What prod has: a line `component: version` for each fact.", valueName: "file"))
     var prod: String?
     @OptionGroup var choice: ProfileChoice
+    @OptionGroup var output: OutputChoice
 
     func run() async throws {
         // A mistake in the file shows now, and not after the lab was built.
         let facts = try prod.map { try ProdFacts(contentsOf: $0) }
         let environment = try choice.environment()
         let gate = Parity.gate(for: environment.profile, prod: facts)
-        let (verdict, folder) = try await Interrupt.guarding("the run") {
-            let fixture = try await environment.prepare()
-            let verdict = try await fixture.run(gate).verdict
-            return (verdict, try await CurrentRun.on(.verdicts).evidence(of: fixture).folder)
+        let runner = Runner(Selection.Chosen(gates: [gate]), in: environment)
+        let verdict = try await Interrupt.guarding("the run") {
+            try await environment.prepare().run(gate, in: runner.run).verdict
         }
-        try Run.report(folder)
-        if verdict.result != .passed { throw verdict.result == .failed ? ExitStatus.no : ExitStatus.couldNot }
+        if try !runner.hasPassed() { throw verdict.result == .unproven ? ExitStatus.couldNot : ExitStatus.no }
     }
 }

@@ -1,5 +1,6 @@
 import DrillComponents
 import DrillKit
+import DrillRunner
 import Evidence
 import Foundation
 import Machines
@@ -41,19 +42,19 @@ struct Rehearsal {
     /// The lab as the base has it.
     func base() throws -> DrillEnvironment {
         try DrillEnvironment(
-            checkout: projectBefore, profile: change.before, provider: environment.provider, say: tell)
+            checkout: projectBefore, profile: change.before, provider: environment.provider,
+            say: environment.say)
     }
 
     /// Applies the change, and prints the verdict.
     func passes() async throws -> Bool {
         let shown = change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
         tell("changed since \(revision.commit.prefix(12)): \(shown.joined(separator: ", "))")
-        let lab = try base()
-        let (verdict, evidence) = try await Interrupt.guarding("the run") { [environment, change] in
-            try await environment.apply(change, to: lab, in: CurrentRun(.verdicts))
+        let (lab, runner) = (try base(), Runner(Selection.Chosen(), in: environment))
+        _ = try await Interrupt.guarding("the run") { [environment, change] in
+            try await environment.apply(change, to: lab, in: runner.run)
         }
-        try Run.report(evidence.folder.deletingLastPathComponent().deletingLastPathComponent())
-        return verdict.result == .passed
+        return try runner.hasPassed()
     }
 
     func remove() { revision.remove() }

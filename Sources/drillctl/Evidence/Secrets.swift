@@ -1,5 +1,6 @@
 import ArgumentParser
 import DrillKit
+import DrillRunner
 import Evidence
 import Foundation
 import Machines
@@ -26,53 +27,12 @@ struct Secrets: ParsableCommand {
     @Argument(help: "Files and folders, if not the latest run.") var paths: [String] = []
 
     func run() throws {
-        let cache = try Cache.standard()
-        let checkpoints = try Self.checkpoints(in: cache)
-        guard !checkpoints.isEmpty else {
-            throw DrillError(
-                "there is no checkpoint in \(cache.root), so no secret is known that could be looked for",
-                next: "drillctl checkpoint")
-        }
-        let secrets = try checkpoints.map { try $0.secrets() }
-        let scan = SecretScan(knowing: try secrets.reduce(Redactor.none) { try $0.adding($1) })
-        var (files, found, empty) = (0, [String](), [String]())
         // The scan follows no links, so one that is named here, such as evidence/latest, is resolved first.
-        let places =
-            paths.isEmpty
-            ? [try Verdicts.store.runFolder()] : paths.map { URL(filePath: $0).resolvingSymlinksInPath() }
-        for place in places {
-            let (count, findings) = try scan.findings(at: place)
-            if count == 0 { empty.append(place.path) }
-            files += count
-            found += findings.map(\.description)
-        }
-        found +=
-            try checkpoints.flatMap { try $0.troubles() } + Self.sandboxes().flatMap { try $0.troubles() }
-        for line in found { answer(line) }
-        guard empty.isEmpty || !found.isEmpty else {
-            throw DrillError(
-                "there is no file to look into in \(empty.joined(separator: ", "))",
-                next: "name a run's folder or files")
-        }
-        let values = Set(secrets.flatMap(\.values)).count
-        answer(
-            "\(counted(files, "file", "files")), \(counted(values, "secret", "secrets")) of "
-                + "\(counted(checkpoints.count, "checkpoint", "checkpoints")): \(counted(found.count, "finding", "findings"))"
-        )
-        if !found.isEmpty { throw ExitStatus.no }
-    }
-
-    /// The secret stores of the checkpoints in a cache.
-    static func checkpoints(in cache: Cache) throws -> [SafeKeeping] {
-        try cache.list().filter { $0.kind == "checkpoint" && [.ready, .inUse].contains($0.state) }
-            .map { SafeKeeping(folder: "\($0.path)/safe") }
-    }
-
-    /// The safes of all sandboxes, those of dead runs included: the sandbox's own and the operator's.
-    private static func sandboxes() throws -> [SafeKeeping] {
-        let runs = try RunFolders.open()
-        return runs.sandboxes.flatMap { id in
-            ["safe", "operator-safe"].map { SafeKeeping(folder: "\(runs.folder(of: id))/\($0)") }
-        }
+        let search = try SecretSearch(
+            in: paths.isEmpty
+                ? [Verdicts.store.runFolder()] : paths.map { URL(filePath: $0).resolvingSymlinksInPath() },
+            cache: .standard())
+        answer(search.text)
+        if !search.findings.isEmpty { throw ExitStatus.no }
     }
 }

@@ -38,8 +38,8 @@ struct TrailReport {
     /// Everything that is wrong, in words.
     private var complaints: [String] {
         let untrusted = trail.entries - trusted
-        guard !trail.trustedKeys.isEmpty, untrusted > 0 else { return trail.troubles.map(\.description) }
-        return trail.troubles.map(\.description) + [
+        guard !trail.trustedKeys.isEmpty, untrusted > 0 else { return trail.problems.map(\.description) }
+        return trail.problems.map(\.description) + [
             "not signed by a trusted key: \(counted(untrusted, "entry", "entries"))"
         ]
     }

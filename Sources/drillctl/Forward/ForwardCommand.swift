@@ -3,6 +3,7 @@ import Boundary
 import DrillComponents
 import DrillKit
 import Foundation
+import LiveLab
 import Machines
 
 #if canImport(System)

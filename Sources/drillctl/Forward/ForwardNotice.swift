@@ -1,3 +1,5 @@
+import LiveLab
+
 /// What `drillctl forward` prints: where each target is offered, and what a browser needs for it.
 struct ForwardNotice {
     /// A target with its port on this host.

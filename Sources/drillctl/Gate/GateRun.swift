@@ -1,5 +1,6 @@
 import DrillComponents
 import DrillKit
+import DrillRunner
 import Evidence
 import Foundation
 import Gate
@@ -25,7 +26,7 @@ struct GateRun {
             for (profile, items) in Dictionary(grouping: shortfall.items, by: \.profile).sorted(by: {
                 $0.key < $1.key
             }) {
-                let usual = try DrillEnvironment(profile: profile, say: tell)
+                let usual = try DrillEnvironment(profile: profile)
                 guard (try? WorkingTree.top(around: usual.checkout.path)) == shortfall.project else {
                     throw DrillError(
                         "the gate judges by \(shortfall.project), but drills would run from \(usual.checkout.path)",
@@ -42,7 +43,7 @@ struct GateRun {
                 try await add(others.filter { !needVMs.contains($0) }, in: usual)
                 if !needVMs.isEmpty {
                     try await add(
-                        needVMs, in: DrillEnvironment(profile: profile, provider: "qemu", say: tell))
+                        needVMs, in: DrillEnvironment(profile: profile, provider: "qemu"))
                 }
             }
         } catch {
@@ -82,7 +83,7 @@ struct GateRun {
         // A limit that only a running unit shows is known from the verdict of an earlier try.
         if !rehearsal.change.filesWithLowerMemoryLimits.isEmpty || item.reason.contains("--provider qemu") {
             rehearsal = try Rehearsal(
-                in: DrillEnvironment(profile: item.profile, provider: "qemu", say: tell), since: base)
+                in: DrillEnvironment(profile: item.profile, provider: "qemu"), since: base)
             rehearsals.append(rehearsal)
         }
         let rows =
@@ -94,7 +95,7 @@ struct GateRun {
     /// Adds the controls, and after them the drills and fidelity gates, whose evidence then vouches for theirs.
     private mutating func add(_ items: [Shortfall.Item], in environment: DrillEnvironment) async throws {
         guard !items.isEmpty else { return }
-        try await Run.check(Self.cases(of: items, in: environment), in: environment)
+        try await Self.runner(for: items, in: environment).check()
         var build = try await Self.build("the lab with the change", in: environment)
         func rows(_ items: [Shortfall.Item]) -> [(what: String, seconds: Double?)] {
             defer { build = [] }
@@ -113,16 +114,16 @@ struct GateRun {
         }
         let rest = items.filter { $0.kind != .control }
         guard !rest.isEmpty else { return }
-        let (cases, names) = (
-            try Self.cases(of: rest, in: environment), rest.filter { $0.kind == .fidelityGate }.map(\.name)
-        )
-        let gates =
-            names.isEmpty
-            ? [] : try CaseSelection.casesAndGates(of: environment.profile, named: names, matching: []).gates
-        steps.append(
-            Step(rows: rows(rest)) {
-                try await Run.passes(cases, and: gates, in: environment, stopsEarly: true)
-            })
+        let runner = try Self.runner(for: rest, in: environment)
+        steps.append(Step(rows: rows(rest)) { try await runner.passes(stopsEarly: true) })
+    }
+
+    private static func runner(for items: [Shortfall.Item], in environment: DrillEnvironment) throws -> Runner
+    {
+        let names = items.filter { $0.kind == .fidelityGate }.map(\.name)
+        let gates = names.isEmpty ? [] : try Selection(drills: names).choose(from: environment.profile).gates
+        return Runner(
+            Selection.Chosen(cases: try cases(of: items, in: environment), gates: gates), in: environment)
     }
 
     private static func cases(of items: [Shortfall.Item], in environment: DrillEnvironment) throws
@@ -157,7 +158,7 @@ struct GateRun {
         what: String, seconds: Double?
     )] {
         guard try await !environment.builder().hasCheckpoint() else { return [] }
-        let last = (environment.profile as? ManifestProfile)?.lastProvisioning(by: environment.cache.timings)
+        let last = (environment.profile as? ManifestProfile)?.lastProvisioning(by: environment.timings)
         return [("build \(lab)\(place(environment))", last?.seconds)]
     }
 

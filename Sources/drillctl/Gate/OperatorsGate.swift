@@ -1,5 +1,6 @@
 import ArgumentParser
 import DrillKit
+import DrillRunner
 import Evidence
 import Foundation
 import Gate
@@ -20,6 +21,7 @@ struct OperatorsGate: AsyncParsableCommand {
         help: ArgumentHelp(
             "Sign that you have read the files with this digest, from the refusal.", valueName: "sha256"))
     var approve: String?
+    @OptionGroup var output: OutputChoice
 
     func validate() throws {
         if runs, let option = gate.optionsOnlyForDeciding.first {
@@ -74,8 +76,7 @@ struct OperatorsGate: AsyncParsableCommand {
 
     /// Nothing can be taken off a protected branch, so its new files are searched once more.
     private static func refuseSecrets(in files: [URL]) throws {
-        let secrets = try Secrets.checkpoints(in: .standard()).map { try $0.secrets() }
-        let scan = SecretScan(knowing: try secrets.reduce(Redactor.none) { try $0.adding($1) })
+        let scan = try SecretSearch.scan(knowing: .standard())
         guard let found = try files.flatMap({ try scan.findings(at: $0).1 }).first else { return }
         throw DrillError(
             "the evidence is not committed, since it holds a secret", lastSeen: found.description,

@@ -80,7 +80,7 @@ struct CacheCommand: AsyncParsableCommand {
             abstract: "Check that what the cache holds is still what was built.",
             discussion: """
                 Looks at sizes and times of all files; with --deep it reads their contents and compares \
-                digests. What is damaged and not in use is set aside, and the next start builds it anew. A \
+                digests. What is damaged and not in use is set aside, and the next start builds it again. A \
                 start by itself looks at sizes and times of what it uses.
 
                 Exits 0 when all is whole, 1 when something is damaged.
@@ -103,11 +103,11 @@ struct CacheCommand: AsyncParsableCommand {
                 damaged += 1
                 let then =
                     try await cache.setAside(item, deep: deep)
-                    ? "set aside, the next start builds it anew" : "left, since a living process uses it"
+                    ? "set aside, the next start builds it again" : "left, since a living process uses it"
                 print("\(item.kind) \(item.name)  DAMAGED: \(damage); \(then)")
             }
             guard damaged == 0 else {
-                print("\(damaged) damaged; to build all anew: drillctl cache prune --all")
+                print("\(damaged) damaged; to build all again: drillctl cache prune --all")
                 throw ExitStatus.no
             }
             print("\(counted(items.count, "entry", "entries")), all whole")

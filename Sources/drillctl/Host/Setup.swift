@@ -26,8 +26,8 @@ struct Setup: ParsableCommand {
         let checkout = try? Checkout()
         let isOutside = (checkout?.kind ?? .installation) == .installation && choice.profile == nil
         let profile = isOutside ? nil : try choice.load()
-        let asked = choice.provider ?? ProcessInfo.processInfo.environment["DRILL_PROVIDER"] ?? ""
-        let provider = try Providers.named(asked.isEmpty ? profile?.defaultProvider ?? "containers" : asked)
+        let provider = try Providers.named(
+            choice.settings.provider ?? profile?.defaultProvider ?? "containers")
         let command =
             [
                 "bash", "\(Installation.folder)/Scripts/setup.sh", "--installed",

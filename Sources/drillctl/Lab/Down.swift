@@ -26,18 +26,18 @@ struct Down: AsyncParsableCommand {
         let roll = SandboxRoll(runs: try RunFolders.open())
         let labs = all ? roll.labs : [try Self.choose(id, in: roll)]
         if labs.isEmpty { print("no lab is up") }
-        var trouble: (any Error)?
+        var problem: (any Error)?
         for lab in labs {
             do {
                 try await Supervisor.end(lab)
                 print("\(lab.id) is down")
             } catch {
                 // An error with one lab does not keep the others from being ended.
-                if let trouble { tell("error: \(trouble)") }
-                trouble = error
+                if let problem { tell("error: \(problem)") }
+                problem = error
             }
         }
-        if let trouble { throw trouble }
+        if let problem { throw problem }
     }
 
     /// The lab with this id, or without an id the only one that is up.

@@ -16,8 +16,7 @@ struct Keeping {
 
     /// Whether the machines of a failed bring-up are kept; nobody is there to look at them in CI.
     static func isWanted(for environment: DrillEnvironment) -> Bool {
-        let ci = ProcessInfo.processInfo.environment["CI", default: ""].lowercased()
-        return environment.profile is ManifestProfile && ["", "0", "false"].contains(ci)
+        environment.profile is ManifestProfile && !environment.settings.isCI
     }
 
     /// Opens the machines to visitors, and shows them as held.

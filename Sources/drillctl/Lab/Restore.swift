@@ -1,6 +1,7 @@
 import ArgumentParser
 import DrillKit
 import Evidence
+import LiveLab
 import Machines
 
 /// Puts the lab that `up` or `watch` started back to its checkpoint.
@@ -33,7 +34,7 @@ struct Restore: AsyncParsableCommand {
         let old = try Down.choose(sandbox, in: SandboxRoll(runs: runs))
         if old.isWatched { return try await restoreWatched(old, in: runs) }
         let environment = try DrillEnvironment(
-            profile: old.record?.profile, provider: old.wayIn?.provider, say: tell)
+            profile: old.record?.profile, provider: old.wayIn?.provider)
         let clock = ContinuousClock()
         let start = clock.now
         let lab = try await Interrupt.guarding("the restore", leftovers: Supervisor.leftovers) {

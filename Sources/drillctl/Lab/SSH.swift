@@ -33,7 +33,7 @@ struct SSH: ParsableCommand {
         }
         try Exec.become(
             way.command(
-                ["ssh", machine] + command, terminal: ProcessInfo.processInfo.environment["TERM"]))
+                ["ssh", machine] + command, terminal: Settings.current.variables["TERM"]))
     }
 }
 
@@ -65,6 +65,6 @@ struct Shell: ParsableCommand {
         try Exec.become(
             way.command(
                 ["bash", "-c"] + (command.isEmpty ? [prompt] : [once, "drillctl shell"] + command),
-                terminal: ProcessInfo.processInfo.environment["TERM"]))
+                terminal: Settings.current.variables["TERM"]))
     }
 }

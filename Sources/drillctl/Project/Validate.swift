@@ -2,6 +2,7 @@ import ArgumentParser
 import Boundary
 import DrillComponents
 import DrillKit
+import DrillRunner
 import Evidence
 import Foundation
 import Gate

@@ -14,7 +14,7 @@ struct MapCommand: ParsableCommand {
     static func check(map path: String? = nil) throws -> MapCheck {
         let checkout = try Checkout()
         // CLUSTER_RECOVERY stands in for the runbook of the profile that is being drilled, not for all of them.
-        let (variables, chosen) = (ProcessInfo.processInfo.environment, checkout.chosenProfile())
+        let (variables, chosen) = (Settings.current.variables, checkout.chosenProfile())
         let profiles = try checkout.profileNames.map {
             try checkout.profile(named: $0, environment: $0 == chosen ? variables : [:])
         }
@@ -26,21 +26,6 @@ struct MapCommand: ParsableCommand {
                     uniqueKeysWithValues: profile.drills.map { ($0.name, $0.cases.map(\.name)) })
             },
             today: Day(Date()))
-    }
-
-    /// Whether the last verdicts of a profile's drills, or of all drills, hold for the present text of their sections.
-    ///
-    /// - Throws: `DrillError` if a row does not name exactly one section, because its drill would be missing from the
-    ///   result and seem up to date.
-    static func standings(_ check: MapCheck, profile: String? = nil) throws -> [DrillStanding] {
-        let rows = check.map.rows.filter { profile == nil || $0.profile == profile }
-        if let row = rows.first(where: { !check.sectionProblems(of: $0).isEmpty }) {
-            throw DrillError(
-                "\(check.map.name):\(row.line): the runbook of \(row.profile) has no section "
-                    + "\"\(row.section)\", or several",
-                next: "drillctl map check")
-        }
-        return check.standings().filter { profile == nil || $0.row.profile == profile }
     }
 
     /// A text in which the paths of files in the checkout are relative to it.
@@ -114,7 +99,7 @@ struct MapCommand: ParsableCommand {
             abstract: "List the drills that an edit of their section made stale.",
             discussion: """
                 A drill is stale when RECOVERY_MAP.md has no passed verdict of it for the section's text as it is \
-                now. `make drill STALE=1` runs just those.
+                now. `drillctl run --stale` runs just those.
 
                 Exits 0 when none is, 1 when one is, 2 when a file cannot be read or a row names no section.
 
@@ -129,7 +114,7 @@ struct MapCommand: ParsableCommand {
 
         func run() throws {
             if let profile { _ = try Checkout().folder(ofProfile: profile) }
-            let stale = try MapCommand.standings(MapCommand.check(), profile: profile).filter(\.isStale)
+            let stale = try MapCommand.check().standings(ofProfile: profile).filter(\.isStale)
             if names {
                 for standing in stale { answer(standing.row.drill) }
             } else {

@@ -25,7 +25,7 @@ struct MapUpdate: ParsableCommand {
         let check = try MapCommand.check()
         let verdicts = try Self.proven(in: Verdicts.store.root)
         var written: [Int: RecoveryMap.Written] = [:]
-        for standing in try MapCommand.standings(check) {
+        for standing in try check.standings(ofProfile: nil) {
             let row = standing.row
             let outcome = DrillOutcome(
                 profile: row.profile, drill: row.drill, cases: row.cases, text: standing.section.sha256,
@@ -81,19 +81,19 @@ struct MapUpdate: ParsableCommand {
         } catch let error as EvidenceError where error.code == .noTrail {
             return []
         }
-        if let damage = trail.troubles.first(where: { $0.folder == nil }) {
+        if let damage = trail.problems.first(where: { $0.folder == nil }) {
             throw DrillError(
                 "\(damage): a newer failure may be missing, so that no verdict here counts",
                 next: "drillctl verify")
         }
-        let wrong = trail.cases.count { !$0.troubles.isEmpty }
+        let wrong = trail.cases.count { !$0.problems.isEmpty }
         if wrong > 0 {
             tell(
                 "evidence of \(wrong) of \(trail.cases.count) cases does not verify and is left out: drillctl verify"
             )
         }
         // A case without an end in the chain has a verdict that is cut off; one that Ctrl-C ended has an end as well.
-        return trail.cases.filter { $0.entry.shelf == .verdicts && $0.troubles.isEmpty }.map(\.verdict)
+        return trail.cases.filter { $0.entry.shelf == .verdicts && $0.problems.isEmpty }.map(\.verdict)
             .filter { $0.sandbox.wallLowered != true && !$0.isCutOff }
     }
 }

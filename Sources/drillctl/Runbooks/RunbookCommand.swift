@@ -1,5 +1,6 @@
 import ArgumentParser
 import DrillKit
+import DrillRunner
 import Evidence
 import Runbooks
 

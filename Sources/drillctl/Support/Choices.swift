@@ -15,15 +15,29 @@ struct ProfileChoice: ParsableArguments {
             valueName: "name"))
     var provider: String?
 
+    /// The variables, with these options over them.
+    var settings: Settings { .current.with(profile: profile, provider: provider) }
+
     /// The chosen profile on the chosen provider.
-    func environment(say: @escaping @Sendable (String) -> Void = tell) throws -> DrillEnvironment {
-        try DrillEnvironment(profile: profile, provider: provider, say: say)
+    func environment(say: @escaping @Sendable (String) -> Void = DrillEnvironment.announce) throws
+        -> DrillEnvironment
+    {
+        try DrillEnvironment(settings: settings, say: say)
     }
 
     /// The chosen profile alone, for commands that start no machine.
-    func load() throws -> any Profile {
-        let checkout = try Checkout()
-        return try checkout.profile(named: profile ?? checkout.chosenProfile())
+    func load() throws -> any Profile { try Checkout().profile(as: settings) }
+}
+
+/// The options `--verbose` and `--quiet`, for every command that runs cases; they take effect when they are parsed.
+struct OutputChoice: ParsableArguments {
+    @Flag(name: .shortAndLong, help: "Keep every line of progress, and show what each step prints.")
+    var verbose = false
+    @Flag(name: .shortAndLong, help: "Print only errors and the result.") var quiet = false
+
+    func validate() throws {
+        guard !(verbose && quiet) else { throw ValidationError("--verbose does not go with --quiet.") }
+        Reporter.shared.showCases(verbose ? .verbose : quiet ? .quiet : .normal)
     }
 }
 

@@ -4,12 +4,8 @@ import Foundation
 import Gate
 import Synchronization
 
-/// Writes a line to standard error, for everything that is not the answer itself; write errors are ignored.
-@Sendable func tell(_ line: String) {
-    let start = Output.hasStatusLine.withLock(\.self) ? Output.clearLine : ""
-    try? FileHandle.standardError.write(
-        contentsOf: Data("\(start)drillctl: \(line.withoutControls)\n".utf8))
-}
+/// Writes an error or an instruction to standard error, also with `--quiet`.
+@Sendable func tell(_ line: String) { Reporter.shared.tell(line) }
 
 /// Writes a line to standard output and flushes it, also to a file or a pipe, because somebody may be waiting for it.
 @Sendable func answer(_ line: String) {
@@ -21,15 +17,9 @@ import Synchronization
 enum Output {
     private static let failure = Mutex<Int32>(0)
 
-    /// Whether the terminal's last line is a status without a line feed, which the next message replaces.
-    static let hasStatusLine = Mutex(false)
-
-    /// Clears the terminal's last line and goes back to its beginning.
-    static let clearLine = "\r\u{1B}[K"
-
     /// Whether standard output is a terminal and NO_COLOR is not set (no-color.org).
     static var takesColor: Bool {
-        isatty(STDOUT_FILENO) == 1 && ProcessInfo.processInfo.environment["NO_COLOR", default: ""].isEmpty
+        isatty(STDOUT_FILENO) == 1 && Settings.current.allowsColor
     }
 
     /// Flushes standard output, and remembers the first error.
@@ -39,7 +29,7 @@ enum Output {
     }
 
     /// Why part of the answer could not be written; nil if all of it was.
-    static var trouble: DrillError? {
+    static var problem: DrillError? {
         flush()
         let error = failure.withLock(\.self)
         guard error != 0 else { return nil }

@@ -47,8 +47,3 @@ func hundredths(_ seconds: Double) -> String {
     let whole = Int((seconds * 100).rounded())
     return "\(whole / 100)." + (whole % 100 < 10 ? "0" : "") + "\(whole % 100)"
 }
-
-/// How many of something: `1 entry`, `2 entries`.
-func counted(_ count: Int, _ one: String, _ many: String) -> String {
-    "\(count) \(count == 1 ? one : many)"
-}

@@ -1,12 +1,12 @@
+import Evidence
+
 /// Formats tables for a terminal and for Markdown.
 enum Table {
     /// A line for each row, headings included; each column is as wide as its widest cell.
     static func columns(_ rows: [[String]]) -> String {
         let widths = (rows.first ?? []).indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
         return rows.map { row in
-            zip(row, widths).map { cell, width in
-                cell + String(repeating: " ", count: max(0, width - cell.count))
-            }.joined(separator: "  ").trimmingTrailingSpaces
+            zip(row, widths).map { $0.padded(to: $1) }.joined(separator: "  ").trimmingTrailingSpaces
         }.joined(separator: "\n")
     }
 

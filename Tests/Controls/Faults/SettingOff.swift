@@ -19,7 +19,7 @@ struct SettingOff: CompoundFault {
 
     /// Sets it in the running server, and lets the clients write for a while.
     func makeSo(in lab: Lab) async throws {
-        // A segment that was archived and then lost by the cut would be written anew with other content. The archive
+        // A segment that was archived and then lost by the cut would be written again with other content. The archive
         // would refuse that, and the lab would never be whole. So the current segment ends here, and the next one is
         // archived only 30 s after its first change.
         _ = try await lab.database.ask("SELECT pg_switch_wal()")

@@ -1,4 +1,5 @@
 import DrillEngine
+import DrillManifest
 import Evidence
 import Foundation
 import StrictYAML

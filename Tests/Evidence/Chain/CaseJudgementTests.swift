@@ -31,7 +31,7 @@ import Testing
             try one.finish(verdict)
             let read = try EvidenceTrail(verifying: trail.root)
             #expect(read.cases[0].verdict.result != .passed || read.isSound)
-            return read.troubles.map(\.words)
+            return read.problems.map(\.words)
         }
     }
 

@@ -26,14 +26,14 @@ import Testing
     }
 
     /// Changes the two lines of a signed case, its beginning and its end, and returns what is found wrong then.
-    private func troubles(_ change: (SampleTrail, inout [Envelope]) throws -> Void) async throws -> [String] {
+    private func problems(_ change: (SampleTrail, inout [Envelope]) throws -> Void) async throws -> [String] {
         try await withScratch { folder in
             let trail = SampleTrail(in: folder, key: SigningKey())
             try trail.pass("one", in: trail.open())
             var envelopes = try trail.lines().map { try #require(Envelope(line: Data($0.utf8))) }
             try change(trail, &envelopes)
             try trail.write(envelopes.map { String(decoding: $0.line, as: UTF8.self) })
-            return try ChainReading(contentsOf: trail.chain).troubles.map(\.description)
+            return try ChainReading(contentsOf: trail.chain).problems.map(\.description)
         }
     }
 
@@ -42,10 +42,10 @@ import Testing
 
     @Test func `an end whose signature does not hold speaks for nobody`() async throws {
         #expect(
-            try await troubles { _, envelopes in
+            try await problems { _, envelopes in
                 envelopes[1].signatures[0].sig[0] ^= 1
             } == ["chain.jsonl:2: \(Self.broken)"])
-        let both = try await troubles { _, envelopes in
+        let both = try await problems { _, envelopes in
             envelopes[0].signatures[0].sig[0] ^= 1
             // A forger can make the end name the changed beginning, but cannot sign it without the key.
             envelopes[1] = try Self.end(envelopes[1], of: envelopes[0], signedBy: nil)
@@ -56,15 +56,15 @@ import Testing
 
     @Test func `an end speaks for no beginning that claims another key`() async throws {
         let other = SigningKey().publicKey.id
-        let troubles = try await troubles { trail, envelopes in
+        let problems = try await problems { trail, envelopes in
             envelopes[0].signatures[0].keyid = other
             envelopes[1] = try Self.end(envelopes[1], of: envelopes[0], signedBy: trail.key)
         }
-        #expect(troubles == ["chain.jsonl:1: \(Self.broken)"])
+        #expect(problems == ["chain.jsonl:1: \(Self.broken)"])
     }
 
     @Test func `an end speaks for its own beginning alone`() async throws {
-        let troubles = try await troubles { trail, envelopes in
+        let problems = try await problems { trail, envelopes in
             let honest = envelopes[0]
             envelopes[0].signatures[0].sig[0] ^= 1
             var statement = try EvidenceJSON.decoder.decode(Statement.self, from: envelopes[1].payload)
@@ -72,7 +72,7 @@ import Testing
             #expect(statement.predicate.recoveryDrill.link.begun?.sha256 == SHA256Hex.of(honest.line))
             envelopes[1] = try Envelope(EvidenceJSON.line.encode(statement), signedBy: trail.key)
         }
-        #expect(troubles == ["chain.jsonl:1: \(Self.broken)"])
+        #expect(problems == ["chain.jsonl:1: \(Self.broken)"])
     }
 
     /// A case's end, rewritten so that it follows and names another beginning.

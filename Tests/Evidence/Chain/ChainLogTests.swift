@@ -19,7 +19,7 @@ import Testing
                 try both.prefix(length).write(to: trail.chain)
                 let torn = length - whole.count
                 let read = ChainReading(both.prefix(length))
-                #expect(read.troubles.isEmpty && read.entries.count == 1 && read.tornBytes == torn)
+                #expect(read.problems.isEmpty && read.entries.count == 1 && read.tornBytes == torn)
             }
             for length in stride(from: whole.count + 1, to: both.count, by: 97) + [both.count - 1] {
                 await Task.yield()
@@ -99,7 +99,7 @@ import Testing
                 try await group.waitForAll()
             }
             let read = try EvidenceTrail(verifying: trail.root)
-            #expect(read.troubles == [] && read.entries == 24)
+            #expect(read.problems == [] && read.entries == 24)
             #expect(read.cases.count == 12 && read.cases.allSatisfy { $0.verdict.result == .passed })
         }
     }

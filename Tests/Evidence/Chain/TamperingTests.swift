@@ -23,7 +23,7 @@ import Testing
         try await Self.withTrail(signed: signed) { trail, head in
             let keys = Set([trail.key?.publicKey].compactMap(\.self))
             let read = try EvidenceTrail(verifying: trail.root, against: head, trusting: keys)
-            #expect(read.troubles == [] && read.limits == [] && read.notes == [])
+            #expect(read.problems == [] && read.limits == [] && read.notes == [])
             #expect(read.cases.map(\.verdict.result) == [.passed, .unproven])
             #expect(read.cases.map(\.isTrusted) == [signed, signed])
             #expect(read.cases.map(\.isCutOff) == [false, true])
@@ -42,7 +42,7 @@ import Testing
                 flipped[place] ^= 1 << UInt8(place % 8)
                 let reading = ChainReading(flipped)
                 let caught =
-                    !reading.troubles.isEmpty || reading.entries.count < head.count
+                    !reading.problems.isEmpty || reading.entries.count < head.count
                     || reading.sha256(at: head.count - 1) != head.hash
                 if !caught { Issue.record("the flip at byte \(place) was not caught") }
             }
@@ -71,7 +71,7 @@ import Testing
                 try flipped.write(to: file)
                 let read = try EvidenceTrail(verifying: trail.root, against: head)
                 #expect(!read.isSound && read.cases[0].verdict.result == .unproven)
-                #expect(read.cases[0].troubles.isEmpty == false, "the case knows its own trouble")
+                #expect(read.cases[0].problems.isEmpty == false, "the case knows its own problem")
             }
             try FileManager.default.removeItem(at: file)
             #expect(try !EvidenceTrail(verifying: trail.root, against: head).isSound)
@@ -153,7 +153,7 @@ import Testing
         }
     }
 
-    @Test func `catches a trail that was written anew without the key`() async throws {
+    @Test func `catches a trail that was written again without the key`() async throws {
         try await Self.withTrail { trail, head in
             let key = try #require(trail.key)
             try FileManager.default.removeItem(at: trail.root)
@@ -169,7 +169,7 @@ import Testing
             let own = try ChainHead(of: trail.root, signedBy: forged.key)
             let against = try EvidenceTrail(verifying: trail.root, against: own, trusting: [key.publicKey])
             #expect(
-                against.troubles.map(\.words)
+                against.problems.map(\.words)
                     == ["the head is not signed by a trusted key, so it shows nothing"])
         }
     }
@@ -183,8 +183,8 @@ import Testing
             end.signatures = []
             try trail.write([lines[0], String(decoding: end.line, as: UTF8.self)])
             let read = try EvidenceTrail(verifying: trail.root)
-            #expect(read.troubles.count == 1)
-            #expect(read.troubles[0].words.hasSuffix("and is not signed as its beginning is"))
+            #expect(read.problems.count == 1)
+            #expect(read.problems[0].words.hasSuffix("and is not signed as its beginning is"))
         }
     }
 
@@ -201,7 +201,7 @@ import Testing
             try trail.write(lines.dropLast() + [String(decoding: lent.line, as: UTF8.self)])
             let alone = try EvidenceTrail(verifying: trail.root)
             #expect(
-                alone.troubles.map(\.description) == [
+                alone.problems.map(\.description) == [
                     "chain.jsonl:3: this line has a signature that is not of its statement: one of them was changed"
                 ])
         }

@@ -6,20 +6,20 @@ import Runbooks
 
 /// Makes the evidence that the header of a change in the corpus describes.
 struct Facts {
-    let law: Law
+    let configuration: GateConfiguration
     static let now = Date(timeIntervalSince1970: 1_795_600_000)
 
     /// This repository's present rules, with a map, a policy and a parity manifest that are frozen for the tests.
-    static let shared = Result { try readLaw() }
+    static let shared = Result { try readConfiguration() }
 
-    /// Reads the law, with `change` applied to the text of one file, by default the map.
-    static func readLaw(
-        changing changed: String = Law.mapFile, _ change: (String) -> String = { $0 }
-    ) throws -> Law {
+    /// Reads the configuration, with `change` applied to the text of one file, by default the map.
+    static func readConfiguration(
+        changing changed: String = GateConfiguration.mapFile, _ change: (String) -> String = { $0 }
+    ) throws -> GateConfiguration {
         let checkout = CorpusEntry.folder.deletingLastPathComponent().deletingLastPathComponent()
-        return try Law { path throws(GateError) in
+        return try GateConfiguration { path throws(GateError) in
             let frozen = CorpusEntry.folder.appending(path: "Law/\(path.split(separator: "/").last ?? "")")
-            let file = path == Law.rulesFile ? checkout.appending(path: path) : frozen
+            let file = path == GateConfiguration.rulesFile ? checkout.appending(path: path) : frozen
             guard let data = FileManager.default.contents(atPath: file.path) else {
                 throw GateError("there is no \(file.path)")
             }
@@ -51,7 +51,7 @@ struct Facts {
         let isAfter = words[0] == "after"
         let missing = words.dropFirst().first { $0.hasPrefix("but not ") }?.dropFirst(8)
         var verdicts: [ProvenVerdict] = []
-        for row in law.map.rows {
+        for row in configuration.map.rows {
             for name in row.cases where missing.map({ $0 != "\(row.drill)/\(name)" }) ?? true {
                 var verdict = ProvenVerdict(
                     run: "r1", profile: row.profile, drill: row.drill, case: name)
@@ -66,7 +66,7 @@ struct Facts {
                 verdict.isTrusted = true
                 verdict.signer = "operator"
                 verdict.substitutions = Self.substitutions
-                verdict.wallTrouble = nil
+                verdict.isolationProblem = nil
                 verdict.finished = Self.now.addingTimeInterval(-3600)
                 verdicts.append(verdict)
             }
@@ -85,7 +85,7 @@ struct Facts {
         case "dirty": each { $0.dirty = true }
         case "old": each { $0.finished = now.addingTimeInterval(-36 * 86_400) }
         case "future": each { $0.finished = now.addingTimeInterval(7_200) }
-        case "wall lowered": each { $0.wallTrouble = "isolation was switched off (DRILL_WALL=lowered)" }
+        case "wall lowered": each { $0.isolationProblem = "isolation was switched off (DRILL_WALL=lowered)" }
         case "failed":
             var later = verdicts
             for index in later.indices { later[index].result = .failed }

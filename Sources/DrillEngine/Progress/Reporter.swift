@@ -1,0 +1,147 @@
+import Dispatch
+import DrillManifest
+package import Evidence
+import Synchronization
+
+/// Tells the operator what this process is doing; answers, such as the table of verdicts, do not go through it.
+///
+/// At a terminal each running case has one live line. Elsewhere its lines are printed as they come, and begin with its
+/// name.
+package final class Reporter: Sendable {
+    /// How much is said.
+    package enum Level: Sendable {
+        /// Errors only.
+        case quiet
+        case normal
+        /// Also what each step of the runbook has printed; at a terminal, every line stays.
+        case verbose
+    }
+
+    package static let shared = Reporter(on: Screen(for: .current))
+
+    /// The longest time without a line while cases run; the next tick may be a second later.
+    static let longestSilence = Duration.seconds(14)
+
+    /// The case that a task works for.
+    @TaskLocal private static var currentCase: Int?
+
+    private struct State {
+        var screen: Screen
+        var program = "drill"
+        var level = Level.normal
+        var showsCases = false
+        var board = CaseBoard()
+        var lastLine = ContinuousClock.now
+        var ticker: (any DispatchSourceTimer)?
+    }
+
+    private let state: Mutex<State>
+
+    init(on screen: sending Screen) { state = Mutex(State(screen: screen)) }
+
+    /// Sets the name that begins each line which is about no case.
+    package func speak(as program: String) { state.withLock { $0.program = program } }
+
+    /// Shows the cases from now on; commands that print their own account of them do not call this.
+    package func showCases(_ level: Level = .normal) {
+        state.withLock { state in
+            (state.level, state.showsCases) = (level, true)
+            guard state.ticker == nil else { return }
+            // Not a task, so that the time goes on while the cooperative pool is busy.
+            let ticker = DispatchSource.makeTimerSource(queue: .global())
+            ticker.schedule(deadline: .now() + 1, repeating: 1)
+            ticker.setEventHandler { [weak self] in self?.tick(at: .now) }
+            ticker.resume()
+            state.ticker = ticker
+        }
+    }
+
+    /// Prints an error or an instruction, at every level.
+    package func tell(_ line: String) {
+        state.withLock { Self.show(["\($0.program): \(line.withoutControls)"], in: &$0) }
+    }
+
+    /// Reports progress; what a case's task says becomes that case's phase.
+    package func say(_ line: String) {
+        let line = line.withoutControls
+        state.withLock { state in
+            guard state.level != .quiet else { return }
+            guard let id = Self.currentCase, let titled = state.board.note(line, of: id, at: .now) else {
+                return Self.show(["\(state.program): \(line)"], in: &state)
+            }
+            Self.show(state.screen.size() == nil || state.level == .verbose ? [titled] : [], in: &state)
+        }
+    }
+
+    /// Prints what a step has printed, if that was asked for; the caller has taken the secrets out.
+    func quote(_ output: @autoclosure () -> String, of title: String) {
+        guard state.withLock({ $0.level == .verbose }) else { return }
+        let lines = output().split(whereSeparator: \.isNewline).map { "\(title): | \($0)".withoutControls }
+        state.withLock { Self.show(lines, in: &$0) }
+    }
+
+    /// Runs `body` as a case that is shown, until it ends or calls ``endCase(as:)``.
+    nonisolated(nonsending) func showingCase<Value>(_ title: String, _ body: () async throws -> Value)
+        async rethrows -> Value
+    {
+        let id = state.withLock { $0.showsCases ? $0.board.add(title.withoutControls) : nil }
+        defer { end(id, as: nil) }
+        return try await Self.$currentCase.withValue(id) { try await body() }
+    }
+
+    /// Says what came of this task's case, and how the run stands.
+    package func endCase(as result: Verdict.Result) { end(Self.currentCase, as: result) }
+
+    private func end(_ id: Int?, as result: Verdict.Result?) {
+        state.withLock { state in
+            guard let id, let title = state.board.remove(id, counting: result), state.level != .quiet else {
+                return
+            }
+            let line = result.map {
+                "\(title): \(state.screen.painted($0.rawValue, $0.color)) (so far \(state.board.tally))"
+            }
+            Self.show([line].compactMap(\.self), in: &state)
+        }
+    }
+
+    /// Moves the live lines' times on; without a terminal, repeats the phases if nothing was said for long.
+    func tick(at now: ContinuousClock.Instant) {
+        state.withLock { state in
+            guard state.level != .quiet, !state.board.isEmpty else { return }
+            guard state.screen.size() == nil else { return Self.show([], in: &state) }
+            guard state.lastLine.duration(to: now) >= Self.longestSilence else { return }
+            let lines = state.board.running(at: now).map {
+                "\($0.title): \($0.phase.prefix(100)) … \($0.time) so far"
+            }
+            Self.show(
+                lines.isEmpty ? ["\(state.program): waiting for a slot; \(state.board.tally)"] : lines,
+                in: &state)
+        }
+    }
+
+    private static func show(_ lines: [String], in state: inout State) {
+        if !lines.isEmpty { state.lastLine = .now }
+        state.screen.show(lines, live: liveLines(of: state))
+    }
+
+    private static func liveLines(of state: State) -> [String] {
+        guard let columns = state.screen.size()?.columns, state.level != .quiet, !state.board.isEmpty else {
+            return []
+        }
+        let (running, screen) = (state.board.running(at: .now), state.screen)
+        let width = min(running.map(\.title.count).max() ?? 0, columns / 2)
+        let lines = running.map { title, time, phase in
+            let time = String(repeating: " ", count: max(0, 11 - time.count)) + time
+            let phase = phase.clipped(to: columns - width - time.count - 4)
+            return
+                "\(screen.painted(title.clipped(to: width).padded(to: width), "36")) \(screen.painted(time, "2"))  \(phase)"
+        }
+        return lines + [screen.painted(state.board.tally, "2")]
+    }
+}
+
+extension String {
+    fileprivate func clipped(to width: Int) -> String {
+        count > width ? prefix(Swift.max(0, width - 1)) + "…" : self
+    }
+}

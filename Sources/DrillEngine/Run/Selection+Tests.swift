@@ -1,0 +1,64 @@
+package import DrillManifest
+
+extension Selection {
+    /// What FILTER, CASES and STALE ask of `make drill`.
+    ///
+    /// - Parameter tests: The lines of `swift test list`, since FILTER may also name a suite's test.
+    /// - Throws: `DrillError` if FILTER matches no drill of the profile.
+    package init(ofMake settings: Settings, for profile: any Profile, tests: [String]) throws {
+        for name in ["STALE", "KEEP"] {
+            guard let value = settings.variables[name], !["", "0", "1"].contains(value) else { continue }
+            throw DrillError("\(name)='\(value)' is neither 1 nor 0")
+        }
+        self.init(cases: CaseSelection.names(in: settings.cases ?? ""), isStale: settings.stale == "1")
+        guard let filter = settings.filter else { return }
+        guard let pattern = try? Regex("^Drills\\..*(\(filter))").wordBoundaryKind(.simple) else {
+            throw DrillError("FILTER='\(filter)' is no regular expression")
+        }
+        drills = (profile.drills.map(\.name) + (cases.isEmpty ? profile.gates.map(\.name) : [])).filter {
+            name in
+            let suite = "Drills.\(name)/"
+            return ([suite] + tests.filter { $0.hasPrefix(suite) }).contains { $0.contains(pattern) }
+        }
+        guard !drills.isEmpty else {
+            throw DrillError(
+                "no drill of profile \(profile.name) matches FILTER='\(filter)'",
+                next: "`drillctl explain` lists them")
+        }
+    }
+
+    /// What the suites of `swift test` drill: CASES, among the drills that `make drill` has chosen if it started them.
+    package init(ofTests settings: Settings) {
+        self.init(
+            drills: CaseSelection.names(in: settings.chosenByMake ?? ""),
+            cases: CaseSelection.names(in: settings.cases ?? ""))
+    }
+
+    /// Throws if the filters of `swift test` select a suite without cases, and none that has any.
+    ///
+    /// - Parameters:
+    ///   - suite: A drill or a fidelity gate that has no case to run.
+    ///   - profiles: All profiles of the project, one of which may have the suite.
+    package func refuseEmpty(
+        _ suite: String, filters: [String], of profile: any Profile, among profiles: () -> [any Profile]
+    ) throws {
+        let busy = try choose(from: profile).names + profile.gates.map(\.name)
+        let patterns = filters.compactMap { try? Regex($0) }
+        guard !patterns.isEmpty,
+            !busy.contains(where: { name in patterns.contains { "Drills.\(name)/".contains($0) } })
+        else { return }
+        func has(_ profile: any Profile) -> Bool {
+            (profile.drills.map(\.name) + profile.gates.map(\.name)).contains(suite)
+        }
+        guard !has(profile) else {
+            let own = try profile.drill(named: suite).cases.map(\.name)
+            throw DrillError(
+                "CASES names no case of \(suite)", next: "name one of these: \(own.joined(separator: "; "))")
+        }
+        throw DrillError(
+            "profile \(profile.name) has no \(suite), so nothing would be drilled",
+            next: profiles().first(where: has).map {
+                "profile \($0.name) has it: DRILL_PROFILE=\($0.name) swift test …"
+            })
+    }
+}

@@ -1,0 +1,59 @@
+package import DrillManifest
+import Foundation
+import Runbooks
+
+/// What a command, a variable or a game day asks to be drilled; all of them choose by ``choose(from:in:)``.
+package struct Selection: Sendable {
+    /// The cases and fidelity gates that a selection means, in the profile's order.
+    package struct Chosen: Sendable {
+        package let cases: [DrillCase]
+        package let gates: [FidelityGate]
+
+        package init(cases: [DrillCase] = [], gates: [FidelityGate] = []) {
+            (self.cases, self.gates) = (cases, gates)
+        }
+
+        /// The names of their drills and gates, each once.
+        package var names: [String] {
+            var seen: Set<String> = []
+            return cases.map(\.drill).filter { seen.insert($0).inserted } + gates.map(\.name)
+        }
+    }
+
+    /// Drills and fidelity gates by name; none means all.
+    package var drills: [String]
+    /// Each means the case of that name or, if there is none, every case whose name contains it; none means all.
+    package var cases: [String]
+    /// Whether only those drills are meant that have not passed with their section's present text.
+    package var isStale: Bool
+    /// Whether only the first case of each drill is meant.
+    package var isOneEach: Bool
+
+    package init(drills: [String] = [], cases: [String] = [], isStale: Bool = false, isOneEach: Bool = false)
+    {
+        (self.drills, self.cases, self.isStale, self.isOneEach) = (drills, cases, isStale, isOneEach)
+    }
+
+    /// Its cases and gates; there are none only if nothing is stale.
+    ///
+    /// - Parameter checkout: The project whose map says what is stale; by default the one here.
+    /// - Throws: `DrillError` for a name that matches nothing.
+    package func choose(from profile: any Profile, in checkout: Checkout? = nil) throws -> Chosen {
+        var drills = drills
+        if isStale {
+            guard drills.isEmpty, cases.isEmpty else {
+                throw DrillError(
+                    "the stale drills are chosen by the map", next: "name no drill and no case with them")
+            }
+            let check = try MapCheck(
+                map: RecoveryMap(contentsOf: (checkout ?? Checkout()).recoveryMap),
+                runbooks: [profile.name: profile.runbook()], drills: [:], today: Day(Date()))
+            drills = try check.standings(ofProfile: profile.name).filter(\.isStale).map(\.row.drill)
+            guard !drills.isEmpty else { return Chosen() }
+        }
+        let (all, gates) = try CaseSelection.casesAndGates(of: profile, named: drills, matching: cases)
+        return Chosen(
+            cases: all.filter { one in !isOneEach || all.first { $0.drill == one.drill } == one },
+            gates: gates)
+    }
+}

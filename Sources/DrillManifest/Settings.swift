@@ -1,0 +1,60 @@
+import Foundation
+
+/// What the operator has asked of this process; docs/commands.md explains each variable.
+///
+/// A command starts from ``current``, and puts its flags over it. An empty variable counts as one that is not set.
+package struct Settings: Sendable {
+    /// The settings in this process's environment.
+    package static let current = Settings(variables: ProcessInfo.processInfo.environment)
+
+    /// All variables, for the parts that find their own folders and keys in them.
+    package let variables: [String: String]
+    /// The profile; nil for the one that the project has remembered.
+    package var profile: String?
+    /// The provider; nil for the profile's own.
+    package var provider: String?
+    /// The runbook that is drilled in place of the profile's own.
+    package let runbook: String?
+    /// Whether a lab whose case did not pass is held.
+    package var holdsFailedLabs: Bool
+    /// The game day that runs belong to.
+    package var gameDay: String?
+    /// Whether nobody is there to look at machines that are kept.
+    package let isCI: Bool
+    /// Whether a terminal may be coloured (no-color.org).
+    package let allowsColor: Bool
+
+    /// FILTER, CASES and STALE choose drills for `make`; `drillctl` has flags for that.
+    package let filter: String?
+    package let cases: String?
+    package let stale: String?
+    /// The drills that `make drill` has chosen, which it hands to `swift test`.
+    package let chosenByMake: String?
+    /// The file that gets the progress of `swift test`.
+    package let progressFile: String?
+    /// The file that gets a run's name, for the script that started it: `latest` may soon be another run.
+    package let runNote: String?
+
+    package init(variables: [String: String]) {
+        func value(_ name: String) -> String? { variables[name].flatMap { $0.isEmpty ? nil : $0 } }
+        self.variables = variables
+        (profile, provider, runbook) = (
+            value("DRILL_PROFILE"), value("DRILL_PROVIDER"), value("CLUSTER_RECOVERY")
+        )
+        holdsFailedLabs = value("KEEP") == "1"
+        isCI = !["0", "false"].contains(value("CI")?.lowercased() ?? "0")
+        allowsColor = value("NO_COLOR") == nil
+        (filter, cases, stale) = (value("FILTER"), value("CASES"), value("STALE"))
+        (chosenByMake, progressFile, runNote) = (
+            value("DRILL_OTHERS"), value("DRILL_PROGRESS"), value("DRILL_RUN_NOTE")
+        )
+    }
+
+    /// These settings with the options `--profile` and `--provider` over them.
+    package func with(profile: String?, provider: String?) -> Settings {
+        var settings = self
+        settings.profile = profile ?? self.profile
+        settings.provider = provider.map { $0.isEmpty ? nil : $0 } ?? self.provider
+        return settings
+    }
+}

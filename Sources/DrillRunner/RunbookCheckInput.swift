@@ -1,0 +1,88 @@
+import Boundary
+import DrillComponents
+package import DrillKit
+import Foundation
+import Machines
+import Operator
+package import Runbooks
+import StrictYAML
+
+/// The runbook, the map and the profile that `runbook check` is asked about, as far as they can be found.
+package struct RunbookCheckInput {
+    package let runbook: Runbook
+    /// The profile's rows of the map; nil if there is no map.
+    package let rows: [RecoveryMap.Row]?
+    package let profile: CheckedProfile
+    /// What the author wants to know, as the kind of file tells.
+    package let question: CheckAnswer.Question
+
+    /// Judges every section.
+    package func judgement() async throws -> RunbookJudgement {
+        try await RunbookJudgement(of: runbook, rows: rows, profile: profile)
+    }
+
+    package init(path: String?, profile named: String?, manifest file: String?, map: String?) throws {
+        let folder = file.map { URL(filePath: $0).standardizedFileURL.deletingLastPathComponent().path }
+        let checkout = try? Checkout(from: folder ?? FileManager.default.currentDirectoryPath)
+        let document = try file.map { try YAMLNode(contentsOf: $0) }
+        // A file with a `runbook` key alone has settings to try, and describes no profile.
+        let isProfile = try document?.entries().contains { $0.key != "runbook" } == true
+        let name =
+            named ?? (isProfile ? folder.map { URL(filePath: $0).lastPathComponent } : nil)
+            ?? checkout?.chosenProfile() ?? ProfileFolder.chosen
+
+        var described: ManifestProfile?
+        if let document, let folder, isProfile {
+            described = try ManifestProfile(
+                name: name, manifest: ProfileManifest(document, folder: folder), collections: "")
+        } else {
+            described = try checkout?.profile(named: name, environment: [:]) as? ManifestProfile
+        }
+        let builtIn = try checkout.flatMap {
+            described == nil ? try ProfileFolder(name: name, checkout: $0.path) : nil
+        }
+
+        let isSettings = path.map { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") } == true
+        let beside = try (isSettings ? path : isProfile ? nil : file).map(Self.settings)
+        guard
+            let markdown = (isSettings ? nil : path) ?? beside?.path ?? described?.runbookPath
+                ?? builtIn?.runbookPath
+        else {
+            throw DrillError(
+                "there is no runbook to check here", next: "name its file, or its profile with --manifest")
+        }
+        let own = described?.runbookSettings ?? RunbookSettings()
+        var tried = beside?.settings
+        tried?.inheritLab(from: own)
+        let lent = path == nil ? own : described.map { own.lent(from: $0.runbookPath, to: markdown) } ?? own
+        runbook = try Runbook(contentsOf: markdown, settings: tried ?? lent)
+        question =
+            tried?.namesSections == true
+            ? .drillsWithSections : path == nil && tried == nil ? .everyDrill : .everySection
+
+        let near = folder.map { "\($0)/RECOVERY_MAP.md" }.flatMap {
+            FileManager.default.fileExists(atPath: $0) ? $0 : nil
+        }
+        rows = try (map ?? near ?? checkout?.recoveryMap).map {
+            try RecoveryMap(contentsOf: $0).rows(profile: name)
+        }
+        profile = try Self.checked(described, or: builtIn, isLab: name == Checkout.defaultProfile)
+    }
+
+    private static func settings(in file: String) throws -> (path: String, settings: RunbookSettings) {
+        let settings = try RunbookSettings(YAMLNode(contentsOf: file).anyMapping().require("runbook"))
+        return ("\(URL(filePath: file).deletingLastPathComponent().relativePath)/\(settings.path)", settings)
+    }
+
+    private static func checked(
+        _ described: ManifestProfile?, or builtIn: ProfileFolder?, isLab: Bool
+    ) throws -> CheckedProfile {
+        let profile =
+            described?.checked(cache: try? Cache.standard())
+            ?? (builtIn != nil || isLab ? .lab : CheckedProfile())
+        let table = try described?.manualSteps() ?? builtIn?.human() ?? .empty
+        let production =
+            try described?.production() ?? builtIn.map { try ProdAddresses(profile: $0.path) } ?? .lab
+        return profile.with(manualSteps: table, production: production)
+    }
+}

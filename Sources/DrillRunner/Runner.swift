@@ -1,0 +1,125 @@
+package import DrillKit
+package import Evidence
+import Foundation
+
+/// Takes some cases of a profile from the selection to the exit status.
+///
+/// `drillctl run`, `swift test`, a game day and `gate --run` differ only in who chooses the cases and who calls them.
+package struct Runner: Sendable {
+    /// How a run has ended; the raw value is the exit status.
+    package enum Status: Int32, Sendable {
+        case passed
+        /// A case did not pass or has no verdict, or the evidence may contain a secret.
+        case notPassed
+        /// No case could begin.
+        case nothingRan
+    }
+
+    /// Finds or builds the lab's checkpoint.
+    package typealias Preparation = @Sendable (DrillEnvironment) async throws -> DrillFixture
+
+    package let environment: DrillEnvironment
+    package let chosen: Selection.Chosen
+    package let run: CurrentRun
+    private let fixture = Once<DrillFixture>()
+
+    package init(
+        _ chosen: Selection.Chosen, in environment: DrillEnvironment,
+        as run: CurrentRun = CurrentRun(.verdicts)
+    ) {
+        (self.chosen, self.environment, self.run) = (chosen, environment, run)
+    }
+
+    /// Chooses the cases; nothing is built or started yet.
+    ///
+    /// - Throws: `DrillError` for a name that matches nothing.
+    package init(
+        _ selection: Selection, in environment: DrillEnvironment, as run: CurrentRun = CurrentRun(.verdicts)
+    ) throws {
+        self.init(
+            try selection.choose(from: environment.profile, in: environment.checkout), in: environment,
+            as: run)
+    }
+
+    /// Throws for what would else show only after the lab was built: a section or a row that is missing or wrong, or a
+    /// provider that can represent no case.
+    package func check() async throws {
+        let runnable = chosen.cases.filter { environment.skipping($0) == nil }
+        guard !runnable.isEmpty || !chosen.gates.isEmpty else {
+            throw DrillError(
+                "provider \(environment.provider.name) cannot represent any of these cases",
+                next: chosen.cases.first.flatMap(environment.skipping)?.command)
+        }
+        for one in runnable { _ = try environment.plan(drill: one.drill, case: one.name) }
+        try await environment.judge(runnable)
+    }
+
+    /// The lab, for a front that calls the cases one by one; the first caller prepares it for all.
+    package func lab() async throws -> DrillFixture {
+        try await fixture.value { [environment] in try await environment.prepare() }
+    }
+
+    /// Drills all cases and gates side by side, as many at once as the host admits.
+    ///
+    /// - Parameter stopsEarly: Whether the first that does not pass cuts the others off.
+    /// - Returns: Whether none has ended in an error, which its verdict may not show.
+    package func drillAll(
+        stopsEarly: Bool = false, preparing prepare: Preparation = { try await $0.prepare() }
+    )
+        async throws -> Bool
+    {
+        let (lab, run) = (try await prepare(environment), run)
+        return await withTaskGroup(of: Verdict.Result?.self) { group in
+            func add(_ name: String, _ body: @escaping @Sendable () async throws -> Verdict.Result) {
+                group.addTask {
+                    do {
+                        return try await body()
+                    } catch {
+                        let words = (try? lab.redactor())?.redact("\(error)") ?? "it got no lab"
+                        if !Task.isCancelled { Reporter.shared.tell("\(name): \(words)") }
+                        return nil
+                    }
+                }
+            }
+            for one in chosen.cases {
+                add("\(one.drill) / \(one.name)") {
+                    guard case .ran(let verdict, _) = try await lab.run(one, in: run) else { return .passed }
+                    return verdict.result
+                }
+            }
+            for gate in chosen.gates { add(gate.name) { try await lab.run(gate, in: run).verdict.result } }
+            var isClean = true
+            for await result in group where result != .passed {
+                isClean = isClean && result != nil
+                if stopsEarly { group.cancelAll() }
+            }
+            return isClean
+        }
+    }
+
+    /// Prints the table of verdicts, and searches the evidence for secrets.
+    ///
+    /// - Parameter expectsAll: Whether each chosen case must have a verdict, or be listed as not run.
+    package func conclude(expectsAll: Bool = true) throws -> Status {
+        guard let folder = run.folder else { return .nothingRan }
+        let list = try VerdictList(run: folder)
+        guard !list.verdicts.isEmpty else { return .nothingRan }
+        let takesColor = isatty(STDOUT_FILENO) == 1 && environment.settings.allowsColor
+        print("\n" + list.table(color: takesColor) + "evidence: \(folder.path)")
+        let search = try SecretSearch(in: [folder], cache: environment.cache)
+        print(search.text)
+        let missing = expectsAll ? Self.missing(of: chosen, in: list) : []
+        if !missing.isEmpty { print("no verdict: \(missing.joined(separator: "; "))") }
+        return list.verdicts.allSatisfy { $0.result == .passed } && search.findings.isEmpty && missing.isEmpty
+            ? .passed : .notPassed
+    }
+
+    private static func missing(of chosen: Selection.Chosen, in list: VerdictList) -> [String] {
+        let listed =
+            list.verdicts.flatMap { ["\($0.drill) / \($0.case)", $0.drill] }
+            + list.skipped.map { "\($0.drill) / \($0.case)" }
+        return (chosen.cases.map { "\($0.drill) / \($0.name)" } + chosen.gates.map(\.name)).filter {
+            !listed.contains($0)
+        }
+    }
+}

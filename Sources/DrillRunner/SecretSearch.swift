@@ -1,0 +1,67 @@
+import DrillKit
+package import Evidence
+package import Foundation
+package import Machines
+
+/// A search of evidence for the secrets of every checkpoint, and of the secret stores for what others could read.
+package struct SecretSearch {
+    /// What was found, by file and line; no secret is in it.
+    package let findings: [String]
+    private let counts: String
+
+    /// Searches files and folders.
+    ///
+    /// - Throws: `DrillError` if there is nothing to read, or no checkpoint whose secrets are known.
+    package init(in places: [URL], cache: Cache) throws {
+        let checkpoints = try Self.checkpoints(in: cache)
+        guard !checkpoints.isEmpty else {
+            throw DrillError(
+                "there is no checkpoint in \(cache.root), so no secret is known that could be looked for",
+                next: "drillctl checkpoint")
+        }
+        let secrets = try checkpoints.map { try $0.secrets() }
+        let scan = try Self.scan(for: secrets)
+        let results = try places.map { try scan.findings(at: $0) }
+        findings =
+            try results.flatMap(\.1).map(\.description)
+            + (checkpoints + Self.sandboxes()).flatMap { try $0.problems() }
+        let empty = zip(places, results).filter { $1.0 == 0 }.map(\.0.path)
+        guard empty.isEmpty || !findings.isEmpty else {
+            throw DrillError(
+                "there is no file to look into in \(empty.joined(separator: ", "))",
+                next: "name a run's folder or files")
+        }
+        counts =
+            "\(counted(results.reduce(0) { $0 + $1.0 }, "file", "files")), "
+            + "\(counted(Set(secrets.flatMap(\.values)).count, "secret", "secrets")) of "
+            + counted(checkpoints.count, "checkpoint", "checkpoints")
+    }
+
+    /// Each finding, and a line that sums up.
+    package var text: String {
+        (findings + ["searched for secrets: \(counts): \(counted(findings.count, "finding", "findings"))"])
+            .joined(separator: "\n")
+    }
+
+    /// What finds the secrets of the checkpoints in a cache, and whatever looks like one.
+    package static func scan(knowing cache: Cache) throws -> SecretScan {
+        try scan(for: checkpoints(in: cache).map { try $0.secrets() })
+    }
+
+    private static func scan(for secrets: [[String: String]]) throws -> SecretScan {
+        SecretScan(knowing: try secrets.reduce(Redactor.none) { try $0.adding($1) })
+    }
+
+    private static func checkpoints(in cache: Cache) throws -> [SafeKeeping] {
+        try cache.list().filter { $0.kind == "checkpoint" && [.ready, .inUse].contains($0.state) }
+            .map { SafeKeeping(folder: "\($0.path)/safe") }
+    }
+
+    /// The secret stores of all sandboxes, those of dead runs included: the sandbox's own and the operator's.
+    private static func sandboxes() throws -> [SafeKeeping] {
+        let runs = try RunFolders.open()
+        return runs.sandboxes.flatMap { id in
+            ["safe", "operator-safe"].map { SafeKeeping(folder: "\(runs.folder(of: id))/\($0)") }
+        }
+    }
+}

@@ -1,0 +1,21 @@
+/// An error in a trail, in words: something was changed, removed or damaged.
+public struct TrailProblem: Error, Equatable, CustomStringConvertible {
+    /// The line of `chain.jsonl`, counted from 1; nil when it is about the trail as a whole.
+    public var line: Int?
+    /// The case's folder below the evidence folder; nil when it is not about one case.
+    public var folder: String?
+    /// What is wrong.
+    public var words: String
+
+    init(line: Int? = nil, folder: String? = nil, _ words: String) {
+        self.line = line
+        self.folder = folder
+        self.words = words
+    }
+
+    /// The problem in one line, beginning with its place.
+    public var description: String {
+        let places = [line.map { "\(ChainLog.name):\($0)" }, folder].compactMap(\.self)
+        return (places + [words]).joined(separator: ": ")
+    }
+}

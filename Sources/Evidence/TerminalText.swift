@@ -1,0 +1,43 @@
+extension String {
+    /// The text on one line and without control characters, which could redraw the reader's terminal.
+    package var withoutControls: String {
+        String(
+            String.UnicodeScalarView(
+                unicodeScalars.map { $0.properties.generalCategory == .control ? " " : $0 }))
+    }
+
+    /// The text in an SGR style, such as `31` for red.
+    package func painted(_ style: String) -> String { "\u{1B}[\(style)m\(self)\u{1B}[0m" }
+
+    /// The text with spaces after it, up to a width.
+    package func padded(to width: Int) -> String {
+        self + String(repeating: " ", count: Swift.max(0, width - count))
+    }
+
+    /// The text in lines of at most this width, broken at spaces where that is possible.
+    func wrapped(to width: Int) -> [String] {
+        var (lines, rest) = ([String](), self[...])
+        while rest.count > width {
+            let line = rest.prefix(width + 1).lastIndex(of: " ").map { rest[..<$0] } ?? rest.prefix(width)
+            lines.append(String(line))
+            rest = rest[line.endIndex...].drop { $0 == " " }
+        }
+        return lines + [String(rest)]
+    }
+}
+
+extension Verdict.Result {
+    /// Its SGR style at a terminal.
+    package var color: String {
+        switch self {
+        case .passed: "32"
+        case .failed: "31"
+        case .unproven: "33"
+        }
+    }
+}
+
+/// How many of something: `1 entry`, `2 entries`.
+package func counted(_ count: Int, _ one: String, _ many: String) -> String {
+    "\(count) \(count == 1 ? one : many)"
+}

@@ -1,0 +1,119 @@
+import DrillKit
+import DrillRunner
+import Evidence
+import Foundation
+import Machines
+import Runbooks
+
+/// Checks a saved runbook and drills its edited sections, each in a sandbox beside the standing lab, which stays unbroken.
+actor RunbookDrills {
+    private let fixture: DrillFixture
+    private let report: @Sendable (WatchEvent) -> Void
+    /// The runbook as it was at the start, or when all that had been edited last passed.
+    private var settled: Runbook?
+    private var work: Task<Void, Never>?
+
+    init(settled: Runbook?, fixture: DrillFixture, report: @escaping @Sendable (WatchEvent) -> Void) {
+        (self.settled, self.fixture, self.report) = (settled, fixture, report)
+    }
+
+    /// Takes a save, and returns at once; a drill of an earlier text is given up.
+    ///
+    /// - Parameter isQuiet: Whether to say nothing if there is neither a mistake nor anything to drill.
+    func take(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) {
+        work?.cancel()
+        work = Task { [work] in
+            await work?.value
+            do {
+                try await follow(save, in: profile, isQuiet: isQuiet)
+            } catch {
+                if !Task.isCancelled { report(WatchEvent(save.files, .invalid(of: error), since: save.time)) }
+            }
+        }
+    }
+
+    /// Ends a drill that runs, with its sandbox.
+    func stop() async {
+        work?.cancel()
+        await work?.value
+    }
+
+    private func follow(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) async throws {
+        let environment = fixture.environment
+        let input = try RunbookCheckInput(
+            path: environment.settings.runbook, profile: profile.name, manifest: nil, map: nil)
+        let edit = RunbookEdit(before: settled, now: input.runbook, rows: input.rows ?? [])
+        let judgement = try await input.judgement()
+        try Task.checkCancellation()
+        // A real runbook has sections that no drill plays yet, which would be named at every save.
+        let faulty = judgement.sections.filter {
+            !judgement.obstacles(in: $0).isEmpty && !($0.drills.isEmpty && edit.isUnchanged($0.title))
+        }
+        let blocked = Set(faulty.flatMap(\.drills))
+        let cases = edit.cases(
+            among: profile.drills.flatMap(\.cases).filter {
+                environment.skipping($0) == nil && !blocked.contains($0.drill)
+            })
+        func say(_ outcome: WatchEvent.Outcome) { report(WatchEvent(save.files, outcome, since: save.time)) }
+        if !faulty.isEmpty {
+            var seen: Set<RunbookProblem> = []
+            say(
+                .invalid(
+                    faulty.flatMap(judgement.obstacles).filter { seen.insert($0).inserted }.map { "\($0)" }))
+        }
+        if !cases.isEmpty {
+            say(.note("checked; drilling \(cases.map(\.title).joined(separator: "; ")) …"))
+        } else if faulty.isEmpty, !isQuiet {
+            say(.note("checked; no edited section has a case to drill here"))
+        }
+        var allPassed = blocked.isEmpty
+        for one in cases {
+            allPassed = try await drill(one, of: profile, savedAt: save.time) && allPassed
+        }
+        if allPassed { settled = input.runbook }
+    }
+
+    /// Drills a case from the checkpoint that the standing lab began with, and returns whether it passed.
+    ///
+    /// - Throws: `CancellationError`.
+    private func drill(_ one: DrillCase, of profile: any Profile, savedAt time: ContinuousClock.Instant)
+        async throws -> Bool
+    {
+        let first = fixture.environment
+        func environment(say: @escaping @Sendable (String) -> Void) throws -> DrillEnvironment {
+            try DrillEnvironment(
+                checkout: first.checkout, profile: profile, provider: first.provider, say: say)
+        }
+        func redact(_ text: String) -> String {
+            (try? fixture.redactor())?.redact(text) ?? "see its evidence"
+        }
+        do {
+            let builder = try await environment(say: first.say).builder()
+            if let obstacle = try await builder.obstacle() {
+                throw DrillError(
+                    "there is no room for a second sandbox", lastSeen: obstacle,
+                    next: "end the watch, then `drillctl run \(one.drill)`")
+            }
+            let beside = DrillFixture(
+                environment: try environment { _ in }, builder: builder, checkpoint: fixture.checkpoint)
+            // The gate takes nothing from this shelf. Each drill is a run, since a run is bound to one text.
+            let outcome = try await beside.run(one, in: CurrentRun(.controls))
+            try Task.checkCancellation()
+            guard case .ran(let verdict, let evidence) = outcome else { return false }
+            let folder = first.checkout.relativePath(of: evidence.folder.path)
+            report(
+                WatchEvent(
+                    one.title, .drilled(verdict.result, reason: redact(verdict.reason), evidence: folder),
+                    since: time))
+            return verdict.result == .passed
+        } catch {
+            try Task.checkCancellation()
+            report(WatchEvent(one.title, .note("NOT DRILLED: \(redact("\(error)"))")))
+            return false
+        }
+    }
+}
+
+extension DrillCase {
+    fileprivate var title: String { "\(drill) / \(name)" }
+}

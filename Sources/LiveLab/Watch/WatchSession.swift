@@ -1,0 +1,135 @@
+import Boundary
+import DrillComponents
+package import DrillKit
+import DrillRunner
+import Evidence
+import Foundation
+import Machines
+
+/// One `drillctl watch`: a sandbox that this process owns, and the loop that hands it saved files.
+package final class WatchSession {
+    private let fixture: DrillFixture
+    private let purpose: String
+    private let report: @Sendable (WatchEvent) -> Void
+    private let queue: SaveQueue
+    private let drills: RunbookDrills
+    private var watcher: FileWatcher
+    private var sandbox: Sandbox
+    /// The profile that the checkpoint was built from, and the last one that could be read.
+    private let first: ManifestProfile
+    private var profile: ManifestProfile
+    /// What each file held at the start.
+    private let original: [String: String]
+    /// The files that were saved while the profile could not be read.
+    private var held: Set<String> = []
+
+    /// Brings the lab up; ``run()`` must follow, which ends it.
+    ///
+    /// - Parameters:
+    ///   - purpose: What `drillctl list` says of the sandbox.
+    ///   - grace: How long the probes may fail after a change before it is called unhealthy.
+    package init(
+        _ environment: DrillEnvironment, purpose: String, grace: Duration,
+        report: @escaping @Sendable (WatchEvent) -> Void
+    ) async throws {
+        let profile = try environment.profileForChanges()
+        (first, self.profile, self.purpose, self.report) = (profile, profile, purpose, report)
+        // Before the lab is built, so that what is saved during those minutes is applied afterwards.
+        let watcher = try FileWatcher(locate: profile.profileFiles.hostPath, list: profile.watchedFiles)
+        self.watcher = watcher
+        original = watcher.files.reduce(into: [:]) { $0[$1] = Self.content(of: watcher.path(of: $1)) }
+        let runbook = try? profile.runbook()
+        fixture = try await environment.prepare()
+        queue = SaveQueue(grace: grace * environment.provider.slowdown, report: report)
+        drills = RunbookDrills(settled: runbook, fixture: fixture, report: report)
+        let began = ContinuousClock.now
+        sandbox = try await Self.open(fixture, purpose: purpose)
+        report(WatchEvent(sandbox.id, .ready(profile: profile.name), since: began))
+    }
+
+    /// Watches until the task is cancelled or the lab is lost, and then ends all that it has started.
+    package func run() async throws {
+        do {
+            while true {
+                try await Task.sleep(for: FileWatcher.interval)
+                guard sandbox.namespace.isOpen else {
+                    throw DrillError(
+                        "the sandbox \(sandbox.id) has ended by itself", next: "start the watch again")
+                }
+                if let save = watcher.poll() { await take(save) }
+                if RestoreRequest.isPending(for: sandbox) { try await restore() }
+            }
+        } catch {
+            await queue.stop()
+            await drills.stop()
+            await sandbox.close()
+            throw error
+        }
+    }
+
+    private static func open(_ fixture: DrillFixture, purpose: String) async throws -> Sandbox {
+        let sandbox = try await fixture.builder.restore(fixture.checkpoint, purpose: purpose, use: .visit)
+        do {
+            try WayIn.leave(to: fixture.environment.profile.system(in: sandbox))
+        } catch {
+            await sandbox.close()
+            throw error
+        }
+        return sandbox
+    }
+
+    private var lab: WatchedLab { WatchedLab(sandbox: sandbox, profile: profile, fixture: fixture) }
+
+    private func take(_ save: FileWatcher.Save) async {
+        held.formUnion(save.files)
+        do {
+            // At every save, since a profile holds the text of its scripts and the list of its files.
+            guard let read = try fixture.environment.checkout.profile(named: first.name) as? ManifestProfile
+            else { throw DrillError("\(first.manifestFile) is gone") }
+            profile = read
+        } catch {
+            return report(WatchEvent(save.files, .invalid(of: error), since: save.time))
+        }
+        let needs = SaveNeeds(of: held, in: profile, builtFrom: first)
+        held = []
+        if needs.needsNewLab {
+            let words = "this lab keeps the machines, tools and provisioning that it began with"
+            report(
+                WatchEvent(profile.manifestFile, .note("\(words); start the watch again for the new ones")))
+        }
+        if !needs.forLab.isEmpty { await queue.take(.init(files: needs.forLab, time: save.time), to: lab) }
+        if !needs.forRunbook.isEmpty {
+            await drills.take(
+                .init(files: needs.forRunbook, time: save.time), in: profile,
+                isQuiet: needs.forRunbook == [profile.manifestFile])
+        }
+    }
+
+    private func restore() async throws {
+        let (old, asked) = (sandbox.id, ContinuousClock.now)
+        await queue.stop()
+        await sandbox.close()
+        let began = ContinuousClock.now
+        sandbox = try await Self.open(fixture, purpose: purpose)
+        let seconds = began.duration(to: .now).seconds
+        let edited = Set(watcher.files).union(original.keys).filter {
+            Self.content(of: watcher.path(of: $0)) != original[$0]
+        }
+        let missing = edited.filter { !lab.names(for: [$0]).isEmpty }
+        // Scripts of probes and changes are no part of the lab, and stay as they were saved.
+        try await lab.apply(edited.subtracting(missing))
+        let reply = RestoreRequest.Reply(
+            old: old, new: sandbox.id, seconds: seconds, missing: missing.sorted())
+        try RestoreRequest.reply(reply, in: sandbox)
+        report(WatchEvent(old, .restored(reply), since: asked))
+    }
+
+    /// A link's target, or a file's digest and whether it is executable; nil if there is neither.
+    private static func content(of path: String) -> String? {
+        let files = FileManager.default
+        if let target = try? files.destinationOfSymbolicLink(atPath: path) { return target }
+        return (try? FileDigest.sha256(of: path)).map {
+            $0 + (files.isExecutableFile(atPath: path) ? "*" : "")
+        }
+    }
+}

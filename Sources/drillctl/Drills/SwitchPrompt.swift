@@ -1,0 +1,102 @@
+import DrillKit
+import Foundation
+import Machines
+import Operator
+
+/// Carries out what a person types at `drillctl break`, such as switching a machine on.
+struct SwitchPrompt: Sendable {
+    let system: any SystemUnderTest
+
+    /// All that can be typed.
+    static let wishes =
+        "`on pi1`, `off pi1`, `plug pi1`, `new pi1`, `disk out`, `disk back`, `tell box`, `status` or `give up`"
+
+    /// What a typed line asks for.
+    enum Wish: Equatable {
+        case on(String)
+        case off(String)
+        case plug(String)
+        case new(String)
+        case disk(isOut: Bool)
+        case tellBox
+        case status
+        case giveUp
+
+        init?(_ line: String) {
+            let words = line.split(whereSeparator: \.isWhitespace).map { $0.lowercased() }
+            switch (words.first, words.count) {
+            case ("on", 2): self = .on(words[1])
+            case ("off", 2): self = .off(words[1])
+            case ("plug", 2): self = .plug(words[1])
+            case ("new", 2): self = .new(words[1])
+            case ("disk", 2) where ["out", "back"].contains(words[1]): self = .disk(isOut: words[1] == "out")
+            case ("tell", 2) where words[1] == "box": self = .tellBox
+            case ("status", 1): self = .status
+            case ("give", 2) where words[1] == "up": self = .giveUp
+            default: return nil
+            }
+        }
+    }
+
+    /// Runs `body`, and meanwhile carries out what the person types; `give up` cancels it.
+    func whileOpen(_ body: @escaping @Sendable () async throws -> Void) async throws {
+        try await withThrowingTaskGroup { group in
+            group.addTask { try await body() }
+            group.addTask {
+                for await line in Self.lines() { try await fulfil(line) }
+                // This task must not end with the input: that would cancel `body`, and the lab may still become whole.
+                while true { try await Task.sleep(for: .seconds(3600)) }
+            }
+            defer { group.cancelAll() }
+            try await group.next()
+        }
+    }
+
+    private func fulfil(_ line: String) async throws {
+        guard !line.allSatisfy(\.isWhitespace) else { return }
+        guard let wish = Wish(line) else { return answer("type \(Self.wishes)") }
+        do {
+            switch wish {
+            case .on(let name):
+                try await system.manualSteps.switchOn(name)
+                answer("\(name) is on and has booted")
+            case .off(let name):
+                try await system.sandbox.machine(name).cutPower()
+                answer("\(name) is off")
+            case .plug(let name):
+                try await system.sandbox.machine(name).plugIn()
+                answer("\(name) has its network cable")
+                for fault in await system.manualSteps.repair() { answer("repaired: \(fault)") }
+            case .new(let name):
+                try await system.manualSteps.replace(name)
+                answer("a blank machine is \(name) now; your safe has its host key")
+            case .disk(let isOut):
+                _ = try await system.perform(isOut ? .fetchDisk : .takeDiskBack)
+                answer("the off-site disk is \(isOut ? "at your laptop: /media/offsite" : "in its box")")
+            case .tellBox:
+                _ = try await system.perform(.tellBox)
+                answer("the off-site box knows the host keys of your safe")
+            case .status:
+                answer(await system.status())
+            case .giveUp:
+                throw DrillEnding.failed(
+                    "given up by hand, before the lab was healthy; nothing was read back")
+            }
+        } catch let error where error is DrillEnding || error is CancellationError {
+            throw error
+        } catch {
+            // A command that failed does not end the session: the person can type another.
+            answer("\(error)")
+        }
+    }
+
+    /// The terminal's lines, read on a separate thread.
+    private static func lines() -> AsyncStream<String> {
+        AsyncStream { continuation in
+            Thread.detachNewThread {
+                while let line = readLine() { continuation.yield(line) }
+                continuation.finish()
+            }
+        }
+    }
+}

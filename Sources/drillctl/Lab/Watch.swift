@@ -1,0 +1,71 @@
+import ArgumentParser
+import DrillKit
+import Foundation
+import LiveLab
+import Machines
+
+/// Keeps a lab up, and applies and judges each saved file.
+struct Watch: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Keep the lab up, and apply and judge each file that is saved.",
+        discussion: """
+            A saved file gets only what `changes` in profile.yml says for it, such as a push or a `tofu \
+            apply`; for another file that the plays read, they run again. One line then says healthy, or \
+            what broke, with its last log lines. A saved runbook is checked, and its edited sections are \
+            drilled in a second sandbox. Nothing here counts for the gate. docs/watch.md has the details.
+
+            `drillctl ssh`, `shell`, `forward`, `restore` and `down` work with this lab. Ctrl-C ends it.
+
+            Example:
+              $ drillctl watch --profile cluster
+            """)
+
+    /// Time for a pod to be replaced, and yet an answer while the edit is in mind.
+    static let usualGrace = 5
+
+    @OptionGroup var choice: ProfileChoice
+    @Option(
+        help: ArgumentHelp(
+            "How long the probes may fail after a change before it is called unhealthy.", valueName: "seconds"
+        ))
+    var grace = Self.usualGrace
+
+    func validate() throws {
+        guard (0...3600).contains(grace) else { throw ValidationError("--grace is from 0 to 3600 seconds.") }
+    }
+
+    func run() async throws {
+        let (environment, grace) = (try choice.environment(), Duration.seconds(grace))
+        try await Interrupt.guarding("the watch") {
+            var session: WatchSession?
+            try await Supervisor.alone(in: environment.runs) {
+                try Self.checkNoLabIsUp(in: environment.runs)
+                session = try await WatchSession(
+                    environment, purpose: SandboxRoll.watched, grace: grace, report: Self.show)
+            }
+            let files = environment.profile.profileFiles
+            let folders = [files.folder] + files.clones.map(\.tree.folder)
+            tell("watching \(folders.joined(separator: ", ")) until Ctrl-C")
+            try await session?.run()
+        }
+    }
+
+    /// Another process's sandbox cannot be taken over, and ending it would lose what was done there by hand.
+    private static func checkNoLabIsUp(in runs: RunFolders) throws {
+        guard let lab = SandboxRoll(runs: runs).labs.first else { return }
+        throw DrillError(
+            lab.isWatched
+                ? "\(lab.id) is being watched already"
+                : "\(lab.id) is up, and a watch needs a lab of its own",
+            lastSeen: lab.record.map { "`\($0.purpose)`, pid \($0.owner.pid), profile \($0.profile)" },
+            next: "end it with `drillctl down`, which loses what was done to it")
+    }
+
+    @Sendable private static func show(_ event: WatchEvent) {
+        let now = Calendar.current.dateComponents([.hour, .minute, .second], from: Date())
+        let time = [now.hour, now.minute, now.second].map { String(format: "%02d", $0 ?? 0) }.joined(
+            separator: ":")
+        let (line, details) = event.text
+        answer(([line.map { "\(time) \($0)" }].compactMap(\.self) + details).joined(separator: "\n"))
+    }
+}

@@ -1,0 +1,69 @@
+import ArgumentParser
+import DrillKit
+import Foundation
+import Testing
+
+@testable import drillctl
+
+/// `drillctl run`, `make drill` and the suites of `swift test` choose by one rule.
+struct FrontsTests {
+    private let checkout = Checkout(path: Program.checkout)
+    private static let tests = ["Drills.VaultSeal/vaultIsSealed(_:)", "Drills.NodeKill/aMachineIsDown(_:)"]
+
+    private func titles(_ selection: Selection) throws -> [String] {
+        let chosen = try selection.choose(
+            from: checkout.profile(named: "cluster", environment: [:]), in: checkout)
+        return chosen.cases.map { "\($0.drill) / \($0.name)" } + chosen.gates.map(\.name)
+    }
+
+    private func ofMake(_ variables: [String: String]) throws -> Selection {
+        try Selection(
+            ofMake: Settings(variables: variables), for: checkout.profile(named: "cluster", environment: [:]),
+            tests: Self.tests)
+    }
+
+    @Test(arguments: [
+        (["VaultSeal"], ["FILTER": "VaultSeal"], 3), (["vaultseal"], ["FILTER": "vaultIsSealed"], 3),
+        (["Parity", "VaultSeal"], ["FILTER": "Parity|VaultSeal"], 4),
+        (["--case", "its pod deleted"], ["CASES": "its pod deleted"], 1),
+        (["NodeKill", "--case", "pi3"], ["FILTER": "NodeKill", "CASES": "pi3"], 2),
+    ])
+    func `the same selection gives the same cases`(
+        arguments: [String], variables: [String: String], count: Int
+    ) throws {
+        let ofRun = try titles(Run.parse(arguments).selection)
+        let byMake = try ofMake(variables)
+        let names = try byMake.choose(from: checkout.profile(named: "cluster", environment: [:])).names
+        let handedOn = variables.merging(["DRILL_OTHERS": names.joined(separator: ";")]) { $1 }
+        #expect(ofRun.count == count)
+        #expect(try titles(byMake) == ofRun)
+        #expect(try titles(Selection(ofTests: Settings(variables: handedOn))) == ofRun)
+    }
+
+    @Test(arguments: [
+        (["VaultSeel"], ["FILTER": "VaultSeel"]), (["--case", "pi9"], ["CASES": "pi9"]),
+        (["VaultSeal", "--case", "pi3"], ["FILTER": "VaultSeal", "CASES": "pi3"]),
+        (["VaultSeal", "--stale"], ["FILTER": "VaultSeal", "STALE": "1"]),
+    ])
+    func `what matches nothing fails`(arguments: [String], variables: [String: String]) throws {
+        let selection = try Run.parse(arguments).selection
+        #expect(throws: DrillError.self) { try titles(selection) }
+        #expect(throws: DrillError.self) { try titles(ofMake(variables)) }
+    }
+
+    @Test func `only make reads its variables, and nothing stale is no failure`() async throws {
+        var program = try Program()
+        try program.workThere(with: [
+            "Fixtures/lab/CLUSTER_RECOVERY.md": RunbookCheckTests.good,
+            "RECOVERY_MAP.md": MapTests.header + MapTests.row,
+        ])
+        program.environment = ["STALE": "1"]
+        #expect(try await program.run(["explain", "--chosen-by-make"]).out == "VaultSeal\n")
+
+        try program.write(["RECOVERY_MAP.md": MapTests.header])
+        #expect(try await program.run(["explain", "--chosen-by-make"]).out == "\n")
+        program.environment = ["FILTER": "NoSuchDrill", "CASES": "no such case"]
+        let ended = try await program.run(["run", "--stale"])
+        #expect(ended.exit == 0 && ended.out == "no drill is stale, so none is run\n", "\(ended)")
+    }
+}
