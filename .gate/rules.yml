@@ -33,6 +33,7 @@ rules:
       - "Sources/DrillEngine/**"
       - "Sources/DrillKit/**"
       - "Sources/DrillManifest/**"
+      - "Sources/DrillRunner/**"
       - "Sources/DrillTesting/**"
       - "Sources/Operator/**"
       - "Sources/ledger-client/**"

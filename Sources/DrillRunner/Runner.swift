@@ -1,6 +1,7 @@
 package import DrillKit
-package import Evidence
+import Evidence
 import Foundation
+import Machines
 
 /// Takes some cases of a profile from the selection to the exit status.
 ///

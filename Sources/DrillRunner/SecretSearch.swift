@@ -1,4 +1,4 @@
-import DrillKit
+package import DrillKit
 package import Evidence
 package import Foundation
 package import Machines
@@ -14,11 +14,6 @@ package struct SecretSearch {
     /// - Throws: `DrillError` if there is nothing to read, or no checkpoint whose secrets are known.
     package init(in places: [URL], cache: Cache) throws {
         let checkpoints = try Self.checkpoints(in: cache)
-        guard !checkpoints.isEmpty else {
-            throw DrillError(
-                "there is no checkpoint in \(cache.root), so no secret is known that could be looked for",
-                next: "drillctl checkpoint")
-        }
         let secrets = try checkpoints.map { try $0.secrets() }
         let scan = try Self.scan(for: secrets)
         let results = try places.map { try scan.findings(at: $0) }
@@ -45,14 +40,27 @@ package struct SecretSearch {
 
     /// What finds the secrets of the checkpoints in a cache, and whatever looks like one.
     package static func scan(knowing cache: Cache) throws -> SecretScan {
-        try scan(for: checkpoints(in: cache).map { try $0.secrets() })
+        try scan(for: stores(in: cache).map { try $0.secrets() })
     }
 
     private static func scan(for secrets: [[String: String]]) throws -> SecretScan {
         SecretScan(knowing: try secrets.reduce(Redactor.none) { try $0.adding($1) })
     }
 
-    private static func checkpoints(in cache: Cache) throws -> [SafeKeeping] {
+    /// The secret stores of the checkpoints in a cache.
+    ///
+    /// - Throws: `DrillError` if there is none.
+    package static func checkpoints(in cache: Cache) throws -> [SafeKeeping] {
+        let stores = try stores(in: cache)
+        guard !stores.isEmpty else {
+            throw DrillError(
+                "there is no checkpoint in \(cache.root), so no secret is known that could be looked for",
+                next: "drillctl checkpoint")
+        }
+        return stores
+    }
+
+    private static func stores(in cache: Cache) throws -> [SafeKeeping] {
         try cache.list().filter { $0.kind == "checkpoint" && [.ready, .inUse].contains($0.state) }
             .map { SafeKeeping(folder: "\($0.path)/safe") }
     }

@@ -1,5 +1,6 @@
 import DrillKit
 import DrillRunner
+import Evidence
 import Foundation
 
 /// The runner of `swift test`, whose suites call the cases one by one.
@@ -32,7 +33,7 @@ enum TestFront {
         guard isByMake || CurrentRun.on(.verdicts).folder != nil else { return }
         var status = Runner.Status.nothingRan
         do { status = try runner.conclude(expectsAll: isByMake) } catch { Reporter.shared.tell("\(error)") }
-        fflush(nil)
+        _ = fflush(nil)
         if status != .passed { _exit(status.rawValue) }
     }
 

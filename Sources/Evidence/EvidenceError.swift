@@ -46,7 +46,7 @@ public struct EvidenceError: Error, Sendable, Equatable, CustomStringConvertible
             case ENOSPC, EDQUOT, EFBIG: "free some space there"
             case EACCES, EPERM, EROFS: "make it writable"
             case ENOTDIR, EEXIST, EISDIR: "move away what stands in its place"
-            default: "mend that"
+            default: "fix that"
             }
         return EvidenceError(
             .system,

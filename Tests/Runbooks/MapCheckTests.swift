@@ -143,8 +143,8 @@ import Testing
         let again = #expect(throws: RunbookError.self) { try RecoveryMap(text: twice, name: "M.md") }
         #expect(
             again?.problems.map(\.description) == [
-                "M.md:3: case \"seal\" stands here more than once; keep one",
-                "M.md:3: change class \"vault\" stands here more than once; keep one",
+                "M.md:3: case \"seal\" is written more than once; keep one",
+                "M.md:3: change class \"vault\" is written more than once; keep one",
             ])
     }
 

@@ -84,7 +84,7 @@ import Testing
             errors("| profile | drill | drill |\n|---|---|---|\n| a | b | c |\n").filter {
                 $0.contains("more")
             }
-                == ["M.md:1: column \"drill\" stands here more than once"])
+                == ["M.md:1: column \"drill\" is written more than once"])
         #expect(errors("| profile | drill |\n|---|---|\n").count == 9)
         #expect(errors("# Nothing\n").first?.hasPrefix("M.md: has no table with a column \"drill\"") == true)
         #expect(errors("").first?.hasPrefix("M.md: has no table with a column \"drill\"") == true)

@@ -28,7 +28,7 @@ import Testing
         try run(saying: "[redacted:operator-token] was refused")
         let ended = try await program.run(["secrets"])
         #expect(ended.exit == 0)
-        #expect(ended.out == "3 files, 8 secrets of 1 checkpoint: 0 findings\n")
+        #expect(ended.out == "searched for secrets: 3 files, 8 secrets of 1 checkpoint: 0 findings\n")
     }
 
     @Test("Tells file, line and name, and never the secret")
@@ -49,7 +49,7 @@ import Testing
         try run(saying: "not whole")
         let latest = "\(program.scratch)/evidence/latest"
         let followed = try await program.run(["secrets", latest])
-        #expect(followed.exit == 0 && followed.out.hasPrefix("3 files, "), "\(followed)")
+        #expect(followed.exit == 0 && followed.out.contains(": 3 files, "), "\(followed)")
         let empty = "\(program.scratch)/empty"
         try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: false)
         let refused = try await program.run(["secrets", latest, empty])

@@ -52,10 +52,10 @@ class Project:
         assert file.read_text().count(old) == 1, f"{path}: {old}"
         file.write_text(file.read_text().replace(old, new))
 
-    def drillctl(self, *arguments):
-        """Runs a command, and returns all that it has printed."""
+    def start(self, *arguments):
+        """Starts a command, whose output and errors come through one pipe."""
         own = ("DRILL_PROFILE", "DRILL_PROVIDER", "DRILL_ROOT", "DRILL_EVIDENCE", "CLUSTER_RECOVERY", "KEEP")
-        ended = subprocess.run(
+        return subprocess.Popen(
             [os.environ["DRILLCTL"], *arguments],
             cwd=self.folder,
             env={name: value for name, value in os.environ.items() if name not in own} | {"CI": "true"},
@@ -64,9 +64,14 @@ class Project:
             stderr=subprocess.STDOUT,
             text=True,
         )
-        print(ended.stdout)
-        assert ended.returncode in (0, 1), ended.stdout
-        return ended.stdout
+
+    def drillctl(self, *arguments):
+        """Runs a command, and returns all that it has printed."""
+        command = self.start(*arguments)
+        printed, _ = command.communicate()
+        print(printed)
+        assert command.returncode in (0, 1), printed
+        return printed
 
     def cases(self):
         """The cases of the latest run, by name."""

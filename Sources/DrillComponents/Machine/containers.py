@@ -7,18 +7,23 @@ import subprocess
 containers: list[dict[str, object]] = []
 errors: list[str] = []
 
+
 def ask(*command: str) -> str:
     result = subprocess.run(command, capture_output=True, text=True)
     if result.returncode:
         errors.append(command[0] + ": " + result.stderr.strip().rpartition("\n")[2][:160])
     return result.stdout
 
+
 def add(pid: int, name: "str | None", labels: "dict[str, str] | None") -> None:
     label = (labels or {}).get
     names = [name, label("com.docker.compose.service"), label("io.kubernetes.container.name")]
     pod = [label("io.kubernetes.pod.namespace"), label("io.kubernetes.pod.name")]
     if pid > 1:
-        containers.append({"pid": pid, "names": list(filter(None, names)), "pod": "/".join(map(str, pod)) if all(pod) else None})
+        containers.append(
+            {"pid": pid, "names": list(filter(None, names)), "pod": "/".join(map(str, pod)) if all(pod) else None}
+        )
+
 
 ids = ask("docker", "ps", "--quiet").split() if shutil.which("docker") else []
 for one in json.loads(ask("docker", "inspect", *ids) or "[]") if ids else []:

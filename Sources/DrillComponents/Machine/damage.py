@@ -15,7 +15,7 @@ with open(path, "r+b") as file:
     if how == "truncate":
         file.truncate()
     else:
-        file.write(bytes(~byte & 255 for byte in data[start:start + 16]) if how == "flip" else bytes(len(data)))
+        file.write(bytes(~byte & 255 for byte in data[start : start + 16]) if how == "flip" else bytes(len(data)))
     file.flush()
     os.fsync(file.fileno())
 os.utime(path, ns=(before.st_atime_ns, before.st_mtime_ns))

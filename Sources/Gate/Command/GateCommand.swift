@@ -11,7 +11,7 @@ public struct GateCommand: ParsableCommand {
         commandName: "gate",
         abstract: "Decide whether a change is covered by evidence.",
         discussion: """
-            Compares HEAD with a base and tells which change classes the change touches, which drills these \
+            Compares HEAD with a base and says which change classes the change touches, which drills these \
             require, and whether each of their cases has a passed verdict that counts: recent, from a clean \
             tree, with the same runbook section, plays and harness, with its isolation proven, and in a lab that \
             can represent class and fault. Rules, policy, map and keys are read from the base. docs/gate.md \

@@ -51,7 +51,9 @@ enum Material: CaseIterable {
     private static let drills = ["Drills", "Sources/DrillKit/Experiments"]
 
     /// Folders of `Sources/` that no verdict depends on; a change in any other one outdates the verdicts.
-    static let bystanders = ["GameDay", "Gate", "ProjectSetup", "Report", "drill-gate", "drillctl"]
+    static let bystanders = [
+        "GameDay", "Gate", "LiveLab", "ProjectSetup", "Report", "drill-gate", "drillctl",
+    ]
 
     /// Whether a file is part of it; false for materials that are a part of a file, or that only the manifest knows.
     func holds(_ path: String, profile: ProfileMaterials) -> Bool {

@@ -24,7 +24,7 @@ struct MapTable<Column: RawRepresentable<String> & CaseIterable & Hashable> {
             let found = titles.indices.filter { titles[$0] == column.rawValue }
             if found.isEmpty { complaints.append((line, "column \"\(column.rawValue)\" is missing; add it")) }
             if found.count > 1 {
-                complaints.append((line, "column \"\(column.rawValue)\" stands here more than once"))
+                complaints.append((line, "column \"\(column.rawValue)\" is written more than once"))
             }
             places[column] = found.first
         }

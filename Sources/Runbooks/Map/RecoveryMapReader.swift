@@ -114,7 +114,7 @@ struct RecoveryMapReader {
         }
         for part in written {
             if parts.contains(part) {
-                report(line, "\(what) \"\(part)\" stands here more than once; keep one")
+                report(line, "\(what) \"\(part)\" is written more than once; keep one")
             } else {
                 parts.append(part)
             }

@@ -59,7 +59,7 @@ enum FileText {
     private static func unreadable(_ path: String, _ code: Int32) -> RunbookError {
         switch code {
         case ENOENT: RunbookError(file: path, "there is no such file; check the path")
-        case EACCES: RunbookError(file: path, "may not be read by this user; mend its permissions")
+        case EACCES: RunbookError(file: path, "may not be read by this user; fix its permissions")
         default: RunbookError(file: path, "cannot be read: \(String(cString: strerror(code)))")
         }
     }

@@ -8,7 +8,7 @@ struct Apply: AsyncParsableCommand {
         discussion: """
             Restores the lab as the base has it, starts its clients, and applies the files that differ the \
             way production would: `changes` in profile.yml says how, and otherwise the plays run again. The \
-            change passes if the lab is healthy afterwards, no store was away for longer than is allowed, \
+            change passes if the lab is healthy afterwards, no store was down for longer than is allowed, \
             and no acknowledged write is gone. docs/changes.md has the details.
 
             In a clone that the profile seeds, it applies that clone's change.

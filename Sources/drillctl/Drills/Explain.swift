@@ -7,7 +7,7 @@ import Runbooks
 /// Explains what a drill does, from its own declarations.
 struct Explain: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Tell what a drill does, from its own declarations.",
+        abstract: "Explain what a drill does, from its own declarations.",
         discussion: """
             Starts no machine. Prints what breaks and in which ways, how each is seen to be broken, the \
             section that must recover it step by step, the budgets, and what would make it fail. Without a \

@@ -12,7 +12,7 @@ struct Mutate: AsyncParsableCommand {
             when its commands are known to change nothing, and is `not needed` otherwise.
 
             Ctrl-C loses nothing: the next start repeats no mutation that has a verdict, as long as the \
-            section, the profile's files and this program are the same. The evidence lies under \
+            section, the profile's files and this program are the same. The evidence is in \
             evidence/mutations. The gate's policy can ask that each case has failed there with an empty section.
 
             Exits 0 when the drill passes as written, fails empty, is unproven without its fault, and has no \

@@ -10,7 +10,7 @@ struct Recheck: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Judge a case's ledger again, without machines.",
         discussion: """
-            Reads ledger.jsonl, in which the clients noted their writes, and tells for each store what \
+            Reads ledger.jsonl, in which the clients noted their writes, and says for each store what \
             became of them. Outages count from the injection in the case's own journal, or from --since. \
             Writes whose only copy was destroyed, and which the verdict therefore concedes, count as lost \
             and not as wrong.

@@ -13,7 +13,7 @@ struct Secrets: ParsableCommand {
             Reads every file of the latest run, or all that is named, and looks for each secret of every \
             checkpoint in the cache, as it is and in base64, hexadecimal, percent-encoded or escaped, and for \
             whatever looks like one: private keys, Vault tokens, shares, PGPASSWORD, Authorization headers, passwords in URLs. \
-            Then sees that the safes of checkpoints and of sandboxes lie 0600 under 0700. No secret is ever \
+            Then checks that only you can read the secret stores of checkpoints and sandboxes. No secret is ever \
             printed.
 
             Exits 0 when nothing is found, 1 when something is, 2 when there is nothing to read or no \
@@ -27,11 +27,14 @@ struct Secrets: ParsableCommand {
     @Argument(help: "Files and folders, if not the latest run.") var paths: [String] = []
 
     func run() throws {
+        let cache = try Cache.standard()
+        // Said first, since without a checkpoint there is no run either.
+        _ = try SecretSearch.checkpoints(in: cache)
         // The scan follows no links, so one that is named here, such as evidence/latest, is resolved first.
         let search = try SecretSearch(
             in: paths.isEmpty
                 ? [Verdicts.store.runFolder()] : paths.map { URL(filePath: $0).resolvingSymlinksInPath() },
-            cache: .standard())
+            cache: cache)
         answer(search.text)
         if !search.findings.isEmpty { throw ExitStatus.no }
     }

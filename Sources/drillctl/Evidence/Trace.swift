@@ -6,9 +6,9 @@ import Foundation
 /// Checks a recorded trace for IP sockets that were opened outside the wall.
 struct Trace: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Judge a trace: nothing outside of the wall may open an IP socket.",
+        abstract: "Judge a trace: nothing outside a sandbox may open an IP socket.",
         discussion: """
-            Reads what Scripts/wall-trace.sh recorded with strace. A process is behind the wall once it, or \
+            Reads what Scripts/wall-trace.sh recorded with strace. A process is inside a sandbox once it, or \
             the process that started it, has entered a network other than the host's. All others may use \
             only Unix sockets and netlink, which do not leave the host. Any other socket that they open, \
             connect or bind is listed with line, process and call, and so is io_uring, whose sockets no \

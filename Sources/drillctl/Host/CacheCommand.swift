@@ -83,7 +83,7 @@ struct CacheCommand: AsyncParsableCommand {
                 digests. What is damaged and not in use is set aside, and the next start builds it again. A \
                 start by itself looks at sizes and times of what it uses.
 
-                Exits 0 when all is whole, 1 when something is damaged.
+                Exits 0 when nothing is damaged, 1 when something is damaged.
 
                 Example:
                   $ drillctl cache verify --deep

@@ -53,7 +53,7 @@ struct LabUp: Codable, Sendable {
 enum Supervisor {
     /// What to say after a teardown: what this process has left, or how to see what another one has.
     static var leftovers: String {
-        OpenSandboxes.leftovers ?? "'drillctl list' tells whether anything is left of it"
+        OpenSandboxes.leftovers ?? "'drillctl list' shows whether anything is left of it"
     }
 
     /// Runs `body`, which brings a lab up, unless another command is doing so.

@@ -43,11 +43,11 @@ struct MapCommand: ParsableCommand {
     /// Checks whether the map, the runbooks and the drills agree.
     struct Check: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Tell whether map, runbooks and drills agree.",
+            abstract: "Check whether map, runbooks and drills agree.",
             discussion: """
                 Names by line: a section that neither a drill plays nor a waiver excuses, a waiver that ended, a \
                 drill or a waiver without a section, a drill without a row, cases other than the drill declares, \
-                an unknown change class, anything that stands there twice. Stale sections are listed, and are no \
+                an unknown change class, anything that is written twice. Stale sections are listed, and are no \
                 error: they passed with another text than they have now, or not at all. A loss budget that is \
                 shorter than the time between production's backups gets a warning.
 

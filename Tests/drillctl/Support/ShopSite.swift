@@ -3,6 +3,8 @@ import Evidence
 import Foundation
 import Testing
 
+@testable import DrillEngine
+
 /// The tutorial's shop with the rules that the released `init` wrote, in which drills leave evidence as the engine does.
 struct ShopSite {
     static let manifest = "drills/sandbox/profile.yml"

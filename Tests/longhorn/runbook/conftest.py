@@ -28,10 +28,11 @@ PROGRAMS = {
     "ssh": '[ "$1" != -n ] || { shift; exec </dev/null; }\nexport NODE=$1; shift; exec sh -c "$*"',
     "sudo": 'exec "$@"',
     "sleep": ":",
-    # A process runs for as long as its Orphan object exists.
-    "pgrep": """kind=replica; case $2 in *-engine-*) kind=engine ;; esac
-        jq -e --arg kind "$kind-instance" --arg volume "${2##* }" 'any(.[].spec; .nodeID == env.NODE
-            and .orphanType == $kind and (.parameters.InstanceName | startswith($volume)))' "$OBJECTS" """,
+    # An engine runs for as long as its Orphan object exists.
+    "pgrep": """jq -e --arg volume "${2##* }" 'any(.[].spec; .nodeID == env.NODE
+        and .orphanType == "engine-instance" and (.parameters.InstanceName | startswith($volume)))' "$OBJECTS" """,
+    # Each node has a replica, which ends at the first signal.
+    "pkill": '[ ! -e "$OBJECTS.$NODE" ] && echo "$3" >"$OBJECTS.$NODE"',
 }
 
 

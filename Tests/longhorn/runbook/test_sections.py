@@ -72,7 +72,7 @@ def test_a_volume_that_still_has_its_object_is_left_alone(cluster: Cluster) -> N
     assert not (cluster.root / "replica-folders").exists()
 
 
-def test_only_the_orphans_of_this_volumes_processes_are_deleted(cluster: Cluster) -> None:
+def test_only_the_processes_of_this_volume_are_stopped(cluster: Cluster) -> None:
     def orphan(name: str, kind: str, node: str, **parameters: str) -> dict:
         spec = {"nodeID": node, "orphanType": kind, "parameters": parameters}
         return item("Orphan", name, {"longhorn.io/orphan-type": kind}, spec=spec)
@@ -86,7 +86,9 @@ def test_only_the_orphans_of_this_volumes_processes_are_deleted(cluster: Cluster
     ]
     cluster.save(cluster.objects() + orphans)
     cluster.follow(LOST)
-    assert [one["metadata"]["name"] for one in cluster.objects("Orphan")] == ["folder", "foreign"]
+    assert [one["metadata"]["name"] for one in cluster.objects("Orphan")] == ["replica", "folder", "foreign"]
+    signalled = [file.read_text() for file in cluster.root.glob("*.pi?")]
+    assert signalled == [f"[-]-replica-instance-name {VOLUME}-\n"] * 3
 
 
 def test_the_best_folder_is_whole_and_was_written_last(cluster: Cluster) -> None:
