@@ -1,6 +1,8 @@
 import ArgumentParser
 
-/// What `drillctl --help` shows: the commands of daily use. It never runs; ``Drillctl`` has all commands.
+/// The commands of daily use, which `drillctl --help` shows.
+///
+/// It never runs; ``Drillctl`` has all commands.
 struct Overview: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "drillctl", abstract: Drillctl.configuration.abstract,

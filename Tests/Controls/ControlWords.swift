@@ -38,7 +38,7 @@ import Testing
     /// For each control, its tables of phrases with reasons, and the other phrases that it uses.
     static let finding: [(control: Control, reasons: [[String: String]], words: [String])] = [
         (SealControls.allSealed, [SealControls.onlyLooks], ["If the app has no database"]),
-        (Node.quietest, [Node.mayGo, Node.aMatterOfLuck], ["have it join again"]),
+        (Node.quietest, [Node.mayGo, Node.aMatterOfLuck], ["have it join anew"]),
         (NodeLossControls.leader, [NodeLossControls.mayGo], []),
         (Power.stale, [Power.mayGo, Power.aMatterOfLuck], Power.swaps.flatMap { [$0.first, $0.second] }),
         (Base.folder, [Base.mayGo], Base.others.map(\.1) + [Base.tooSoon.first, Base.tooSoon.second]),

@@ -27,7 +27,7 @@ struct DiskControls {
         "The database": "it goes on as soon as there is room, and settling waits for its log",
         "If two are damaged": "none is; that case fails without it",
         "Have each node whose data is damaged": "none is; where two are, it fails without it",
-        "Unseal each node that joined again": "none did",
+        "Unseal each node that joined anew": "none did",
         "Wait until all three nodes": "settling checks the voters all the same",
         "The app: it starts": "its way into Vault was not lost",
         "Wait until the app says": "settling asks the app all the same",
@@ -50,7 +50,7 @@ struct DiskControls {
     /// Steps that other cases always need, each with such a case.
     static let decisive = [
         ("root read-only", "Where it is read-only, boot"),
-        ("root read-only", "Unseal each node that joined again"),
+        ("root read-only", "Unseal each node that joined anew"),
         ("Vault's data damaged on two of three", "Unseal each sealed node"),
         ("root read-only", "The app: it starts"),
         ("Vault's data damaged on two of three", "Have each node whose data is damaged"),

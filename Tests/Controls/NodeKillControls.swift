@@ -51,7 +51,7 @@ struct NodeKillControls {
     /// Only a machine that was declared dead needs this step.
     @Test func aMachineDeclaredDeadDoesNotJoinByItself() async throws {
         try await Control(experiment: .nodeKill, name: "pi1, declared dead")
-            .fails(without: "have it join again")
+            .fails(without: "have it join anew")
     }
 
     /// Compares the clock, but does not set it.

@@ -30,8 +30,7 @@ final class GameDaySessionTests: Sendable {
         result: @escaping @Sendable (String) throws -> Verdict.Result? = { _ in .passed }
     ) async throws -> (state: GameDayState, closing: GameDayClosing, asked: [String]) {
         asked.withLock { $0 = [] }
-        let session = try GameDaySession(plan, of: checkout, in: store, say: { _ in }) {
-            selection, settings in
+        let drill: GameDaySession.Drilling = { selection, settings in
             var record = RunRecord()
             (record.gameDay, record.profile) = (settings.gameDay, settings.profile)
             let run = try self.store.openRun(record)
@@ -46,6 +45,7 @@ final class GameDaySessionTests: Sendable {
             }
             return isClean
         }
+        let session = try GameDaySession(plan, of: checkout, in: store, say: { _ in }, drill: drill)
         let ended = try await Task { try await session.hold(state) }.value
         return (ended, GameDayClosing(plan, try GameDayBoard(ended, in: store)), asked.withLock(\.self))
     }

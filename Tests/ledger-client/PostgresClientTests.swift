@@ -73,7 +73,7 @@ struct PostgresClientTests {
     @Test func aTableWithoutItsFileIsDamaged() async throws {
         try await withServer(timeout: 20_000) { stores, _ in
             var stores = stores
-            stores.stores[0].reading = 2000
+            stores.stores[0].reading = 8000
             try await stores.write { $0.acknowledged.count >= 3 }
             let note = stores.folder + "/data/path"
             try say("COPY (SELECT pg_relation_filepath('ledger')) TO '\(note)'", to: stores)
@@ -147,7 +147,7 @@ struct PostgresClientTests {
             #expect(text.contains("password authentication failed"))
             #expect(!text.contains("wrong"))
             var stores = stores
-            stores.stores[0].reading = 2000
+            stores.stores[0].reading = 8000
             #expect(try await stores.account().judgement.isSound == nil)
         }
     }

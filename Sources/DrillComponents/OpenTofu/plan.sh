@@ -1,5 +1,7 @@
 #!/bin/bash
 # plan.sh ROOT STATE REFRESH [NAME text|command VALUE]...: prints OpenTofu's plan as JSON, and exits with 10 if tofu fails.
+set -euo pipefail
+
 root=$1 state=$2 refresh=$3
 shift 3
 lacks() { echo "$1" >&2; exit 1; }

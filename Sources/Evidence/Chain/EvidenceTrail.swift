@@ -95,7 +95,7 @@ public struct EvidenceTrail: Sendable {
                 TrailProblem(
                     line: head.count,
                     "this is not the entry that the head names: it or one before it was changed, "
-                        + "or the whole trail was written again")
+                        + "or the whole trail was rewritten")
             ]
         }
         return []
@@ -104,17 +104,17 @@ public struct EvidenceTrail: Sendable {
     /// What this check cannot rule out, in words; a kept head and trusted keys make the list shorter.
     public var limits: [String] {
         let hasKeys = !trustedKeys.isEmpty
-        let again = hasKeys ? "by a holder of a trusted key" : "by anybody who can write to the folder"
+        let byWhom = hasKeys ? "by a holder of a trusted key" : "by anybody who can write to the folder"
         guard let trustedHead else {
             return [
                 "removal of entries from the end (no --head to compare with)",
-                "a rewrite of the whole trail \(again) (no --head to compare with)",
+                "a rewrite of the whole trail \(byWhom) (no --head to compare with)",
             ]
         }
         let later = entries - trustedHead.count
         guard later > 0 else { return [] }
         return [
-            "removal of entries after the head (\(later) of \(entries)), or a rewrite of them \(again)"
+            "removal of entries after the head (\(later) of \(entries)), or a rewrite of them \(byWhom)"
         ]
     }
 
