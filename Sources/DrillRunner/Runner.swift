@@ -102,12 +102,12 @@ package struct Runner: Sendable {
     ///
     /// - Parameter expectsAll: Whether each chosen case must have a verdict, or be listed as not run.
     package func conclude(expectsAll: Bool = true) throws -> Status {
-        guard let folder = run.folder else { return .nothingRan }
+        guard let (folder, secrets) = run.folders else { return .nothingRan }
         let list = try VerdictList(run: folder)
         guard !list.verdicts.isEmpty else { return .nothingRan }
         let takesColor = isatty(STDOUT_FILENO) == 1 && environment.settings.allowsColor
         print("\n" + list.table(color: takesColor) + "evidence: \(folder.path)")
-        let search = try SecretSearch(in: [folder], cache: environment.cache)
+        let search = try SecretSearch(in: [folder], for: [SafeKeeping(folder: secrets)])
         print(search.text)
         let missing = expectsAll ? Self.missing(of: chosen, in: list) : []
         if !missing.isEmpty { print("no verdict: \(missing.joined(separator: "; "))") }

@@ -3,7 +3,7 @@ package import Evidence
 package import Foundation
 package import Machines
 
-/// A search of evidence for the secrets of every checkpoint, and of the secret stores for what others could read.
+/// A search of evidence for the secrets of some checkpoints, and of the secret stores for what others could read.
 package struct SecretSearch {
     /// What was found, by file and line; no secret is in it.
     package let findings: [String]
@@ -11,9 +11,8 @@ package struct SecretSearch {
 
     /// Searches files and folders.
     ///
-    /// - Throws: `DrillError` if there is nothing to read, or no checkpoint whose secrets are known.
-    package init(in places: [URL], cache: Cache) throws {
-        let checkpoints = try Self.checkpoints(in: cache)
+    /// - Throws: `DrillError` if there is nothing to read.
+    package init(in places: [URL], for checkpoints: [SafeKeeping]) throws {
         let secrets = try checkpoints.map { try $0.secrets() }
         let scan = try Self.scan(for: secrets)
         let results = try places.map { try scan.findings(at: $0) }

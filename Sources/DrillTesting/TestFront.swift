@@ -30,7 +30,7 @@ enum TestFront {
     /// Only `make drill` says which suites it has chosen, so only there a test that was skipped can be noticed.
     private static func conclude() {
         let isByMake = Settings.current.chosenByMake != nil
-        guard isByMake || CurrentRun.on(.verdicts).folder != nil else { return }
+        guard isByMake || CurrentRun.on(.verdicts).folders != nil else { return }
         var status = Runner.Status.nothingRan
         do { status = try runner.conclude(expectsAll: isByMake) } catch { Reporter.shared.tell("\(error)") }
         _ = fflush(nil)

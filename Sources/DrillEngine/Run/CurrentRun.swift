@@ -27,7 +27,7 @@ public actor CurrentRun {
     private let opened = Once<EvidenceRun>()
     private let observed = Once<Inspection.Parity>()
     private let baseline = Once<any Baseline>()
-    private nonisolated let knownFolder = Mutex<URL?>(nil)
+    private nonisolated let places = Mutex<(evidence: URL, secrets: String)?>(nil)
     private let missed = MissedCases()
 
     /// Another run beside this process's own; without a store, its evidence goes to the shelf's usual folder.
@@ -39,12 +39,12 @@ public actor CurrentRun {
     /// The run's evidence, which is opened by the first call.
     public func evidence(of fixture: DrillFixture) async throws -> EvidenceRun {
         let run = try await opened.value { [shelf, store] in try await fixture.openRun(on: shelf, in: store) }
-        knownFolder.withLock { $0 = run.folder }
+        places.withLock { $0 = (run.folder, fixture.checkpoint.safe) }
         return run
     }
 
-    /// The folder of the run's evidence; nil until it is opened.
-    package nonisolated var folder: URL? { knownFolder.withLock(\.self) }
+    /// The folders of the run's evidence and of its checkpoint's secrets; nil until it is opened.
+    package nonisolated var folders: (evidence: URL, secrets: String)? { places.withLock(\.self) }
 
     /// Records the run's first proof, whether or not it holds.
     static func keep(_ proof: [BoundaryCheck], in run: EvidenceRun) throws {

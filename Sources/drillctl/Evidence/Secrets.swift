@@ -27,14 +27,12 @@ struct Secrets: ParsableCommand {
     @Argument(help: "Files and folders, if not the latest run.") var paths: [String] = []
 
     func run() throws {
-        let cache = try Cache.standard()
-        // Said first, since without a checkpoint there is no run either.
-        _ = try SecretSearch.checkpoints(in: cache)
+        let checkpoints = try SecretSearch.checkpoints(in: .standard())
         // The scan follows no links, so one that is named here, such as evidence/latest, is resolved first.
         let search = try SecretSearch(
             in: paths.isEmpty
                 ? [Verdicts.store.runFolder()] : paths.map { URL(filePath: $0).resolvingSymlinksInPath() },
-            cache: cache)
+            for: checkpoints)
         answer(search.text)
         if !search.findings.isEmpty { throw ExitStatus.no }
     }
