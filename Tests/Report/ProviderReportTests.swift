@@ -28,6 +28,22 @@ import Testing
         #expect(html.contains(">1 of 1 cases failed</h1>"), "a case that was not run has no verdict")
     }
 
+    @Test func `lists failures first and the rest by drill, and says a repeated note once`() throws {
+        let run = try fixture.store.openRun(RunRecord(), signedBy: nil)
+        let results: KeyValuePairs<String, Verdict.Result> = [
+            "B": .passed, "D": .failed, "A": .passed, "C": .unproven,
+        ]
+        for (drill, result) in results {
+            var verdict = Verdict(drill: drill, case: "one")
+            let one = try run.beginCase(verdict, redactor: .none)
+            (verdict.result, verdict.reason, verdict.notes) = (result, "for the test", ["The same note."])
+            try one.finish(verdict)
+        }
+        let html = try html([run.id])
+        #expect(html.matches(of: /<th scope="row"><a [^>]*>(\w) . one/).map(\.1) == ["D", "C", "A", "B"])
+        #expect(html.ranges(of: "The same note.").count == 1)
+    }
+
     @Test func `tells profiles and providers apart when there are several`() throws {
         let html = try html([FixtureStore.run, run.id])
         #expect(

@@ -9,6 +9,7 @@ extension CaseRun {
     /// sent. If the fault destroyed the only copy of a store, the last seconds that its backups concede may be gone.
     public func checkLedger() async throws {
         stage = "the ledger is not in order"
+        say("reading every write back")
         try await clients.end()
         let accounts = try await clients.settleAccounts(since: injected ?? 0, conceding: allowedLoss)
         try verdict.take(accounts, recordingIn: evidence.journal)

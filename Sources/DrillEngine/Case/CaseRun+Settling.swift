@@ -6,9 +6,11 @@ import Machines
 extension CaseRun {
     /// Waits until the lab is healthy again, redundancy included, the fault is gone, and every store acknowledges again.
     public func settle() async throws {
+        if !plan.isByHand { say("waiting until the lab is healthy") }
         do {
             var served = try await becomesHealthy()
             stage = "the fault is still there"
+            if fault is any RecheckedFault, !plan.isByHand { say("checking that the fault is gone") }
             let end = try await (fault as? any RecheckedFault)?.awaitEnd(
                 within: plan.isByHand ? plan.settling : nil)
             switch end {

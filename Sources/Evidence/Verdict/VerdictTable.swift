@@ -40,7 +40,7 @@ extension VerdictList {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// Why cases did not pass or were not run, and the verdicts' notes.
+    /// Why cases did not pass or were not run, and the verdicts' notes and warnings, each once.
     private var remarks: [String] {
         let reasons = verdicts.filter { $0.result != .passed }
             .map { "\($0.result.rawValue): \(Self.name($0)): \($0.reason)" }
@@ -48,18 +48,16 @@ extension VerdictList {
             "not run: \(Self.name($0)): needs \($0.missingCapabilities.joined(separator: ", ")); "
                 + "run it with: \($0.command)"
         }
-        return reasons + needs + once(each: "note", \.notes) + once(each: "warning", \.warnings)
-    }
-
-    /// A line for each sentence, however many verdicts have it.
-    private func once(each kind: String, _ sentences: (Verdict) -> [String]?) -> [String] {
         var seen: Set<String> = []
-        return verdicts.flatMap { sentences($0) ?? [] }.filter { seen.insert($0).inserted }.map { sentence in
-            let own = verdicts.filter { sentences($0)?.contains(sentence) == true }
-            let drills = Set(own.map(\.drill)).sorted().joined(separator: ", ")
-            return
-                "\(kind): \(own.count == 1 ? Self.name(own[0]) : "\(own.count) cases of \(drills)"): \(sentence)"
+        let warnings = verdicts.flatMap { verdict in
+            (verdict.warnings ?? []).map { "warning: \(verdict.drill): \($0)" }
         }
+        let notes = verdicts.flatMap { $0.notes ?? [] }.map { note in
+            let own = verdicts.filter { $0.notes?.contains(note) == true }
+            let drills = Set(own.map(\.drill)).sorted().joined(separator: ", ")
+            return "note: \(own.count == 1 ? Self.name(own[0]) : "\(own.count) cases of \(drills)"): \(note)"
+        }
+        return reasons + needs + (notes + warnings).filter { seen.insert($0).inserted }
     }
 
     /// Each provider that names limits, with them.

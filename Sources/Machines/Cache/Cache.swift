@@ -66,7 +66,7 @@ public struct Cache: Sendable {
     }
 
     private func construct(
-        at place: CachePlace, progress: @Sendable (String) -> Void, timings: Timings,
+        at place: CachePlace, progress: @escaping @Sendable (String) -> Void, timings: Timings,
         build: (String) async throws -> Void
     ) async throws {
         // Removes what a killed builder left, or an entry without its manifest.
@@ -87,6 +87,14 @@ public struct Cache: Sendable {
                 attributes: [.posixPermissions: 0o700])
             try await build(place.staging)
             let took = ContinuousClock.now - started
+            // Reading a VM's disks takes minutes on a slow host.
+            let heartbeat = Task {
+                while true {
+                    try await Task.sleep(for: .seconds(14))
+                    progress("taking the digests of \(place.title) …")
+                }
+            }
+            defer { heartbeat.cancel() }
             let trees = try await OwnedTree.describe(in: place.staging)
             try await Disk.onOwnThread {
                 var manifest = try Manifest.describe(
