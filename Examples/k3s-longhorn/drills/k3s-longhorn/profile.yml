@@ -132,7 +132,7 @@ drills:
         confirm:
           - {use: longhorn.replicas-orphaned, volume: *volume}
           - name: Longhorn reports an engine without an object
-            run: kubectl -n longhorn-system get orphans.longhorn.io -l longhorn.io/orphan-type=engine-instance -o name | grep .
+            run: kubectl -n longhorn-system get orphans.longhorn.io -o 'jsonpath={..orphanType}' | grep engine-instance
             within: 3m
         keepsWorking: [vault]
 
