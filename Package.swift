@@ -26,8 +26,12 @@ let selfContained = SwiftSetting.unsafeFlags(["-static-stdlib"], .when(platforms
 let selfContainedLink = LinkerSetting.unsafeFlags(["-static-stdlib"], .when(platforms: [.linux]))
 
 /// A library target that imports only the modules named.
-func module(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
-    .target(name: name, dependencies: dependencies, swiftSettings: strict)
+///
+/// Its files are embedded in the program itself, which is copied about without a folder of resources beside it.
+func module(_ name: String, _ dependencies: [Target.Dependency], embedding files: [String] = []) -> Target {
+    .target(
+        name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) },
+        swiftSettings: strict)
 }
 
 /// The tests of one module, in its folder under `Tests/`.
@@ -75,46 +79,43 @@ let package = Package(
         .systemLibrary(
             name: "CPQ", pkgConfig: "libpq", providers: [.apt(["libpq-dev"]), .brew(["libpq"])]),
         module("StrictYAML", [yams]),
-        .target(
-            name: "Runbooks", dependencies: ["CCMark", "StrictYAML", crypto],
-            resources: ["Words/languages.yml", "Check/operator-programs.txt"].map { .embedInCode($0) },
-            swiftSettings: strict),
+        module(
+            "Runbooks", ["CCMark", "StrictYAML", crypto],
+            embedding: ["Words/languages.yml", "Check/operator-programs.txt"]),
         module("Ledger", []),
         module("Evidence", ["Ledger", "StrictYAML", crypto]),
         module("Gate", ["Runbooks", "Evidence", "StrictYAML", "DrillManifest", argumentParser]),
-        .target(
-            name: "Report", dependencies: ["Evidence", "Ledger", mustache],
-            // In the program itself, which is copied about without a folder of resources beside it.
-            resources: ["page", "run", "case", "timeline", "transcript", "trend"].map {
-                .embedInCode("Templates/\($0).mustache")
-            } + [.embedInCode("Templates/style.css")],
-            swiftSettings: strict),
-        module("Boundary", ["CCurl", subprocess, system]),
+        module(
+            "Report", ["Evidence", "Ledger", mustache],
+            embedding: ["page", "run", "case", "timeline", "transcript", "trend"].map {
+                "Templates/\($0).mustache"
+            } + ["Templates/style.css"]),
+        module(
+            "Boundary", ["CCurl", subprocess, system], embedding: ["Namespace/as_root.py", "Wall/probe.py"]),
         module("Machines", ["Boundary", crypto, subprocess]),
-        .target(
-            name: "ContainerProvider", dependencies: ["Boundary", "Machines"],
-            resources: [
+        module(
+            "ContainerProvider", ["Boundary", "Machines"],
+            embedding: [
                 "machine.py", "enter.py", "archive.py", "image.sh", "customize.sh", "server.sh", "offers.sh",
-            ].map { .embedInCode("Scripts/\($0)") },
-            swiftSettings: strict),
-        .target(
-            name: "QEMUProvider", dependencies: ["Boundary", "Machines", "ContainerProvider", nio, nioPosix],
-            resources: ["kernel.sh", "pack.sh", "zeros.py"].map { .embedInCode("Scripts/\($0)") },
-            swiftSettings: strict),
-        module("Operator", ["Runbooks", "Boundary", "StrictYAML", subprocess, system]),
+            ].map { "Scripts/\($0)" }),
+        module(
+            "QEMUProvider", ["Boundary", "Machines", "ContainerProvider", nio, nioPosix],
+            embedding: ["kernel.sh", "pack.sh", "zeros.py"].map { "Scripts/\($0)" }),
+        module(
+            "Operator", ["Runbooks", "Boundary", "StrictYAML", subprocess, system], embedding: ["driver.sh"]),
         module("DrillManifest", ["Runbooks", "StrictYAML"]),
         module("DrillEngine", engineParts + [subprocess]),
-        .target(
-            name: "DrillComponents", dependencies: engineParts + ["DrillEngine", subprocess],
-            resources: [
+        module(
+            "DrillComponents", engineParts + ["DrillEngine", subprocess],
+            embedding: [
                 "Tools/install.py", "Services/services.py", "Downloads/resolver.sh", "Downloads/haproxy.cfg",
-                "Downloads/tunnel.lua", "Longhorn/chain.py", "Disk/disk.py", "Profile/introduce.sh",
+                "Downloads/tunnel.lua", "Downloads/proxy.sh", "Longhorn/chain.py", "Disk/disk.py",
+                "Profile/introduce.sh",
                 "Machine/loop_disk.sh", "Machine/damage.py", "Machine/containers.py", "OpenTofu/plan.sh",
-            ].map { .embedInCode($0) },
-            swiftSettings: strict),
-        .target(
-            name: "ProjectSetup", dependencies: engineParts + ["DrillEngine", "DrillComponents", yams],
-            resources: [.embedInCode("Plays/read_plays.py")], swiftSettings: strict),
+            ]),
+        module(
+            "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams],
+            embedding: ["Plays/read_plays.py"]),
         module(
             "DrillKit",
             engineParts + ["DrillEngine", "DrillComponents", "ContainerProvider", "QEMUProvider", subprocess]),

@@ -53,7 +53,7 @@ fi
 
 if [ "$(uname -s)" = Darwin ]; then
     say "macOS: the package is meant to build here, and the tests that need no Linux to run."
-    say "macOS: the lab needs Linux namespaces. Run it inside one Linux VM (docs/hosts.md); drills fail here."
+    say "macOS: the lab needs Linux namespaces. Run it inside one Linux VM (docs/mac.md); drills fail here."
     for library in libcurl libcmark-gfm libpq; do
         pkg-config --exists "$library" 2>/dev/null ||
             die "$library is missing: brew install pkg-config curl cmark-gfm libpq, and name curl's and libpq's pkgconfig folders in PKG_CONFIG_PATH"

@@ -25,7 +25,7 @@ public enum BoundaryError: Error, Sendable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .hostLacks(let what, let remedy):
-            "this host cannot hold a sandbox: \(what); mend it with: \(remedy)"
+            "this host cannot hold a sandbox: \(what); fix it with: \(remedy)"
         case .notOpened(let id, let seen):
             "namespace \(id) did not open; its first process last said: \(seen)"
         case .closed(let id, let seen):

@@ -82,7 +82,7 @@ public struct ProfileFiles: Sendable {
         let path = parts.joined(separator: "/")
         guard tree?.paths(following: path).isEmpty != true else {
             throw node.error(
-                "git ignores `\(written)`, so no sandbox sees it; if it holds no secret, `git add --force` it"
+                "git ignores `\(written)`, so no sandbox sees it; if it has no secret, `git add --force` it"
             )
         }
         return path

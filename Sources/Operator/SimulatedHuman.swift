@@ -22,7 +22,7 @@ public struct SimulatedHuman: Sendable {
             for name in prompt.secretNames where secrets[name] == nil {
                 let held = secrets.keys.sorted().joined(separator: ", ")
                 throw OperatorError(
-                    "\(table.name):\(prompt.line): the safe holds no `\(name)`; it holds \(held)")
+                    "\(table.name):\(prompt.line): the safe has no `\(name)`; it has \(held)")
             }
             // A line end would type a second line, a control character might end the program.
             for name in prompt.secretNames where secrets[name]?.contains(where: \.isControl) == true {

@@ -61,7 +61,7 @@ struct StepRunner {
         for name in secrets {
             guard let secret = human.secret(named: name) else {
                 messages.append(
-                    "the safe holds no `\(name)`; it holds \(human.secretNames.joined(separator: ", "))")
+                    "the safe has no `\(name)`; it has \(human.secretNames.joined(separator: ", "))")
                 continue
             }
             if secret.contains(where: \.isControl) {

@@ -100,7 +100,7 @@ import Testing
         let error = #expect(throws: OperatorError.self) {
             try SimulatedHuman(table: table, secrets: ["share-1": "s3cret", "share-3": "t"])
         }
-        #expect(error?.description == "human.yml:6: the safe holds no `share-2`; it holds share-1, share-3")
+        #expect(error?.description == "human.yml:6: the safe has no `share-2`; it has share-1, share-3")
         let lines = #expect(throws: OperatorError.self) {
             try SimulatedHuman(table: table, secrets: ["share-1": "a\nb", "share-2": "", "share-3": "t"])
         }

@@ -199,7 +199,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("none", "the safe holds no `none`; it holds phrase, share"), ("phrase", "is not one plain word"),
+        ("none", "the safe has no `none`; it has phrase, share"), ("phrase", "is not one plain word"),
     ])
     func anUnusableSecretStopsAllBeforeItRuns(_ name: String, _ message: String) async throws {
         let outcome = try await follow(blocks("date", "echo <key>"), "values: {key: {secret: \(name)}}")

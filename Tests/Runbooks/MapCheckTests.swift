@@ -64,7 +64,7 @@ import Testing
         let one = Self.row("Vault is sealed", "VaultSeal", "restart; seal")
         #expect(
             try problems(one) == [
-                "M.md: drill NodeKill plays no section of any profile; give it a row",
+                "M.md: drill NodeKill follows no section of any profile; give it a row",
                 "R.md:15: no drill plays \"Which\" and no waiver excuses it; give it a row in M.md",
                 "R.md:19: no drill plays \"Why\" and no waiver excuses it; give it a row in M.md",
                 "R.md:23: no drill plays \"Whom to call\" and no waiver excuses it; give it a row in M.md",

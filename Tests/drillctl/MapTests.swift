@@ -99,8 +99,10 @@ import Testing
         let ended = try await program.run(["map", "check"])
         #expect(ended.exit == 1 && ended.err.isEmpty)
         // Lines about drills that this map lacks are left out, since their number grows with each new drill.
-        let told = ended.out.split(separator: "\n").filter { !$0.contains("plays no section of any profile") }
-            .map { $0.replacing(#/\d+ wrong/#, with: "N wrong") }
+        let told = ended.out.split(separator: "\n").filter {
+            !$0.contains("follows no section of any profile")
+        }
+        .map { $0.replacing(#/\d+ wrong/#, with: "N wrong") }
         try expectGolden(told.joined(separator: "\n") + "\n", "map-check-bad")
         let unknown = try self.program(map: Self.header + Self.row.replacing("| vault |", with: "| wine |"))
         let read = try await unknown.run(["map", "check"])

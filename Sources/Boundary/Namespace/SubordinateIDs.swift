@@ -45,26 +45,5 @@ package struct SubordinateIDs: Sendable, Equatable {
         [WallProbe.python, "-IS", "-c", Self.launcher, "\(firstUser)", "\(firstGroup)", "\(Self.count)"]
     }
 
-    /// `unshare --map-users` would do, but before util-linux 2.39 it needs an entry in /etc/subuid even for root.
-    private static let launcher = """
-        import ctypes, os, signal, sys
-        users, groups, count, *command = sys.argv[1:]
-        pid, (waiting, ready) = os.getpid(), os.pipe()
-        maps = {"uid": (os.geteuid(), users), "gid": (os.getegid(), groups)}
-        helper = os.fork()
-        if helper == 0:
-            os.close(ready)
-            if not os.read(waiting, 1): os._exit(1)
-            for kind, (own, first) in maps.items():
-                if os.geteuid() == 0:
-                    with open(f"/proc/{pid}/{kind}_map", "w") as table: table.write(f"0 {own} 1\\n1 {first} {count}")
-                elif os.system(f"new{kind}map {pid} 0 {own} 1 1 {first} {count}"): os._exit(1)
-            os._exit(0)
-        if ctypes.CDLL(None, use_errno=True).unshare(0x10000000):  # CLONE_NEWUSER
-            sys.exit("Creating new namespace failed: " + os.strerror(ctypes.get_errno()))
-        os.write(ready, b"1")
-        if os.waitpid(helper, 0)[1]: sys.exit(1)
-        for ignored in signal.SIGPIPE, signal.SIGXFSZ: signal.signal(ignored, signal.SIG_DFL)
-        os.execvp(command[0], command)
-        """
+    private static let launcher = String(decoding: PackageResources.as_root_py, as: UTF8.self)
 }

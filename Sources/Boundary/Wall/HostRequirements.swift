@@ -1,6 +1,6 @@
 import Foundation
 
-/// What the host must have so that it can hold a namespace, and how to mend what is missing.
+/// What the host must have so that it can hold a namespace, and how to fix what is missing.
 public enum HostRequirements {
     private static let tools = [
         (Bubblewrap.path, "bubblewrap"), (Bubblewrap.nsenter, "util-linux"),
@@ -37,7 +37,7 @@ public enum HostRequirements {
             }
         #else
             throw BoundaryError.hostLacks(
-                what: "it has no Linux namespaces", remedy: "run inside a Linux VM (see docs/hosts.md)")
+                what: "it has no Linux namespaces", remedy: "run inside a Linux VM (see docs/mac.md)")
         #endif
     }
 

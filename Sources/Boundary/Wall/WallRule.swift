@@ -35,14 +35,14 @@ public enum WallRule: String, Sendable, Codable, CaseIterable {
 
     /// The end of an error that the rule caused: which rule it was, and where to read about it.
     public var explanation: String {
-        "refused by the wall's rule \(rawValue) (docs/isolation-boundary.md)"
+        "refused by the isolation's rule \(rawValue) (docs/isolation-boundary.md)"
     }
 }
 
 extension WallRule {
     /// The end of a message that quotes a program's own complaint, if the rule probably caused it.
     public var hint: String {
-        "that is how the wall's rule \(rawValue) looks from inside (docs/isolation-boundary.md)"
+        "that is how the isolation's rule \(rawValue) looks from inside (docs/isolation-boundary.md)"
     }
 
     /// The rule that probably made a program fail, judged by what it said, or nil.
@@ -51,7 +51,7 @@ extension WallRule {
     /// sandbox, `network`, `names`, `environment` and `terminal` are nearly always right; the others are guesses. If
     /// the text names a rule itself, that one is returned.
     public static func named(by said: String) -> WallRule? {
-        if let match = said.firstMatch(of: /refused by the wall's rule ([a-z-]+)/) {
+        if let match = said.firstMatch(of: /refused by the isolation's rule ([a-z-]+)/) {
             return WallRule(rawValue: String(match.1))
         }
         return kernelsWords.first { said.contains($0.words) }?.rule

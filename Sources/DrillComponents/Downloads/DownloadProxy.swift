@@ -32,14 +32,18 @@ final class DownloadProxy: Sendable {
         try HostProgram.squid.checkInstalled()
         try HostFiles.makePrivateFolder(folder)
         try HostFiles.write(configuration, to: "\(folder)/squid.conf")
-        try HostFiles.write(Self.script, to: "\(folder)/start.sh")
+        try HostFiles.write(
+            String(decoding: PackageResources.proxy_sh, as: UTF8.self), to: "\(folder)/start.sh")
         self.folder = folder
         let inside = try await relay.start(in: namespace, log: "\(folder)/relay.log")
         stopRelay = { await relay.stop(inside, in: namespace) }
         let ending = Ending()
         self.ending = ending
         let command =
-            launcher + Self.confinement(folder: folder, shared: shared) + ["bash", "/proxy/start.sh"]
+            launcher + Self.confinement(folder: folder, shared: shared) + [
+                "bash", "/proxy/start.sh", HostProgram.squid.file,
+                ProfileManifest.DownloadsEntry.hostLoopback,
+            ]
         outside = Task {
             let lastWords: String
             do {
@@ -88,31 +92,4 @@ final class DownloadProxy: Sendable {
             "--bind", folder, "/proxy", "--bind", shared, "/sandbox", "--chdir", "/proxy", "--",
         ]
     }
-
-    /// The first process outside; all others end with it.
-    ///
-    /// squid cannot listen on a Unix socket, and every user of the host can connect to a port on its loopback. So the relay
-    /// begins each connection with a PROXY header of two random addresses, and squid serves no other client.
-    private static let script = #"""
-        set -eu
-        random_address() { echo "$((SRANDOM % 100 + 11)).$((SRANDOM % 256)).$((SRANDOM % 256)).$((SRANDOM % 256))"; }
-        from=$(random_address) to=$(random_address)
-        until port=$((20000 + SRANDOM % 10000)); [ -z "$(ss -Htan "sport = :$port")" ]; do :; done
-
-        { cat /etc/hosts || true; printf '\n127.0.0.1 %s\n' \#(ProfileManifest.DownloadsEntry.hostLoopback); } >hosts
-        printf '%s\n' "http_port 127.0.0.1:$port require-proxy-header" "acl relay_from src $from" \
-            "acl relay_to localip $to" "acl relay all-of relay_from relay_to" >listener.conf
-        printf '%s\n' "exec 3<>/dev/tcp/127.0.0.1/$port" "printf 'PROXY TCP4 $from $to 1 1\r\n' >&3" \
-            "exec socat STDIO FD:3" >connect.sh
-
-        \#(HostProgram.squid.file) -N -d0 -f squid.conf &
-        squid=$!
-        socat UNIX-LISTEN:/sandbox/downloads.sock,fork,umask=077,backlog=128 'EXEC:bash -e connect.sh,nofork' &
-        flock /sandbox/downloads.lock true &
-        wait -n || true
-
-        # squid logs a connection when it ends, so it gets some time to close them.
-        kill -TERM -1
-        timeout 20 tail --pid="$squid" --sleep-interval=0.1 --follow /dev/null
-        """#
 }

@@ -77,7 +77,8 @@ struct MakersRelease {
         guard let member = members.first(where: { URL(filePath: $0).lastPathComponent.hasPrefix(program) })
         else {
             throw DrillError(
-                "\(download.url) holds no \(program)", lastSeen: members.prefix(10).joined(separator: ", "))
+                "\(download.url) does not contain \(program)",
+                lastSeen: members.prefix(10).joined(separator: ", "))
         }
         return "\(folder)/\(member)"
     }

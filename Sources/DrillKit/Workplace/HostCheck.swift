@@ -23,11 +23,11 @@ public struct HostCheck: Sendable, Encodable, Equatable {
         HostCheck(name: name, state: .good, seen: seen, remedy: nil)
     }
 
-    static func missing(_ name: String, _ seen: String, mend: String = HostReport.setup) -> HostCheck {
-        HostCheck(name: name, state: .missing, seen: seen, remedy: mend)
+    static func missing(_ name: String, _ seen: String, remedy: String = HostReport.setup) -> HostCheck {
+        HostCheck(name: name, state: .missing, seen: seen, remedy: remedy)
     }
 
-    static func note(_ name: String, _ seen: String, mend: String? = nil) -> HostCheck {
-        HostCheck(name: name, state: .note, seen: seen, remedy: mend)
+    static func note(_ name: String, _ seen: String, remedy: String? = nil) -> HostCheck {
+        HostCheck(name: name, state: .note, seen: seen, remedy: remedy)
     }
 }

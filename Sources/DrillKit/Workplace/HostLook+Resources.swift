@@ -20,7 +20,7 @@ extension HostLook {
         guard free >= neededMemoryMB else {
             return .missing(
                 "memory", "\(free) MiB free, \(neededMemoryMB) needed",
-                mend: "free some memory; on a Mac, raise DRILL_VM_MEMORY (docs/mac.md)")
+                remedy: "free some memory; on a Mac, raise DRILL_VM_MEMORY (docs/mac.md)")
         }
         return .good("memory", "\(free) MiB free, \(neededMemoryMB) a sandbox")
     }
@@ -35,7 +35,7 @@ extension HostLook {
         guard let freeMB = Disk.freeMB(at: folder) else {
             return .missing(
                 "disk for \(name)", "\(folder): \(String(cString: strerror(errno)))",
-                mend: "mkdir -p \(folder)")
+                remedy: "mkdir -p \(folder)")
         }
         let seen = "\(freeMB) MiB free at \(folder), \(neededMB) needed"
         guard freeMB < neededMB else { return .good("disk for \(name)", seen) }
@@ -44,8 +44,8 @@ extension HostLook {
         if name == "cache", hasCheckpoint {
             return .note(
                 "disk for \(name)", "\(seen) to build the lab again",
-                mend: Disk.makeRoom)
+                remedy: Disk.makeRoom)
         }
-        return .missing("disk for \(name)", seen, mend: "free some space at \(folder)")
+        return .missing("disk for \(name)", seen, remedy: "free some space at \(folder)")
     }
 }

@@ -54,7 +54,7 @@ struct HostLook {
             return .good("namespaces", "one was opened, with a bridge\(withTap ? " and a tap" : "") in it")
         } catch let BoundaryError.hostLacks(what, remedy) {
             let installs = remedy.contains("apt-get")
-            return .missing("namespaces", what, mend: installs ? HostReport.setup : remedy)
+            return .missing("namespaces", what, remedy: installs ? HostReport.setup : remedy)
         } catch {
             return .missing("namespaces", "\(error)")
         }
@@ -73,12 +73,12 @@ struct HostLook {
             }
             // newuidmap says this if the user has no range of ids. Any other error means that the kernel refuses.
             guard said.errorText.contains("no line matching user") else {
-                return .missing("owners", said.lastWords, mend: HostRequirements.allowingNamespaces)
+                return .missing("owners", said.lastWords, remedy: HostRequirements.allowingNamespaces)
             }
             let (first, last) = (Self.firstFreeOwner, Self.firstFreeOwner + 65535)
             return .missing(
                 "owners", said.lastWords,
-                mend: "sudo usermod --add-subuids \(first)-\(last) --add-subgids \(first)-\(last) "
+                remedy: "sudo usermod --add-subuids \(first)-\(last) --add-subgids \(first)-\(last) "
                     + NSUserName())
         } catch {
             return .missing("owners", "\(error)")
@@ -98,11 +98,11 @@ struct HostLook {
     var tunnels: HostCheck {
         let device = "/dev/net/tun"
         guard FileManager.default.fileExists(atPath: device) else {
-            return .missing(device, "there is none", mend: "\(HostRequirements.sudo)modprobe tun")
+            return .missing(device, "there is none", remedy: "\(HostRequirements.sudo)modprobe tun")
         }
         guard access(device, R_OK | W_OK) == 0 else {
             return .missing(
-                device, "this user may not open it", mend: "\(HostRequirements.sudo)chmod 0666 \(device)")
+                device, "this user may not open it", remedy: "\(HostRequirements.sudo)chmod 0666 \(device)")
         }
         return .good(device, "this user may open it")
     }
@@ -130,9 +130,10 @@ struct HostLook {
             "acceleration", "/dev/kvm opens; the first bring-up finds out whether a guest starts under it")
     }
 
-    /// The programs that no Debian package provides.
-    var tools: HostCheck {
-        guard let tools = try? Checkout().tools(in: cache) else {
+    /// The programs of profile `lab` that no Debian package provides; nil outside a project, where nothing needs them.
+    var tools: HostCheck? {
+        guard let checkout = try? Checkout() else { return nil }
+        guard let tools = try? checkout.tools(in: cache) else {
             return .missing("bao, vault", "not in the cache at \(cache.root)")
         }
         return .good("bao, vault", tools)
@@ -141,7 +142,7 @@ struct HostLook {
     var checkpoint: HostCheck {
         let taken = ((try? cache.list()) ?? []).filter { $0.kind == "checkpoint" }
         guard !taken.isEmpty else {
-            return .note("checkpoint", "none yet; the first drill builds it", mend: "drillctl checkpoint")
+            return .note("checkpoint", "none yet; the first drill builds it", remedy: "drillctl checkpoint")
         }
         return .good("checkpoint", "\(taken.count) in \(cache.root)")
     }

@@ -32,7 +32,7 @@ public struct HostReport: Sendable {
         var host = HostLook(cache: cache, runs: runs, path: Settings.current.variables["PATH"] ?? "")
         host.neededMemoryMB = environment.provider.memoryMB(of: profile.plan) + LabPlan.hostReserveMB
         let ofProvider = await environment.provider.hostChecks().map { finding in
-            finding.remedy.map { HostCheck.missing(finding.name, finding.seen, mend: $0) }
+            finding.remedy.map { HostCheck.missing(finding.name, finding.seen, remedy: $0) }
                 ?? .good(finding.name, finding.seen)
         }
         let usesVMs = environment.provider.capabilities.contains(.ownKernel)
@@ -56,6 +56,6 @@ public struct HostReport: Sendable {
             checks: host.programs(HostLook.needed) + [
                 await host.namespaces(), await host.owners(), host.tunnels, host.acceleration,
             ]
-                + host.resources + [host.tools, host.checkpoint])
+                + host.resources + [host.tools, host.checkpoint].compactMap(\.self))
     }
 }

@@ -50,7 +50,7 @@ struct CaseChecker: Sendable {
             return try entry.statement()
         } catch {
             throw TrailProblem(
-                line: line, "this entry holds no statement of a drill: \(DecodingProblem.text(error))")
+                line: line, "this entry has no statement of a drill: \(DecodingProblem.text(error))")
         }
     }
 

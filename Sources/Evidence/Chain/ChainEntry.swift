@@ -33,7 +33,7 @@ final class ChainEntry: Sendable {
         }
         guard envelope.payloadType == Envelope.statementType,
             let outline = try? EvidenceJSON.decoder.decode(StatementOutline.self, from: envelope.payload)
-        else { return .failure(Problem(words: "holds no statement of a drill")) }
+        else { return .failure(Problem(words: "has no statement of a drill")) }
         guard outline.isOfKnownType else {
             return .failure(Problem(words: "holds a statement of another type or schema"))
         }

@@ -38,7 +38,7 @@ public struct PublicKey: Sendable, Hashable, CustomStringConvertible {
         guard let key = PublicKey(pem: text) else {
             throw EvidenceError(
                 .badKey,
-                "\(digitsOrPath) holds no Ed25519 public key in PEM: give it a .pub file of 'drillctl key new'"
+                "\(digitsOrPath) has no Ed25519 public key in PEM: give it a .pub file of 'drillctl key new'"
             )
         }
         self = key

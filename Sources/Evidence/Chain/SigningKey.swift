@@ -36,7 +36,7 @@ public struct SigningKey: Sendable {
         else {
             throw EvidenceError(
                 .badKey,
-                "\(path) holds no Ed25519 private key in PEM; make one with 'drillctl key new PATH'")
+                "\(path) has no Ed25519 private key in PEM; make one with 'drillctl key new PATH'")
         }
         self.key = key
     }

@@ -140,14 +140,14 @@ public struct MapCheck: Sendable {
             Set(drills.keys).subtracting(map.rows(profile: profile).map(\.drill)).sorted().map { name in
                 RunbookProblem(
                     file: map.name, line: nil,
-                    message: "drill \(name) of profile \(profile) plays no section; give it a row")
+                    message: "drill \(name) of profile \(profile) follows no section; give it a row")
             }
         }
         return ofProfiles
             + drills.keys.sorted().filter { !mapped.contains($0) }.map { name in
                 RunbookProblem(
                     file: map.name, line: nil,
-                    message: "drill \(name) plays no section of any profile; give it a row")
+                    message: "drill \(name) follows no section of any profile; give it a row")
             }
     }
 

@@ -34,7 +34,7 @@ struct Trace: ParsableCommand {
         let trace = try SocketTrace(String(decoding: data, as: UTF8.self), host: own)
         for finding in trace.findings { answer(finding.description) }
         answer(
-            "\(trace.outside) sockets outside the wall, \(trace.behind) behind it: "
+            "\(trace.outside) sockets outside the sandboxes, \(trace.behind) inside: "
                 + "\(trace.findings.count) calls that speak IP outside")
         if !trace.findings.isEmpty { throw ExitStatus.no }
     }
