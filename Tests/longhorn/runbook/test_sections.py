@@ -75,7 +75,8 @@ def test_a_volume_that_still_has_its_object_is_left_alone(cluster: Cluster) -> N
 def test_only_the_processes_of_this_volume_are_stopped(cluster: Cluster) -> None:
     def orphan(name: str, kind: str, node: str, **parameters: str) -> dict:
         spec = {"nodeID": node, "orphanType": kind, "parameters": parameters}
-        return item("Orphan", name, {"longhorn.io/orphan-type": kind}, spec=spec)
+        # One that Longhorn makes while its webhooks are down has no labels.
+        return item("Orphan", name, {}, spec=spec)
 
     cluster.lose_objects()
     orphans = [

@@ -1,5 +1,5 @@
 ---
-# These plays have never run.
+# These plays have never run together. README.md says which parts have.
 - name: Disks and iSCSI
   ansible.builtin.import_playbook: nodes.yml
 - name: Kubernetes

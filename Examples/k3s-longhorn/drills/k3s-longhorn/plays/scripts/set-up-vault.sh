@@ -2,6 +2,8 @@
 # Initialises a new Vault, and lets the operator read the canary and the ledger's client write.
 set -euo pipefail
 umask 077
+# If the client gives up on a slow `init`, Vault goes on, and nobody ever gets its key.
+export VAULT_CLIENT_TIMEOUT=10m
 
 curl --fail --silent --show-error --max-time 10 --retry 900 --retry-delay 1 --retry-all-errors "$VAULT_ADDR/v1/sys/init"
 # The only key to the data must never be overwritten.
