@@ -109,7 +109,7 @@ report-check: build ## install Chromium if it is missing, and look at a report i
 lint: ## find what is wrong without running anything
 	@Scripts/lint.sh
 
-api-check: setup ## compare the public API with each release's; takes as long as three builds
+api-check: setup ## compare the public API with each release's
 	@Scripts/api-check.sh
 
 fmt: ## format the Swift code

@@ -1,7 +1,7 @@
 import DrillKit
 import Foundation
 
-/// Uses what Scripts/api-moved.txt lists through `import DrillKit` alone, as a program of the first release does.
+/// Uses what Scripts/api-allowed/f6080b7.txt lists through `import DrillKit` alone, as a program of the first release does.
 func useMovedNames(plan: DrillPlan, draft: VerdictDraft, roll: SandboxRoll) async throws -> [Any] {
     let checkout = try Checkout(from: "/", environment: [:])
     let commit = await Commit(of: checkout)
