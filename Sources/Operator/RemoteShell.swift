@@ -54,7 +54,7 @@ struct RemoteShell {
         } else {
             let trap =
                 "__drill_status=$?; case $__drill_status in \(expected)) ;; *) (exit $__drill_status) || "
-                + "{ \(failure); }; exit $__drill_status ;; esac"
+                + "{ \(failure); }; \(Self.relaxing); exit $__drill_status ;; esac"
             let errexit = step.expectedExits.subtracting([0, 255]).isEmpty ? "e" : ""
             step.prelude += "set -\(errexit)uo pipefail; trap \(trap.shellQuoted) ERR; "
         }
@@ -65,7 +65,7 @@ struct RemoteShell {
         return """
             \(locating)
             __drill_leave() {
-                set +eu; trap - ERR DEBUG; umask 077
+                \(Self.relaxing); umask 077
                 {
                     for __drill_name in $(compgen -v); do
                         case $__drill_name in \(Self.ownVariables)) ;; *) declare -p "$__drill_name" ;; esac
@@ -83,10 +83,16 @@ struct RemoteShell {
             if [ -O \(state) ]; then . \(state) 2>/dev/null; else \(startsAtHome ? "cd" : ":"); fi
             trap __drill_leave EXIT
             . <(printf %s \((step.text + "\n__drill_status=$?\n").shellQuoted)) \(output) \(startsJobs ? "3>&-" : "")
-            \(step.isStrict ? "! __drill_asked $__drill_status || exit 0" : "")
-            exit $__drill_status
+            \(step.isStrict ? "! __drill_asked $__drill_status || __drill_status=0" : "")
+            \(Self.relaxing); (exit $__drill_status)
             """
     }
+
+    /// Ends the watch for failures, before the shell ends.
+    ///
+    /// `exit` in a login shell runs `~/.bash_logout`, and Debian's fails without a console. That is no failure of the step.
+    /// A step that comes to its end avoids that file, since the person has not logged out.
+    private static let relaxing = "set +eu; trap - ERR DEBUG"
 
     /// What bash and the connection set by themselves.
     private static let ownVariables =

@@ -27,7 +27,7 @@ struct ProjectDraft {
             $0.first?.isLetter != true
         }
         return words.isEmpty
-            ? "FirstDrill" : words.prefix(4).map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
+            ? "FirstDrill" : words.prefix(6).map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
     }
 
     var manifest: String {

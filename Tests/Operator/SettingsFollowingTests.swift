@@ -19,6 +19,7 @@ import Testing
         while [[ $1 == -* ]]; do [[ $1 == -o ]] && shift; shift; done
         [[ $machine == pi? ]] || { echo "no route to $machine" >&2; exit 255; }
         mkdir -p "$HOME/$machine" && cd "$HOME/$machine"
+        echo false >.bash_logout  # fails, as Debian's does without a console
         exec env -i PATH="$PATH" HOME="$PWD" TMPDIR="$PWD" WHO="pi@$machine" sh -c "$*"
         """,
         "sudo": """
