@@ -44,7 +44,8 @@ drills:
           - {use: dns.down, target: one}
         # What programs see of them, beside the components' own probes.
         confirm:
-          - {on: one, run: "(head -c 1M /dev/zero 2>&1 >/srv/notes/.more || true) | grep 'No space left'"}
+          # It also runs before the fault. A file left from then would be its room on the full disk.
+          - {on: one, run: "(head -c 1M /dev/zero 2>&1 >/srv/notes/.more || true; rm -f /srv/notes/.more) | grep 'No space left'"}
           - on: two
             run: (nsenter --mount --target "$(systemctl show --value -p MainPID hog)" touch /mnt/new 2>&1 || true) | grep Read-only
           - {on: one, run: "(bash -c 'echo >/dev/udp/10.77.0.2/53' 2>&1 || true) | grep 'not permitted'"}
