@@ -54,7 +54,7 @@ struct RemoteShell {
         } else {
             let trap =
                 "__drill_status=$?; case $__drill_status in \(expected)) ;; *) (exit $__drill_status) || "
-                + "{ \(failure); }; \(Self.relaxing); exit $__drill_status ;; esac"
+                + "{ \(failure); }; exit $__drill_status ;; esac"
             let errexit = step.expectedExits.subtracting([0, 255]).isEmpty ? "e" : ""
             step.prelude += "set -\(errexit)uo pipefail; trap \(trap.shellQuoted) ERR; "
         }
@@ -71,13 +71,14 @@ struct RemoteShell {
                         case $__drill_name in \(Self.ownVariables)) ;; *) declare -p "$__drill_name" ;; esac
                     done
                     for __drill_name in $(compgen -A function); do
-                        case $__drill_name in __drill*) ;; *) declare -f "$__drill_name" ;; esac
+                        case $__drill_name in __drill* | exit) ;; *) declare -f "$__drill_name" ;; esac
                     done
                     alias -p
                     printf 'cd %q\\n' "$PWD"
                 } >\(state)
                 \(startsJobs ? "jobs -p >>\(state).jobs; cat \(state).output >&3; : >\(state).output" : ":")
             } 2>/dev/null
+            exit() { __drill_status=${1-$?}; \(Self.relaxing); builtin exit "$__drill_status"; }
             exec 3>&1
             shopt -s expand_aliases
             if [ -O \(state) ]; then . \(state) 2>/dev/null; else \(startsAtHome ? "cd" : ":"); fi

@@ -139,6 +139,13 @@ import Testing
             ])
     }
 
+    @Test(arguments: [("exit 0", 0), ("exit 3", 3), ("exit", 0)])
+    func aStepThatLeavesEarlyOnAMachineHasItsOwnStatus(_ command: String, _ status: Int32) async throws {
+        let outcome = try await follow(
+            blocks("ssh pi1\nif [ -d / ]; then \(command); fi\necho on"), Self.wide)
+        #expect(outcome.steps.map(\.exit) == [status] && outcome.steps.map(\.stdout) == [""])
+    }
+
     @Test func anAnnouncedStatusIsExpectedOnAMachineToo() async throws {
         let outcome = try await follow(
             runbook("ssh pi1\n(exit 2)\necho on\n(exit 2)", item: "It exits 2."), Self.wide)
