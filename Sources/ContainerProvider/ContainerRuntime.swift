@@ -6,8 +6,6 @@ import Machines
 struct ContainerRuntime: Runtime {
     let provider: any Provider = ContainerMachines()
     let acceleration: AcceleratorChoice? = nil
-    /// An idle Kubernetes lab takes a seventh of a core, and a drill mostly waits.
-    let busyCores = 0.5
     private let files: ContainerImage
     private let cgroup: ControlGroup
 
@@ -18,6 +16,10 @@ struct ContainerRuntime: Runtime {
     }
 
     var image: [CacheEntry] { files.entries }
+
+    /// A small lab mostly waits. Four labs of three Kubernetes nodes on two cores are no faster than two, and on a slow
+    /// host they miss their deadlines.
+    func busyCores(of plan: LabPlan) -> Double { plan.machines.count < 3 ? 0.5 : 1 }
 
     /// Ids are unique only within one folder of sandboxes, so the name has this process's too.
     private func cgroup(of sandbox: String) -> ControlGroup { cgroup["drill-\(getpid())-\(sandbox)"] }

@@ -63,7 +63,7 @@ struct QEMURuntime: Runtime {
     /// Emulation multiplies a guest's work by about twenty.
     ///
     /// On two cores, three cases of VaultSeal took 46 s one after another, and 54 s two at a time.
-    var busyCores: Double { choice.accelerator == .emulation ? 2 : 1 }
+    func busyCores(of plan: LabPlan) -> Double { choice.accelerator == .emulation ? 2 : 1 }
 
     /// Where the sandbox sees the stages of a source: an overlay names the disk below it by that path.
     private static let stageFolders = ["/provisioned", "/checkpoint"]

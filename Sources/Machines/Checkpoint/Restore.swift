@@ -80,7 +80,7 @@ extension CheckpointBuilder {
                 runs: runs, plan: plan, purpose: request.purpose,
                 demand: Demand(
                     memoryMB: request.runtime.provider.memoryMB(of: plan),
-                    cores: use == .drill ? request.runtime.busyCores : 0), progress: progress)
+                    cores: use == .drill ? request.runtime.busyCores(of: plan) : 0), progress: progress)
         }
     }
 

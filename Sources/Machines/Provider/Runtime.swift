@@ -9,8 +9,8 @@ package protocol Runtime: Sendable {
     /// What runs the guests' instructions, and why; nil if they are processes of the host.
     var acceleration: AcceleratorChoice? { get }
 
-    /// The processor cores that a drill keeps busy, on average.
-    var busyCores: Double { get }
+    /// The processor cores that a drill of this lab keeps busy, on average.
+    func busyCores(of plan: LabPlan) -> Double
 
     /// Adds what its machines need to a sandbox's namespace, which has the bridge `br0`.
     func prepare(_ layout: inout NamespaceLayout, for plan: LabPlan, from source: BootSource) throws
