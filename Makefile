@@ -32,6 +32,11 @@ drill up bench doctor soak: for := --chosen-profile
 test controls wall-trace report-check: export DRILL_PROFILE := $(or $(DRILL_PROFILE),lab)
 test tutorial: for := --tests
 
+# The tests that need no lab are a third of the build. These targets leave them out, until another one has built them.
+ifeq ($(filter-out drill up bench soak gameday,$(MAKECMDGOALS))$(wildcard .build/debug/Modules/GateTests.swiftmodule),)
+export DRILLS_ONLY := 1
+endif
+
 # A switch is 1 or 0 (or not set); Scripts/drill.sh checks its own.
 $(foreach switch,ARM64 NEW,$(if $(filter-out 0 1,$($(switch))),$(error $(switch)='$($(switch))' is neither 1 nor 0)))
 

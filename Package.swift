@@ -188,3 +188,8 @@ let package = Package(
     ],
     swiftLanguageModes: [.v6]
 )
+
+// SwiftPM links all tests into one program, so the drills can only be built without the others if those are not there.
+if Context.environment["DRILLS_ONLY"] == "1" {
+    package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true }
+}
