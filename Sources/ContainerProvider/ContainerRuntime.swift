@@ -17,8 +17,10 @@ struct ContainerRuntime: Runtime {
 
     var image: [CacheEntry] { files.entries }
 
-    /// A small lab mostly waits. Four labs of three Kubernetes nodes on two cores are no faster than two, and on a slow
-    /// host they miss their deadlines.
+    /// Half a core for a small lab, which mostly waits, and a whole one for a cluster.
+    ///
+    /// Four labs of three Kubernetes nodes on two cores are no faster than two, and on a slow host they miss their
+    /// deadlines.
     func busyCores(of plan: LabPlan) -> Double { plan.machines.count < 3 ? 0.5 : 1 }
 
     /// Ids are unique only within one folder of sandboxes, so the name has this process's too.
