@@ -6,8 +6,10 @@ set -euo pipefail
 
 [ $# = 0 ] || { echo 'drill: error: takes no arguments; set FILTER, CASES, STALE or TRACE: see make help' >&2; exit 1; }
 cd "$(dirname "$0")/.."
-drillctl=$(swift build --show-bin-path)/drillctl
-tests=${FILTER:+$(swift test list --skip-build --disable-xctest)}
+built=$(swift build --show-bin-path)
+drillctl=$built/drillctl
+# `swift test list` prints the same, but compiles all manifests again whenever a variable has changed.
+tests=${FILTER:+$("$built/recovery-drillsPackageTests.xctest" --testing-library swift-testing --list-tests)}
 DRILL_OTHERS=$("$drillctl" explain --chosen-by-make <<<"$tests")
 export DRILL_OTHERS
 [ -n "$DRILL_OTHERS" ] || { echo 'no drill is stale, so none is run'; exit 0; }

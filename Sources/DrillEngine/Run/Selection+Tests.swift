@@ -3,7 +3,7 @@ package import DrillManifest
 extension Selection {
     /// What FILTER, CASES and STALE ask of `make drill`.
     ///
-    /// - Parameter tests: The lines of `swift test list`, since FILTER may also name a suite's test.
+    /// - Parameter tests: The names of all tests, since FILTER may also name a suite's test.
     /// - Throws: `DrillError` if FILTER matches no drill of the profile.
     package init(ofMake settings: Settings, for profile: any Profile, tests: [String]) throws {
         for name in ["STALE", "KEEP"] {

@@ -1,5 +1,6 @@
 import Boundary
 import Foundation
+import Synchronization
 
 /// What a cache entry holds, in its `manifest.json`: an entry without one was never finished.
 struct Manifest: Codable, Sendable {
@@ -28,17 +29,14 @@ struct Manifest: Codable, Sendable {
     /// - Throws: ``MachineError`` if the folder holds anything but files and folders. No cache entry needs a link, and
     ///   a later restore could follow one that a sandbox left there.
     static func describe(_ folder: String, kind: String, key: String, took: Duration) throws -> Manifest {
-        let files = try FolderWalk.files(inEntry: folder).map { item in
-            let path = "\(folder)/\(item.path)"
-            guard case .file = item.kind else {
-                throw MachineError(
-                    "\(path) is neither a file nor a folder, so nothing of it all is kept",
-                    next: "see which play or script left it there")
-            }
-            let sha256 = try FileDigest.sha256(of: SharedPath(path))
-            try Disk.flush(path)
-            return File(path: item.path, bytes: item.bytes, modified: item.modified, sha256: sha256)
+        let items = try FolderWalk.files(inEntry: folder)
+        let results = Mutex<[Int: Result<File, any Error>]>([:])
+        // The digests of a checkpoint's gigabytes are worth all processors.
+        DispatchQueue.concurrentPerform(iterations: items.count) { index in
+            let result = Result { try File(flushing: items[index], in: folder) }
+            results.withLock { $0[index] = result }
         }
+        let files = try results.withLock { $0 }.sorted { $0.key < $1.key }.map { try $0.value.get() }
         return Manifest(kind: kind, key: key, made: Date(), seconds: took / .seconds(1), files: files)
     }
 
@@ -79,6 +77,18 @@ struct Manifest: Codable, Sendable {
 }
 
 extension Manifest.File {
+    fileprivate init(flushing item: FolderWalk.Item, in folder: String) throws {
+        let path = "\(folder)/\(item.path)"
+        guard case .file = item.kind else {
+            throw MachineError(
+                "\(path) is neither a file nor a folder, so nothing of it all is kept",
+                next: "see which play or script left it there")
+        }
+        let sha256 = try FileDigest.sha256(of: SharedPath(path))
+        try Disk.flush(path)
+        self.init(path: item.path, bytes: item.bytes, modified: item.modified, sha256: sha256)
+    }
+
     fileprivate func damage(in folder: String, deep: Bool) throws -> String? {
         guard let item = try FolderWalk.item(path, in: folder), case .file = item.kind else {
             return "it is no file"

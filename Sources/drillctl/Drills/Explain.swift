@@ -21,7 +21,7 @@ struct Explain: ParsableCommand {
     @OptionGroup var choice: ProfileChoice
     /// For make: lists the drills that have one of these cases, or all of the profile.
     @Option(help: .hidden) var cases: String?
-    /// For drill.sh: lists the drills that FILTER, CASES and STALE choose, given `swift test list` on standard input.
+    /// For drill.sh: lists the drills that FILTER, CASES and STALE choose, given the tests' names on standard input.
     @Flag(help: .private) var chosenByMake = false
 
     func run() throws {
