@@ -76,8 +76,9 @@ package struct Runner: Sendable {
                     do {
                         return try await body()
                     } catch {
+                        guard !Task.isCancelled else { return nil }
                         let words = (try? lab.redactor())?.redact("\(error)") ?? "it got no lab"
-                        if !Task.isCancelled { Reporter.shared.tell("\(name): \(words)") }
+                        Reporter.shared.tell("\(name): \(words)")
                         return nil
                     }
                 }

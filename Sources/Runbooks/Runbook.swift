@@ -30,8 +30,12 @@ public struct Runbook: Sendable {
 
     /// Reads a runbook from a file, with what stands beside it; throws also for a setting that fits no part of it.
     public init(contentsOf path: String, settings: RunbookSettings) throws(RunbookError) {
+        try self.init(text: FileText.read(path), readFrom: path, settings: settings)
+    }
+
+    init(text: String, readFrom path: String, settings: RunbookSettings) throws(RunbookError) {
         let name = path.split(separator: "/").last.map(String.init) ?? path
-        try self.init(text: FileText.read(path), name: name, path: path, settings: settings)
+        try self.init(text: text, name: name, path: path, settings: settings)
     }
 
     /// Reads a runbook from a text, with what stands beside it.

@@ -25,6 +25,19 @@ import Testing
         }
     }
 
+    @Test func aFileThatIsReadAgainShowsEachEdit() throws {
+        try withFile([]) { path in
+            let file = RunbookFile(path: path)
+            // The first three are equal as strings, and the last two have the same size.
+            for text in ["# Caf\u{e9}\n", "# Caf\u{e9}\n", "# Cafe\u{301}\n", "# Cafe\u{300}\n"] {
+                try Data(text.utf8).write(to: URL(filePath: path))
+                #expect(try file.read().sections.map { Array($0.source.utf8) } == [Array(text.utf8)])
+            }
+            try FileManager.default.removeItem(atPath: path)
+            #expect(throws: RunbookError.self) { try file.read() }
+        }
+    }
+
     @Test func pathsThatAreNoFile() {
         #expect(message("/nowhere/R.md") == "/nowhere/R.md: there is no such file; check the path")
         #expect(message("") == ": there is no such file; check the path")

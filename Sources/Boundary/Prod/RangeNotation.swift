@@ -17,6 +17,8 @@ enum RangeNotation {
     }
 
     private static func expandFirst(_ word: String) -> [String]? {
+        // Each form has a digit or a brace. Most words with a dash are options, and the patterns below are slow.
+        guard word.contains(where: { $0.isNumber || $0 == "{" }) else { return nil }
         let brackets = word.matches(of: /\[([0-9]{1,3})[:\-]([0-9]{1,3})(?::[0-9]+)?\]/).lazy
         // Brackets that count down are not a range; skip them and look at the next ones.
         if let words = brackets.compactMap({ counted(word, $0.range, $0.1, $0.2) }).first { return words }

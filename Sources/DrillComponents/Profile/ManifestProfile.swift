@@ -16,10 +16,7 @@ package struct ManifestProfile: DownloadingProfile {
     package let manifest: ProfileManifest
     /// Its files, with the clones that it seeds.
     package let profileFiles: ProfileFiles
-    /// The file of the runbook that is drilled.
-    package let runbookPath: String
-    /// What stands beside that runbook.
-    package let runbookSettings: RunbookSettings
+    private let source: RunbookFile
     let operatorSide: OperatorSide
     let networks: [String]
     /// The capabilities that its plays need, and so all its cases.
@@ -50,7 +47,7 @@ package struct ManifestProfile: DownloadingProfile {
         self.name = name
         self.manifest = manifest
         profileFiles = try manifest.files.withClones(of: manifest, original: original, copies: clones)
-        (runbookPath, runbookSettings) = try Self.runbook(of: manifest, or: otherRunbook)
+        source = try Self.runbook(of: manifest, or: otherRunbook)
         operatorSide = OperatorSide(manifest: manifest, collections: collections)
         networks = try manifest.production.networks.map { node in
             let network = try node.string()
@@ -88,6 +85,11 @@ package struct ManifestProfile: DownloadingProfile {
         }
     }
 
+    /// The file of the runbook that is drilled.
+    package var runbookPath: String { source.path }
+    /// What stands beside that runbook.
+    package var runbookSettings: RunbookSettings { source.settings }
+
     var playbooks: [AnsiblePlaybook] { provisioners.compactMap { $0 as? AnsiblePlaybook } }
 
     /// The inventories of its plays, relative to its files.
@@ -117,22 +119,20 @@ package struct ManifestProfile: DownloadingProfile {
         )
     }
 
-    private static func runbook(of manifest: ProfileManifest, or other: String?) throws -> (
-        String, RunbookSettings
-    ) {
+    private static func runbook(of manifest: ProfileManifest, or other: String?) throws -> RunbookFile {
         var own = manifest.runbook
         own.replacedAddresses = manifest.replacedAddresses
         let path = "\(manifest.files.folder)/\(own.path)"
-        guard let other else { return (path, own) }
+        guard let other else { return RunbookFile(path: path, settings: own) }
         let file = URL(filePath: other)
         guard ["yml", "yaml"].contains(file.pathExtension) else {
-            return (other, own.lent(from: path, to: other))
+            return RunbookFile(path: other, settings: own.lent(from: path, to: other))
         }
         let files = ProfileFiles(folder: file.deletingLastPathComponent().path)
         let document = try YAMLNode(contentsOf: other)
         var settings = try files.runbook(document.anyMapping().require("runbook"), near: document)
         settings.inheritLab(from: own)
-        return ("\(files.folder)/\(settings.path)", settings)
+        return RunbookFile(path: "\(files.folder)/\(settings.path)", settings: settings)
     }
 
     package var hostsDuringDrills: [String] { manifest.downloads?.duringDrills.map(\.host) ?? [] }
@@ -162,9 +162,7 @@ package struct ManifestProfile: DownloadingProfile {
         }
     }
 
-    package func runbook() throws -> Runbook {
-        try Runbook(contentsOf: runbookPath, settings: runbookSettings)
-    }
+    package func runbook() throws -> Runbook { try source.read() }
 
     package func manualSteps() throws -> HumanTable {
         guard let file = manifest.operatorSide.manualSteps else { return .empty }

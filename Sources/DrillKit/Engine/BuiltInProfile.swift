@@ -7,17 +7,18 @@ import Runbooks
 /// Profile `lab`, whose services and faults are written in Swift, as the engine knows it.
 struct BuiltInProfile: CheckableProfile {
     let files: ProfileFolder
-    let runbookPath: String
+    private let source: RunbookFile
     private let checkout: Checkout
 
     init(name: String, in checkout: Checkout, otherRunbook: String?) throws {
         files = try ProfileFolder(name: name, checkout: checkout.path)
-        runbookPath = otherRunbook ?? "\(files.path)/CLUSTER_RECOVERY.md"
+        source = RunbookFile(path: otherRunbook ?? "\(files.path)/CLUSTER_RECOVERY.md")
         self.checkout = checkout
     }
 
     var name: String { files.name }
     var folder: String { files.path }
+    var runbookPath: String { source.path }
     var defaultProvider: String { "qemu" }
 
     var drills: [DrillDefinition] {
@@ -43,7 +44,7 @@ struct BuiltInProfile: CheckableProfile {
         ].compactMap(\.self)
     }
 
-    func runbook() throws -> Runbook { try Runbook(contentsOf: runbookPath) }
+    func runbook() throws -> Runbook { try source.read() }
     func checked(cache: Cache?) -> CheckedProfile { .lab }
     func manualSteps() throws -> HumanTable { try files.human() }
     func production() throws -> ProdAddresses { try ProdAddresses(profile: folder) }

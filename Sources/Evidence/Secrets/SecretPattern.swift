@@ -15,7 +15,7 @@ struct SecretPattern: Sendable {
     /// The first four bytes of every possible occurrence; no secret is shorter than that.
     var beginnings: Set<[UInt8]> {
         var begun: Set<[UInt8]> = [[]]
-        for ways in spellings where begun.contains(where: { $0.count < 4 }) {
+        for ways in spellings.prefix(4) {
             begun = Set(begun.flatMap { start in start.count < 4 ? ways.map { start + $0 } : [start] })
         }
         return Set(begun.map { Array($0.prefix(4)) })
