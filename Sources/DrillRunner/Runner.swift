@@ -51,8 +51,10 @@ package struct Runner: Sendable {
                 "provider \(environment.provider.name) cannot represent any of these cases",
                 next: chosen.cases.first.flatMap(environment.skipping)?.command)
         }
-        for one in runnable { _ = try environment.plan(drill: one.drill, case: one.name) }
-        try await environment.judge(runnable)
+        try await Reporter.shared.preparing("checking the runbook") {
+            for one in runnable { _ = try environment.plan(drill: one.drill, case: one.name) }
+            try await environment.judge(runnable)
+        }
     }
 
     /// The lab, for a front that calls the cases one by one; the first caller prepares it for all.

@@ -63,6 +63,20 @@ struct ReporterTests {
         }
     }
 
+    @Test(arguments: [nil, 80]) func `a long silence before the first case is broken too`(columns: Int?) async
+    {
+        let reporter = reporter(columns: columns)
+        await reporter.preparing("checking the runbook") {
+            reporter.tick(at: .now - Reporter.longestSilence)
+            #expect(written.take() == "")
+            reporter.tick(at: .now + Reporter.longestSilence)
+            #expect(written.take() == "drill: checking the runbook …\n")
+        }
+        // A command may wait for an answer now.
+        reporter.tick(at: .now + Reporter.longestSilence)
+        #expect(written.take() == "")
+    }
+
     @Test(arguments: [true, false]) func `a terminal has a live line that fits, and is left clean`(
         color: Bool
     ) async {

@@ -19,7 +19,7 @@ package final class Reporter: Sendable {
 
     package static let shared = Reporter(on: Screen(for: .current))
 
-    /// The longest time without a line while cases run; the next tick may be a second later.
+    /// The longest time without a line during a run; the next tick may be a second later.
     static let longestSilence = Duration.seconds(14)
 
     /// The case that a task works for.
@@ -31,6 +31,8 @@ package final class Reporter: Sendable {
         var level = Level.normal
         var showsCases = false
         var board = CaseBoard()
+        /// What the run is doing while no case has begun.
+        var preparation: String?
         var lastLine = ContinuousClock.now
         var ticker: (any DispatchSourceTimer)?
     }
@@ -80,6 +82,15 @@ package final class Reporter: Sendable {
         state.withLock { Self.show(lines, in: &$0) }
     }
 
+    /// Runs work that comes before the first case; `words` are said only if it is silent for long.
+    package nonisolated(nonsending) func preparing<Value>(_ words: String, _ body: () async throws -> Value)
+        async rethrows -> Value
+    {
+        state.withLock { $0.preparation = words }
+        defer { state.withLock { $0.preparation = nil } }
+        return try await body()
+    }
+
     /// Runs `body` as a case that is shown, until it ends or calls ``endCase(as:)``.
     nonisolated(nonsending) func showingCase<Value>(_ title: String, _ body: () async throws -> Value)
         async rethrows -> Value
@@ -104,12 +115,17 @@ package final class Reporter: Sendable {
         }
     }
 
-    /// Moves the live lines' times on; without a terminal, repeats the phases if nothing was said for long.
+    /// Moves the live lines' times on; where there are none, says what is being done if nothing was said for long.
     func tick(at now: ContinuousClock.Instant) {
         state.withLock { state in
-            guard state.level != .quiet, !state.board.isEmpty else { return }
+            guard state.level != .quiet else { return }
+            let isOverdue = state.lastLine.duration(to: now) >= Self.longestSilence
+            guard !state.board.isEmpty else {
+                guard isOverdue, let words = state.preparation else { return }
+                return Self.show(["\(state.program): \(words) …"], in: &state)
+            }
             guard state.screen.size() == nil else { return Self.show([], in: &state) }
-            guard state.lastLine.duration(to: now) >= Self.longestSilence else { return }
+            guard isOverdue else { return }
             let lines = state.board.running(at: now).map {
                 "\($0.title): \($0.phase.prefix(100)) … \($0.time) so far"
             }

@@ -52,6 +52,10 @@ public struct DrillEnvironment: Sendable {
 
     /// Removes what dead runs left, and finds the profile's checkpoint in the cache or builds it.
     public func prepare() async throws -> DrillFixture {
+        try await Reporter.shared.preparing("preparing the lab") { try await findOrBuild() }
+    }
+
+    private func findOrBuild() async throws -> DrillFixture {
         // Read now, so that a mistake in it shows before minutes of building.
         try profile.checkParityManifest()
         if let reaped = try await Reaper(runs: runs).reap().message { say(reaped) }

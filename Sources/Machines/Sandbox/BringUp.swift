@@ -5,12 +5,12 @@ import Synchronization
 public final class BringUp: Sendable {
     private let say: @Sendable (String) -> Void
     package let timings: Timings
-    /// The time between the reports of a step that still runs.
+    /// The time between the reports of a step that still runs; less than a run may be silent.
     private let pause: Duration
 
     /// Reports each line to `say`; the durations of earlier bring-ups are read from and kept in `timings`.
     public init(timings: Timings, say: @escaping @Sendable (String) -> Void) {
-        (self.timings, pause, self.say) = (timings, .seconds(15), say)
+        (self.timings, pause, self.say) = (timings, .seconds(12), say)
     }
 
     init(timings: Timings, every pause: Duration, say: @escaping @Sendable (String) -> Void) {
@@ -34,7 +34,7 @@ public final class BringUp: Sendable {
         obstacle?.words.withLock { $0 = String(words.prefix { !$0.isNewline }.prefix(160)) }
     }
 
-    /// Runs one step, and reports when it begins, every fifteen seconds while it runs, and how long it took.
+    /// Runs one step, and reports when it begins, every twelve seconds while it runs, and how long it took.
     public func step<Result: Sendable>(
         _ name: String, _ body: @Sendable () async throws -> Result
     ) async throws -> Result {
