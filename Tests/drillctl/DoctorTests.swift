@@ -1,8 +1,19 @@
 import Foundation
 import Testing
 
-/// What `drillctl doctor` says on a host that cannot hold the wall, imitated by hiding parts of this one.
+/// What `drillctl doctor` says of this host, and of one that lacks something, imitated by hiding parts of this one.
 @Suite struct DoctorTests {
+    @Test(arguments: ["lab", "cluster"])
+    func aProgramIsMissingOnlyIfItIsNotOnThePath(profile: String) async throws {
+        var program = try Program()
+        program.environment = ["PATH": "/nowhere:\(program.scratch)"]
+        try FileManager.default.createSymbolicLink(
+            atPath: "\(program.scratch)/socat", withDestinationPath: "/bin/true")
+        let table = try await program.run(["doctor", "--profile", profile]).out.replacing(/\ +/, with: " ")
+        #expect(table.contains("\nok socat SCRATCH/socat\n"), "\(table)")
+        #expect(table.contains("\nMISSING ssh not on PATH"), "\(table)")
+    }
+
     @Test(
         "A host that cannot hold the wall is told what it lacks and what mends it",
         arguments: [

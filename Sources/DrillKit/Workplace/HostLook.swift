@@ -36,8 +36,8 @@ struct HostLook {
 
     private func find(_ program: String) -> String? {
         // Servers are started by their full path, which an ordinary user's PATH lacks.
-        (path.split(separator: ":") + ["/usr/sbin"]).map { "\($0)/\(program)" }
-            .first { FileManager.default.isExecutableFile(atPath: $0) }
+        let folders: [Substring] = path.split(separator: ":") + ["/usr/sbin"]
+        return folders.map { "\($0)/\(program)" }.first { FileManager.default.isExecutableFile(atPath: $0) }
     }
 
     /// Opens a namespace with a bridge and a tap, because the programs may be installed and still not work here.
