@@ -94,6 +94,8 @@ public final class MutationRun: Sendable {
     }
 
     private func announce(_ result: String, wasDrilled: Bool) {
+        // One that Ctrl-C has cut off is not done.
+        guard !Task.isCancelled else { return }
         let (done, drilled, most) = progress.withLock {
             $0.done += 1
             if wasDrilled { $0.drilled += 1 }

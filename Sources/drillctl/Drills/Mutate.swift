@@ -51,7 +51,7 @@ struct Mutate: AsyncParsableCommand {
     static func report(
         on cases: [DrillCase], in environment: DrillEnvironment, parts: Set<MutationRun.Part>, resumes: Bool
     ) async throws -> MutationReport {
-        try await Interrupt.guarding("the mutations") {
+        try await Interrupt.guarding("the run") {
             try await MutationRun(environment.prepare(), cases: cases, parts: parts, resumes: resumes)
                 .report()
         }
