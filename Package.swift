@@ -189,7 +189,27 @@ let package = Package(
     swiftLanguageModes: [.v6]
 )
 
-// SwiftPM links all tests into one program, so the drills can only be built without the others if those are not there.
-if Context.environment["DRILLS_ONLY"] == "1" {
-    package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true }
+/// The name of a target of this package, with those of all that it depends on.
+@MainActor func withDependencies(_ name: String) -> Set<String> {
+    (package.targets.first { $0.name == name }?.dependencies ?? []).reduce(into: [name]) { names, next in
+        switch next {
+        case .byNameItem(let other, _), .targetItem(let other, _):
+            if !names.contains(other) { names.formUnion(withDependencies(other)) }
+        default: break
+        }
+    }
+}
+
+// SwiftPM links all tests into one program, so some can only be built without the others if those are not there.
+// DRILLS_ONLY is 1 for the drills, or the name of a module for its tests.
+if let only = Context.environment["DRILLS_ONLY"] {
+    if only == "1" {
+        package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true }
+    } else if package.targets.contains(where: { $0.name == only + "Tests" }) {
+        var needed = withDependencies(only + "Tests")
+        // A sandbox starts these programs, which no module imports.
+        if needed.contains("Boundary") { needed.formUnion(withDependencies("ledger-client") + ["keyless"]) }
+        package.targets.removeAll { !needed.contains($0.name) }
+        package.products.removeAll { !needed.contains($0.name) }
+    }
 }
