@@ -79,7 +79,7 @@ public struct ProfileManifest: Sendable {
         // The schema comes first: a newer manifest would otherwise be refused for a key that is new.
         let number = try document.anyMapping().require("schema")
         guard let schema = Schema(rawValue: try number.int()) else {
-            throw number.error("this version reads schemas 1 and 2 only; install a newer one")
+            throw number.error("this version reads schemas 1 to 3 only; install a newer one")
         }
         self.schema = schema
         let keys = try document.mapping(keys: Self.keys)

@@ -6,8 +6,10 @@ extension ProfileManifest {
     public enum Schema: Int, Sendable, CaseIterable {
         /// The first.
         case one = 1
-        /// What `drillctl init` writes.
+        /// Machines are stock servers.
         case two
+        /// The engine surveys the lab itself. This is what `drillctl init` writes.
+        case three
 
         /// Whether every finding of `runbook check` stops a run, and not only a step that would be typed in the wrong place.
         package var refusesEveryFinding: Bool { self != .one }
