@@ -35,8 +35,10 @@ packages=(
 )
 say "installing these Debian packages: ${packages[*]}"
 apt=(apt-get -qq -o DPkg::Lock::Timeout=600 -o Acquire::Retries=3)
-"${apt[@]}" update
-DEBIAN_FRONTEND=noninteractive "${apt[@]}" install --yes --no-install-recommends "${packages[@]}" >/dev/null </dev/null
+# The cloud image lists Debian's backports, which are taken off the mirrors years before the release itself.
+"${apt[@]}" update || say "a source of packages does not answer; going on with the others"
+DEBIAN_FRONTEND=noninteractive "${apt[@]}" install --yes --no-install-recommends "${packages[@]}" >/dev/null </dev/null ||
+    die "apt could not install them: check the VM's network, and run the command again"
 
 # A lab that is left up must outlive the connection that started it.
 loginctl enable-linger "$user"
