@@ -10,50 +10,51 @@ package struct Git: Sendable {
         package let said: String
     }
 
+    /// Variables that would override the arguments: a hook's repository beats `-C`, and the last one beats `--unified`.
+    private static let overriding: Set = [
+        "GIT_DIR", "GIT_COMMON_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_DIFF_OPTS",
+    ]
+
     private let folder: String
 
     package init(in folder: String) { self.folder = folder }
+
+    /// The folder of the repository's objects and branches, which all its worktrees share; nil outside a repository.
+    package var commonFolder: String? { answer(["rev-parse", "--path-format=absolute", "--git-common-dir"]) }
+
+    /// The top folders of the repository's worktrees, the main one first.
+    package var worktrees: [String] {
+        (answer(["worktree", "list", "--porcelain"]) ?? "").split(separator: "\n")
+            .filter { $0.hasPrefix("worktree ") }.map { String($0.dropFirst("worktree ".count)) }
+    }
 
     /// Runs git, and returns what it prints.
     package func data(
         _ arguments: [String], succeeding statuses: [Int32] = [0], input: String? = nil,
         variables: [String: String] = [:]
     ) throws(Failure) -> Data {
-        let (process, output, errors) = (Process(), Pipe(), Pipe())
-        process.executableURL = URL(filePath: "/usr/bin/env")
+        let fixed = ["LC_ALL": "C", "GIT_OPTIONAL_LOCKS": "0", "GIT_NO_REPLACE_OBJECTS": "1"]
         // A repository's configuration may name a program that watches its files.
-        process.arguments =
-            ["git", "-C", folder, "-c", "core.fsmonitor=false", "-c", "core.quotePath=true"] + arguments
-        process.environment = Settings.current.variables.merging(
-            ["LC_ALL": "C", "GIT_OPTIONAL_LOCKS": "0", "GIT_NO_REPLACE_OBJECTS": "1"]
-        ) { $1 }.merging(variables) { $1 }
-        // It would override the number of lines of context.
-        process.environment?["GIT_DIFF_OPTS"] = nil
-        (process.standardOutput, process.standardError, process.standardInput) = (
-            output, errors, FileHandle.nullDevice
-        )
-        // From a file, since git could block on its output while a pipe is still being filled.
-        let file = FileManager.default.temporaryDirectory.appending(path: "drill-git-\(UUID().uuidString)")
-        defer { if input != nil { try? FileManager.default.removeItem(at: file) } }
-        do {
-            if let input {
-                try Data(input.utf8).write(to: file, options: .withoutOverwriting)
-                process.standardInput = try FileHandle(forReadingFrom: file)
-            }
-            try process.run()
-        } catch {
-            throw Failure(said: "git cannot be run: \(error.localizedDescription)")
+        let git = ["git", "-C", folder, "-c", "core.fsmonitor=false", "-c", "core.quotePath=true"]
+        let (status, output, errors) = try Self.starting {
+            try Self.command(git + arguments, variables: fixed.merging(variables) { $1 }).capture(
+                input: input)
         }
-        // Reads all output before waiting for git to exit, because git would block on a full pipe. Its error messages
-        // are too short to fill theirs.
-        let data = output.fileHandleForReading.readDataToEndOfFile()
-        let said = String(decoding: errors.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        process.waitUntilExit()
-        guard process.terminationReason == .exit, statuses.contains(process.terminationStatus) else {
-            let line = said.split(separator: "\n").first.map(String.init)
-            throw Failure(said: line ?? "status \(process.terminationStatus)")
+        guard statuses.contains(status) else {
+            let line = String(decoding: errors, as: UTF8.self).split(separator: "\n").first.map(String.init)
+            throw Failure(said: line ?? "status \(status)")
         }
-        return data
+        return output
+    }
+
+    /// Runs a shell script of git commands, whose first argument is the folder, as if the user had typed them.
+    ///
+    /// So hooks can print, and a signing key can ask for its passphrase.
+    package func runOnTerminal(script: String, _ arguments: [String]) throws(Failure) {
+        let status = try Self.starting {
+            try Self.command(["sh", script, folder] + arguments).runOnTerminal()
+        }
+        guard status == 0 else { throw Failure(said: "status \(status)") }
     }
 
     /// What git prints, without the last line feed; nil if it fails.
@@ -65,6 +66,21 @@ package struct Git: Sendable {
     package func offPool<Value: Sendable>(_ body: @escaping @Sendable (Git) -> Value) async -> Value {
         await withCheckedContinuation { continuation in
             Thread.detachNewThread { continuation.resume(returning: body(self)) }
+        }
+    }
+
+    private static func command(_ words: [String], variables: [String: String] = [:]) -> BlockingCommand {
+        BlockingCommand(
+            words: ["/usr/bin/env"] + words,
+            environment: Settings.current.variables.filter { !overriding.contains($0.key) }
+                .merging(variables) { $1 })
+    }
+
+    private static func starting<Value>(_ run: () throws -> Value) throws(Failure) -> Value {
+        do {
+            return try run()
+        } catch {
+            throw Failure(said: "git cannot be run: \(error)")
         }
     }
 }
