@@ -1,7 +1,7 @@
 import Foundation
 package import StrictYAML
 
-/// Another repository of the lab, which a `git` step of `provision` names.
+/// Another repository of the lab, which a `git` step of `provision` or `gitops.repositories` names.
 ///
 /// The engine reads these from a working tree and the gate from a commit, so both ask this type.
 package struct SeededClone: Sendable {
@@ -25,9 +25,12 @@ package struct SeededClone: Sendable {
         guard try ProfileManifest.Schema(rawValue: keys.require("schema").int())?.bindsClones == true else {
             return []
         }
-        var clones: [SeededClone] = []
+        var folders = try keys["gitops"]?.anyMapping()["repositories"]?.entries().map(\.value) ?? []
         for step in keys["provision"]?.oneOrMany() ?? [] {
-            guard let node = try step.anyMapping()["git"]?.anyMapping().require("from") else { continue }
+            if let node = try step.anyMapping()["git"]?.anyMapping().require("from") { folders.append(node) }
+        }
+        var clones: [SeededClone] = []
+        for node in folders {
             let from = try node.string()
             guard !isOwn(from, among: paths), !clones.contains(where: { $0.from == from }) else { continue }
             guard let name = from.split(separator: "/").last.map(String.init),
