@@ -1,0 +1,64 @@
+# shellcheck shell=sh
+# Sends the branch drill-evidence before each `git push`. `drillctl gate --run` copies this file into .git/, and has the
+# pre-push hook source it. To send the evidence without a hook, run it with sh. It needs only git, and never a key.
+
+# drill_send_evidence [REMOTE UPDATES]: fails only if the push that is under way would remove evidence.
+drill_send_evidence() (
+    set +eu
+    name=drill-evidence
+    ref=refs/heads/$name
+    remote=$(git remote | grep -x origin || git remote)
+    fetched=refs/remotes/$remote/$name
+    [ "${1:-$remote}" = "$remote" ] || exit 0
+
+    contains() { git merge-base --is-ancestor "$2" "$1" 2>/dev/null; }
+
+    # Puts the server's commits into the local branch. The gate reads each signed commit in the branch's history, so a
+    # merge needs no signature, and its files do not matter.
+    catch_up() {
+        git fetch --quiet --no-tags --no-write-fetch-head --no-recurse-submodules "$remote" "+$ref:$fetched" 2>/dev/null
+        ours=$(git rev-parse --quiet --verify "$ref") && theirs=$(git rev-parse --quiet --verify "$fetched") || return
+        contains "$ours" "$theirs" && return
+        contains "$theirs" "$ours" ||
+            theirs=$(git -c user.name=drillctl -c user.email=drillctl@localhost commit-tree \
+                -p "$ours" -p "$theirs" -m 'Join the evidence of two clones' "$ours^{tree}") || return
+        git update-ref "$ref" "$theirs" "$ours"
+    }
+
+    # The push itself may name the branch, as the one below does.
+    update=$(printf '%s\n' "$2" | awk -v ref="$ref" '$3 == ref { print $2, $4 }')
+    if [ -n "$update" ]; then
+        case ${update#* } in *[!0]*) ;; *) exit 0 ;; esac
+        contains "${update% *}" "${update#* }" && exit 0
+        catch_up
+        echo "drillctl: this push would remove evidence from the branch $name of $remote; push without that branch" >&2
+        exit 1
+    fi
+
+    git show-ref --quiet --verify "$ref" || exit 0
+    # If the push below is rejected, git calls the hook with no update.
+    [ -z "$(git config drill.sending)" ] || exit 0
+    # Git does not tell a hook of a dry run.
+    case " $(ps -o args= -p "$PPID" 2>/dev/null) " in *' --dry-run '* | *' -n '*) exit 0 ;; esac
+    # Another clone may push between the fetch and the push.
+    for _ in 1 2; do
+        contains "$fetched" "$ref" && break
+        catch_up
+        git -c drill.sending=true push --no-follow-tags --recurse-submodules=no "$remote" "$ref:$ref"
+    done
+    if contains "$fetched" "$ref"; then
+        # A local branch would fall behind, and then get in the way of `git push --all`.
+        git branch --quiet -D "$name" 2>/dev/null
+    else
+        echo "drillctl: the evidence was not sent, so CI cannot see it; the next push tries again" >&2
+    fi
+    exit 0
+)
+
+drill_updates=
+[ $# = 0 ] || drill_updates=$(cat)
+drill_send_evidence "${1-}" "$drill_updates" </dev/null || exit 1
+# The rest of the hook gets the input that git gave.
+[ -z "$drill_updates" ] || exec <<END
+$drill_updates
+END
