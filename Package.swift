@@ -189,6 +189,11 @@ let package = Package(
     swiftLanguageModes: [.v6]
 )
 
+#if os(macOS)
+    // It depends on nothing, so `swift test` stops at once with the command that runs the drills in the Linux VM.
+    package.targets.append(.testTarget(name: "DrillsNeedLinux", path: "Scripts/mac/DrillsNeedLinux"))
+#endif
+
 /// The name of a target of this package, with those of all that it depends on.
 @MainActor func withDependencies(_ name: String) -> Set<String> {
     (package.targets.first { $0.name == name }?.dependencies ?? []).reduce(into: [name]) { names, next in

@@ -1,3 +1,4 @@
+import Foundation
 public import Runbooks
 public import StrictYAML
 
@@ -11,7 +12,7 @@ public struct ProfileManifest: Sendable {
     public static let providers = ["containers", "qemu"]
     package static let keys = [
         "schema", "root", "provider", "needs", "production", "machines", "image", "tools", "downloads",
-        "ansible",
+        "ansible", "base", "gitops",
         "provision", "afterBoot", "operator", "runbook", "probes", "settle", "baseline", "stores", "drills",
         "gates", "changes", "logs",
     ]
@@ -46,6 +47,10 @@ public struct ProfileManifest: Sendable {
     public let operatorSide: OperatorSide
     /// The runbook and what stands beside it.
     public let runbook: RunbookSettings
+    /// Whether there is a runbook; without one, ``runbook`` has its defaults.
+    package let hasRunbook: Bool
+    /// What Argo CD deploys on the built-in base; nil if the manifest builds its own lab.
+    package let gitOps: YAMLNode?
     /// The probes that make up "healthy", in the order in which they are awaited.
     public let probes: [YAMLMapping.Entry]
     /// How long the lab may take to become healthy.
@@ -85,30 +90,43 @@ public struct ProfileManifest: Sendable {
         let keys = try document.mapping(keys: Self.keys)
         let files = try ProfileFiles(ofProfile: folder, root: keys["root"])
         (self.folder, self.files, self.document) = (folder, files, document)
+        let base = try BuiltInBase(namedIn: keys)
+        gitOps = try base.map { _ in try keys.require("gitops") }
+        if base != nil, schema.rawValue < Schema.three.rawValue {
+            throw number.error("a `base` needs schema 3")
+        }
+        /// The base's value of a key, and then the manifest's own.
+        func values(_ key: String) -> [YAMLNode] { [base?[key], keys[key]].compactMap(\.self) }
         needs = keys["needs"]?.oneOrMany() ?? []
         ansible = try keys["ansible"].map { try Ansible($0, files: files) } ?? Ansible()
         unfinished = document.leaves.compactMap { node in
             (try? node.string()).flatMap { $0.hasPrefix("TODO") ? node.error($0) : nil }
         }
         provider = try keys["provider"]?.choice("provider", among: Self.providers) ?? Self.providers[0]
-        production = try Production(keys.require("production"))
-        machines = try MachineEntry.all(in: keys.require("machines"), schema: schema)
-        image = try keys["image"].map(Image.init) ?? Image()
-        tools = try keys["tools"]?.list().map(Tool.init) ?? []
+        production = try Production(values("production").last ?? keys.require("production"))
+        machines = try MachineEntry.all(
+            in: values("machines").last ?? keys.require("machines"), schema: schema)
+        image = try values("image").last.map(Image.init) ?? Image()
+        tools = try (base?.tools() ?? []) + (keys["tools"]?.list().map(Tool.init) ?? [])
         downloads = try keys["downloads"].map { [production, schema] in
             try DownloadsEntry($0, production: production, schema: schema)
         }
-        provision = keys["provision"]?.oneOrMany() ?? []
-        afterBoot = keys["afterBoot"]?.oneOrMany() ?? []
-        operatorSide = try keys["operator"].map { try OperatorSide($0, files: files) } ?? OperatorSide()
-        runbook = try files.runbook(keys["runbook"], near: document)
-        probes = try Self.someEntries(keys.require("probes"))
-        settle = try keys["settle"]?.duration() ?? .seconds(120)
-        logs = keys["logs"]
+        provision = values("provision").flatMap { $0.oneOrMany() }
+        afterBoot = values("afterBoot").flatMap { $0.oneOrMany() }
+        let side = try keys["operator"].map { try OperatorSide($0, files: files) } ?? OperatorSide()
+        operatorSide = try base?.completing(side, files: files) ?? side
+        let hasRunbook =
+            keys["runbook"] != nil || (schema.rawValue < Schema.three.rawValue && keys["drills"] != nil)
+            || FileManager.default.fileExists(atPath: "\(files.folder)/\(RunbookSettings().path)")
+        self.hasRunbook = hasRunbook
+        runbook = try hasRunbook ? files.runbook(keys["runbook"], near: document) : RunbookSettings()
+        probes = try Self.probes(in: base == nil ? [keys.require("probes")] : values("probes"))
+        settle = try values("settle").last?.duration() ?? .seconds(120)
+        logs = values("logs").last
         baseline = try keys["baseline"]?.entries() ?? []
-        stores = try Self.someEntries(keys.require("stores"))
+        stores = try keys["stores"]?.entries() ?? []
         let storeNames = stores.map(\.key)
-        drills = try Self.someEntries(keys.require("drills")).map { try DrillEntry($0, stores: storeNames) }
+        drills = try (keys["drills"]?.entries() ?? []).map { try DrillEntry($0, stores: storeNames) }
         gates = try keys["gates"]?.entries() ?? []
         for gate in gates where drills.map(\.name).contains(gate.key) {
             throw gate.keyNode.error("a drill has this name already")
@@ -116,15 +134,19 @@ public struct ProfileManifest: Sendable {
         let probeNames = probes.map(\.key)
         changes =
             try keys["changes"]?.list().map { try ChangeEntry($0, probes: probeNames, files: files) } ?? []
-        let optional = ["downloads", "ansible"].filter { keys[$0] != nil }
+        let optional = ["downloads", "ansible"].filter { base == nil && keys[$0] != nil }
         provisioningKeys = (["machines", "image", "tools", "provision", "afterBoot", "operator"] + optional)
             .map { "\($0): \(keys[$0]?.canonicalText ?? "")" }.joined(separator: "\n")
     }
 
-    /// The entries of a mapping that must not be empty, because a drill without them could not fail.
-    private static func someEntries(_ node: YAMLNode) throws -> [YAMLMapping.Entry] {
-        let entries = try node.entries()
-        guard !entries.isEmpty else { throw node.error("name at least one") }
+    /// The probes of the base and of the manifest; without any, a drill could not fail.
+    private static func probes(in nodes: [YAMLNode]) throws -> [YAMLMapping.Entry] {
+        let entries = try nodes.flatMap { try $0.entries() }
+        guard !entries.isEmpty else { throw nodes[0].error("name at least one") }
+        var names: Set<String> = []
+        for entry in entries where !names.insert(entry.key).inserted {
+            throw entry.keyNode.error("a probe of the base has this name already")
+        }
         return entries
     }
 }

@@ -122,7 +122,9 @@ package struct ManifestProfile: DownloadingProfile {
     private static func runbook(of manifest: ProfileManifest, or other: String?) throws -> RunbookFile {
         var own = manifest.runbook
         own.replacedAddresses = manifest.replacedAddresses
-        let path = "\(manifest.files.folder)/\(own.path)"
+        let path =
+            manifest.hasRunbook
+            ? "\(manifest.files.folder)/\(own.path)" : "\(BuiltInBase.fixtures)/NO_RUNBOOK.md"
         guard let other else { return RunbookFile(path: path, settings: own) }
         let file = URL(filePath: other)
         guard ["yml", "yaml"].contains(file.pathExtension) else {

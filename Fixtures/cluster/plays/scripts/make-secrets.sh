@@ -96,6 +96,8 @@ kubeconfig "$to/kube-controller-manager.yaml" /CN=system:kube-controller-manager
 kubeconfig "$to/kube-scheduler.yaml" /CN=system:kube-scheduler
 kubeconfig "$to/backup.yaml" /CN=backup
 
+# The base one-node has neither PostgreSQL nor Gitea.
+getent hosts pi2 >/dev/null || exit 0
 to=machines/pi2/lab
 certificate "$to/postgres" lab-ca /CN=postgres serverAuth DNS:pi2,DNS:pi2.home
 certificate "$to/gitea" lab-ca /CN=gitea serverAuth "$(bash "$(dirname "$0")/gitea-names.sh" | sed 's/^/DNS:/' | paste -sd,)"
