@@ -175,6 +175,7 @@ package struct ManifestProfile: DownloadingProfile {
     package func plan(for row: RecoveryMap.Row, case name: String, on provider: any Provider) throws
         -> DrillPlan
     {
+        try refuseUnfinished()
         let drill = try drill(named: row.drill)
         var plan = DrillPlan(
             drill: drill.name, caseName: name,
@@ -193,9 +194,7 @@ package struct ManifestProfile: DownloadingProfile {
     package func builder(
         on provider: any Provider, cache: Cache, runs: RunFolders, progress: BringUp
     ) async throws -> CheckpointBuilder {
-        if let first = manifest.unfinished.first {
-            throw DrillError("\(first)", next: "fill it in; `drillctl validate` lists all that is left")
-        }
+        try refuseUnfinished(except: ["probes", "stores", "drills"])
         guard needs.isSubset(of: provider.capabilities) else {
             throw DrillError(
                 "profile \(name) needs \(needs.map(\.rawValue).sorted().joined(separator: ", ")), which \(provider.name) lack",
@@ -221,6 +220,17 @@ package struct ManifestProfile: DownloadingProfile {
             profile: ManifestLab(self, snapshot: snapshot), provider: provider, image: image, cache: cache,
             runs: runs,
             tools: tools.operator, programs: LedgerProgram.built, progress: progress)
+    }
+
+    /// Throws for the first TODO that is not below one of these keys.
+    private func refuseUnfinished(except keys: [String] = []) throws {
+        let all = try manifest.document.anyMapping()
+        let excepted = Set(keys.flatMap { all[$0]?.leaves ?? [] }.map(\.line))
+        guard let first = manifest.unfinished.first(where: { !excepted.contains($0.line ?? 0) }) else {
+            return
+        }
+        let offer = keys.isEmpty ? ", or run `drillctl up` and then `drillctl init`" : ""
+        throw DrillError("\(first)", next: "fill it in\(offer); `drillctl validate` lists all that is left")
     }
 
     package func secrets(in folder: String) throws -> [String: String] {
