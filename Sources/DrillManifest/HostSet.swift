@@ -6,12 +6,17 @@ package enum HostSet: String, CaseIterable, Sendable {
     case dockerHub = "docker-hub"
     case ghcr
     case quay
+    case ecrPublic = "ecr-public"
     case registryK8s = "registry-k8s"
+
+    /// The servers of an image whose release no mirror of this host has, as on Ubuntu.
+    private static let debian = ["deb.debian.org", "security.debian.org"]
 
     /// Its names, with wildcards.
     package var hosts: [String] {
         switch self {
-        case .apt: AptServer.all().map(\.host).filter { $0.contains(where: \.isLetter) }
+        case .apt:
+            Set(AptServer.all().map(\.host) + Self.debian).filter { $0.contains(where: \.isLetter) }.sorted()
         case .github: ["github.com", "api.github.com", "codeload.github.com", "*.githubusercontent.com"]
         // Its installer takes the program from GitHub, and the program takes its images from Docker Hub.
         case .k3s: ["get.k3s.io", "update.k3s.io"] + Self.github.hosts + Self.dockerHub.hosts
@@ -22,6 +27,12 @@ package enum HostSet: String, CaseIterable, Sendable {
             ]
         case .ghcr: ["ghcr.io", "pkg-containers.githubusercontent.com"]
         case .quay: ["quay.io", "*.quay.io"]
+        // Anybody can get a name below cloudfront.net, so the two that send its layers are named in full.
+        case .ecrPublic:
+            [
+                "public.ecr.aws", "ecr-public.aws.com", "d2glxqk2uabbnd.cloudfront.net",
+                "d5l0dvt14r5h8.cloudfront.net",
+            ]
         // It only redirects, to the cloud that is nearest.
         case .registryK8s:
             [

@@ -14,6 +14,10 @@ packages=(systemd systemd-sysv openssh-server sudo python3 iproute2 procps ca-ce
 command -v mmdebstrap >/dev/null || { say "mmdebstrap is not installed: apt-get install mmdebstrap"; exit 1; }
 mkdir "$work"
 
+# Backports stay out: Debian removes them long before their release, and a dead source fails every `apt-get update`.
+known=$(apt-get indextargets --format '$(REPO_URI) $(CODENAME) $(COMPONENT)' 'Created-By: Packages' 'Origin: Debian' |
+    grep -E '^\S+ [a-z]+(-updates|-security)? ' || true)
+
 # These sources stay in the image. A cloud image names its mirrors in a file of the host, which a machine does not have.
 while read -r address release component; do
     if [[ $address == mirror+file:* ]]; then
@@ -23,11 +27,14 @@ while read -r address release component; do
             exit 1
         }
     fi
-    echo "deb $address $release $component"
-done < <(apt-get indextargets --format '$(REPO_URI) $(RELEASE) $(COMPONENT)' 'Created-By: Packages' 'Origin: Debian' |
-    grep " $suite") | sort -u >"$work/sources.list"
+    # The host may be of another release, and a private mirror may have only that one.
+    wanted=$suite${release#"${release%%-*}"}
+    if [ "$wanted" = "$release" ] || curl -fsL --max-time 30 -o /dev/null "${address%/}/dists/$wanted/Release"; then
+        echo "deb $address $wanted $component"
+    fi
+done < <(grep " $suite" <<<"$known" || grep . <<<"$known") | sort -u >"$work/sources.list"
 sources=("$work/sources.list")
-[ -s "$work/sources.list" ] || { say "this host's apt knows no Debian $suite; using mmdebstrap's own mirror"; sources=(); }
+grep -q " $suite main" "$work/sources.list" || { say "no mirror of this host has Debian $suite; using deb.debian.org"; sources=(); }
 
 say "Debian $suite, ${#packages[@]} packages and what they need"
 # Documentation and translations are a third of the files. The tree is flushed once, when the cache takes it.
