@@ -8,13 +8,11 @@ import Machines
 struct ManifestLab: ServedLab {
     let profile: ManifestProfile
     let plan: LabPlan
-    /// The copy of a user's files that sandboxes see, which stays in the cache while this is held.
-    private let snapshot: CacheEntry?
     private var manifest: ProfileManifest { profile.manifest }
 
+    /// - Parameter snapshot: The copy of a user's files that sandboxes see.
     init(_ profile: ManifestProfile, snapshot: CacheEntry? = nil) {
         self.profile = profile
-        self.snapshot = snapshot
         let entries = profile.manifest.machines
         let machines = entries.enumerated().map { index, entry in
             var spec = MachineSpec(
@@ -28,9 +26,11 @@ struct ManifestLab: ServedLab {
             profile: profile.name, folder: snapshot.map { "\($0.path)/files" } ?? profile.folder,
             architecture: .host, machines: machines,
             diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0), forwards: [])
+        plan.folderEntry = snapshot
         plan.isBounded = profile.manifest.schema.boundsMachines
         plan.playsNeedVMs = !profile.needs.isEmpty
         plan.hasStockServers = profile.manifest.schema.hasStockServers
+        plan.hasStockSSHServer = profile.manifest.schema.hasStockSSHServer
         plan.hasResolver = profile.manifest.schema.hasResolver
         for (entry, machine) in zip(entries, machines) {
             for alias in entry.aliases {
@@ -128,12 +128,21 @@ struct ManifestLab: ServedLab {
         try await OperatorHome.fill(in: testbed)
         // The provider's deadline already allows for the speed of its machines.
         let timeout = max(deadline, manifest.settle * testbed.slowdown)
+        // A lab comes up before its probes are written. For a verdict, such a probe still fails.
+        let written = profile.health.probes.filter {
+            ($0.probe as? ShellCommand)?.script.hasPrefix("TODO") != true
+        }
         do {
-            _ = try await profile.health.wait(in: testbed, within: timeout, together: false)
+            _ = try await HealthCheck(probes: written).wait(in: testbed, within: timeout, together: false)
         } catch let error as Unhealthy {
             throw DrillError("the lab is not healthy after \(timeout.inWords)", lastSeen: "\(error)")
         }
     }
+}
+
+extension ProfileManifest.Schema {
+    /// Whether sshd has Debian's own settings: logins go through PAM, and there are three host keys.
+    var hasStockSSHServer: Bool { rawValue >= 3 }
 }
 
 extension ProfileManifest {

@@ -102,6 +102,8 @@ struct OperatorSide: Sendable {
     }
 
     /// One connection to a machine serves all commands of a section; one to a dead machine is given up soon.
+    ///
+    /// Probes connect often, so a cheaper key exchange than OpenSSH's first choice is preferred.
     private func sshConfiguration(slowdown: Int) -> String {
         """
         Host *
@@ -110,6 +112,7 @@ struct OperatorSide: Sendable {
             UserKnownHostsFile /safe/\(Self.ssh)/known_hosts
             StrictHostKeyChecking yes
             BatchMode yes
+            KexAlgorithms ^curve25519-sha256
             ConnectTimeout \(10 * slowdown)
             ControlMaster auto
             ControlPath /tmp/ssh-%C

@@ -1,12 +1,18 @@
 import DrillManifest
+import Foundation
 import Machines
 
 extension SandboxRoll {
     /// The purpose that the lease of a `drillctl watch` sandbox names.
     package static let watched = "drillctl watch"
 
-    /// The sandboxes that stay up until they are ended: those of `drillctl up` and `drillctl watch`, and kept ones.
-    package var labs: [Entry] { entries.filter { $0.isLab && $0.isOwned } }
+    /// The folder of the project in which this process was started; nil outside any.
+    package static let currentProject: String? = (try? Checkout()).map {
+        URL(filePath: $0.path).resolvingSymlinksInPath().path
+    }
+
+    /// This project's sandboxes that stay up until they are ended: those of `drillctl up` and `drillctl watch`, and kept ones.
+    package var labs: [Entry] { entries.filter { $0.isLab && $0.isOwned && $0.isOfThisProject } }
 
     /// The machines that are kept because a bring-up of this profile has failed.
     package func keptLab(of profile: any Profile) -> Entry? {
@@ -28,6 +34,11 @@ extension SandboxRoll {
 }
 
 extension SandboxRoll.Entry {
+    /// Whether a command that names no sandbox can mean it; a sandbox without a project counts for every project.
+    package var isOfThisProject: Bool {
+        record?.project == nil || record?.project == SandboxRoll.currentProject
+    }
+
     /// Whether it is the one of `drillctl watch`.
     package var isWatched: Bool { record?.purpose == SandboxRoll.watched }
 

@@ -66,7 +66,7 @@ public struct SandboxRoll: Sendable {
         return entry
     }
 
-    /// The sandbox to get into: the one with this id, or without an id the only one that is open.
+    /// The sandbox to get into: the one with this id, or without an id the only one of this project that is open.
     ///
     /// - Throws: ``DrillError`` if that one is not open, or if without an id none or several are.
     public func open(_ id: String?) throws -> (entry: Entry, way: WayIn) {
@@ -82,7 +82,7 @@ public struct SandboxRoll: Sendable {
             }
             return (entry, way)
         }
-        var open = entries.compactMap { entry in entry.wayIn.map { (entry, $0) } }
+        var open = entries.filter(\.isOfThisProject).compactMap { entry in entry.wayIn.map { (entry, $0) } }
         // A lab that is up is meant rather than one that is being built beside it.
         if !open.allSatisfy(\.0.isBeingBuilt) { open.removeAll(where: \.0.isBeingBuilt) }
         guard let only = open.first else {

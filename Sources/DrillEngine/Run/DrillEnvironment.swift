@@ -46,8 +46,14 @@ public struct DrillEnvironment: Sendable {
 
     /// What builds and restores the profile's checkpoint.
     public func builder() async throws -> CheckpointBuilder {
-        try await profile.builder(
-            on: provider, cache: cache, runs: runs, progress: BringUp(timings: timings, say: say))
+        try await builder(reportingTo: BringUp(timings: timings, say: say))
+    }
+
+    private func builder(reportingTo progress: BringUp) async throws -> CheckpointBuilder {
+        var builder = try await profile.builder(on: provider, cache: cache, runs: runs, progress: progress)
+        // Not `checkout`, which may be a temporary copy of another revision.
+        builder.project = SandboxRoll.currentProject
+        return builder
     }
 
     /// Removes what dead runs left, and finds the profile's checkpoint in the cache or builds it.
@@ -67,8 +73,7 @@ public struct DrillEnvironment: Sendable {
             say(line)
         }
         do {
-            let builder = try await profile.builder(
-                on: provider, cache: cache, runs: runs, progress: progress)
+            let builder = try await builder(reportingTo: progress)
             var fixture = DrillFixture(
                 environment: self, builder: builder, checkpoint: try await builder.checkpoint())
             fixture.preparedAt = commit

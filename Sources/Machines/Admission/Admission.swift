@@ -118,7 +118,7 @@ struct Admission: Sendable {
             return Obstacle(
                 words:
                     "waiting for a slot: \(running.count) running, \(waiting.count) ahead in the queue; \(why); "
-                    + "drillctl list shows them, and drillctl down ends a lab that is up",
+                    + "drillctl list shows them, and drillctl down ends this project's lab",
                 ahead: waiting.count,
                 isNews: !waiting.contains(where: own) && (running.isEmpty || !earlier.allSatisfy(own)))
         }

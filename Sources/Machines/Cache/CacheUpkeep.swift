@@ -47,6 +47,18 @@ extension Cache {
         }.sorted { $0.lastUsed > $1.lastUsed }
     }
 
+    /// The finished entries of one kind, whatever went into them.
+    package func entries(ofKind kind: String) throws -> [CacheEntry] {
+        let names = (try? folders(of: "\(root)/\(kind)")) ?? []
+        return try names.filter { $0.count == CachePlace.nameLength }.sorted().compactMap { name in
+            let place = CachePlace(root: root, kind: kind, key: name)
+            guard let use = try FileLock.attempt(place.lock, .shared),
+                exists("\(place.folder)/\(Manifest.name)")
+            else { return nil }
+            return CacheEntry(place: place, use: use)
+        }
+    }
+
     /// Removes what the policy selects and what was left over, but nothing that is in use or being built.
     ///
     /// - Returns: What was removed.
@@ -84,7 +96,8 @@ extension Cache {
             case (false, true): .ready
             case (false, false): .left
             }
-        let used = try FileManager.default.attributesOfItem(atPath: lock)[.modificationDate] as? Date
+        // Another process may be removing the entry, with its lock file.
+        let used = try? FileManager.default.attributesOfItem(atPath: lock)[.modificationDate] as? Date
         return CacheListing(
             kind: kind, name: name, state: state, bytes: Disk.bytesOnDisk(path),
             lastUsed: used ?? .distantPast, path: path)

@@ -18,6 +18,8 @@ public struct CheckpointBuilder: Sendable {
     package let tools: String
     /// The harness's programs that run inside the sandbox: their paths there, mapped to their files on this host.
     let programs: [String: String]
+    /// The folder of the project that its sandboxes belong to.
+    package var project: String?
 
     /// Makes a builder for a profile; nothing is built until ``checkpoint()`` is called.
     ///

@@ -77,7 +77,7 @@ extension CheckpointBuilder {
     private func claim(for request: SiteRequest, use: SandboxUse) async throws -> Claim {
         try await Stages.measure(.claim) {
             try await Claim.take(
-                runs: runs, plan: plan, purpose: request.purpose,
+                runs: runs, plan: plan, purpose: request.purpose, project: project,
                 demand: Demand(
                     memoryMB: request.runtime.provider.memoryMB(of: plan),
                     cores: use == .drill ? request.runtime.busyCores(of: plan) : 0), progress: progress)

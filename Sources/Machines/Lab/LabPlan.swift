@@ -6,6 +6,8 @@ public struct LabPlan: Sendable {
     public var profile: String
     /// The profile's folder on this host: runbook, plays, inventory, parity manifest, image recipe.
     public var folder: String
+    /// The cache entry that ``folder`` is in, if it is a copy.
+    package var folderEntry: CacheEntry?
     /// The processor that the guests are built for.
     public var architecture: Architecture
     /// The machines.
@@ -26,6 +28,8 @@ public struct LabPlan: Sendable {
     public var playsNeedVMs = false
     /// Whether its machines have a default route, and show their own memory and processors also as containers.
     package var hasStockServers = false
+    /// Whether sshd on its stock servers has Debian's own settings.
+    package var hasStockSSHServer = false
     /// Whether containers are held to ``diskMB`` too.
     package var isBounded = false
     /// The ports of machines that the harness reaches through a Unix socket.

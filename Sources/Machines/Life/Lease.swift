@@ -15,6 +15,8 @@ public struct LeaseRecord: Sendable, Codable {
     public let profile: String
     /// The names of its machines; nil in the lease of an older version.
     public internal(set) var machines: [String]?
+    /// The folder of the project that it belongs to; nil if it has none, and in the lease of an older version.
+    package internal(set) var project: String?
 }
 
 /// The ownership of one sandbox: its folder, and a lock that the kernel releases when this process dies.
@@ -36,7 +38,9 @@ final class Lease: Sendable {
     /// Makes the folder of a new sandbox and owns it.
     ///
     /// The lock comes first, so no reaper ever sees a folder that is not owned yet.
-    static func take(in runs: RunFolders, purpose: String, profile: String, machines: [String] = []) throws
+    static func take(
+        in runs: RunFolders, purpose: String, profile: String, machines: [String] = [], project: String? = nil
+    ) throws
         -> Lease
     {
         guard let owner = ProcessIdentity.current else {
@@ -55,7 +59,8 @@ final class Lease: Sendable {
                 throw error
             }
             let record = LeaseRecord(
-                id: id, owner: owner, started: Date(), purpose: purpose, profile: profile, machines: machines)
+                id: id, owner: owner, started: Date(), purpose: purpose, profile: profile, machines: machines,
+                project: project)
             let lease = Lease(id: id, folder: runs.folder(of: id), lock: lock)
             do { try lock.write(JSONEncoder().encode(record)) } catch {
                 lease.release()

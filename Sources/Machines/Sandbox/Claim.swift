@@ -11,11 +11,12 @@ public enum SandboxUse: Sendable {
 /// What a sandbox needs before it can start: the lease on its folder, and a slot in the host's admission pool.
 struct Claim: Sendable {
     let lease: Lease
-    private let slot: Slot
+    /// Nil for a trial of the host.
+    let slot: Slot?
 
     /// Waits for a slot, then takes a folder; reports what it waits for.
     static func take(
-        runs: RunFolders, plan: LabPlan, purpose: String, demand: Demand, progress: BringUp
+        runs: RunFolders, plan: LabPlan, purpose: String, project: String?, demand: Demand, progress: BringUp
     ) async throws -> Claim {
         // Longer than the 12 hours for which KEEP=1 may hold a lab and its slot.
         let slot = try await Admission(runs: runs).acquire(
@@ -27,7 +28,8 @@ struct Claim: Sendable {
             try OpenSandboxes.checkMayBegin()
             return Claim(
                 lease: try Lease.take(
-                    in: runs, purpose: purpose, profile: plan.profile, machines: plan.machines.map(\.name)),
+                    in: runs, purpose: purpose, profile: plan.profile, machines: plan.machines.map(\.name),
+                    project: project),
                 slot: slot)
         } catch {
             slot.release()
@@ -51,6 +53,6 @@ struct Claim: Sendable {
     /// Gives both back; the sandbox's processes must have ended.
     func release() {
         lease.release()
-        slot.release()
+        slot?.release()
     }
 }

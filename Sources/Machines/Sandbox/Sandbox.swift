@@ -26,8 +26,8 @@ public final class Sandbox: Sendable {
     package let diskWatch: DiskWatch
     private let watching: Task<Void, Never>
     private let claim: Claim
-    /// The cache entries below its disks, held so that they are not pruned while it exists.
-    private let keeps: [CacheEntry]
+    /// All that it was made from, so that no cache entry among that is pruned while it exists.
+    private let request: SiteRequest
 
     init(
         claim: Claim, site: Site, request: SiteRequest, machines: [any Machine],
@@ -41,7 +41,7 @@ public final class Sandbox: Sendable {
         self.site = site
         self.service = service
         self.tools = request.tools
-        self.keeps = request.runtime.image + request.source.stages
+        self.request = request
         self.machines = Dictionary(uniqueKeysWithValues: machines.map { ($0.name, $0) })
         self.claim = claim
         let watch = DiskWatch(of: machines, boundMB: site.plan.isBounded ? site.plan.diskMB : nil) {

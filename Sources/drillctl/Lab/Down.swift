@@ -9,14 +9,14 @@ struct Down: AsyncParsableCommand {
         discussion: """
             Tells the supervisor of `drillctl up`, or `drillctl watch`, to end, and waits until its sandbox is \
             gone: machines, namespace and folder. The checkpoint stays. The machines of a failed build are ended \
-            in the same way.
+            in the same way. Another project's lab is ended only if you give its id.
 
             Example:
               $ drillctl down
             """)
 
     @Argument(help: "The lab to end, where several are up.") var id: String?
-    @Flag(help: "End every lab that is up.") var all = false
+    @Flag(help: "End every lab of this project.") var all = false
 
     func validate() throws {
         if all, id != nil { throw ValidationError("Name one lab or give --all, not both.") }
@@ -40,7 +40,7 @@ struct Down: AsyncParsableCommand {
         if let problem { throw problem }
     }
 
-    /// The lab with this id, or without an id the only one that is up.
+    /// The lab with this id, or without an id the only one of this project.
     static func choose(_ id: String?, in roll: SandboxRoll) throws -> SandboxRoll.Entry {
         if let id { return try roll.entry(id) }
         guard let only = roll.labs.first else {

@@ -27,10 +27,10 @@ struct List: ParsableCommand {
                 entry.id, Self.state(entry), entry.record.map { "\($0.owner.pid)" } ?? "-",
                 entry.record.map { Date().timeIntervalSince($0.started).asTime } ?? "-",
                 entry.machines.isEmpty ? "-" : entry.machines.joined(separator: " "),
-                entry.record?.purpose ?? "-",
+                entry.record?.purpose ?? "-", entry.record?.project ?? "-",
             ]
         }
-        print(Table.columns([["ID", "STATE", "OWNER", "AGE", "MACHINES", "PURPOSE"]] + rows))
+        print(Table.columns([["ID", "STATE", "OWNER", "AGE", "MACHINES", "PURPOSE", "PROJECT"]] + rows))
     }
 
     private static func state(_ entry: SandboxRoll.Entry) -> String {
@@ -46,6 +46,7 @@ struct List: ParsableCommand {
         let started: Timestamp?
         let machines: [String]
         let purpose: String?
+        let project: String?
     }
 
     private static func json(_ entries: [SandboxRoll.Entry]) throws -> String {
@@ -53,7 +54,7 @@ struct List: ParsableCommand {
             Row(
                 id: entry.id, state: state(entry), owner: entry.record?.owner.pid,
                 started: (entry.record?.started).map { Timestamp($0) }, machines: entry.machines,
-                purpose: entry.record?.purpose)
+                purpose: entry.record?.purpose, project: entry.record?.project)
         }
         return try EvidenceJSON.text(rows)
     }

@@ -32,6 +32,9 @@ struct Restore: AsyncParsableCommand {
 
     private func restore(in runs: RunFolders) async throws {
         let old = try Down.choose(sandbox, in: SandboxRoll(runs: runs))
+        if !old.isOfThisProject, let project = old.record?.project {
+            throw DrillError("\(old.id) is the lab of another project", next: "restore it in \(project)")
+        }
         if old.isWatched { return try await restoreWatched(old, in: runs) }
         let environment = try DrillEnvironment(
             profile: old.record?.profile, provider: old.wayIn?.provider)

@@ -56,13 +56,20 @@ enum Supervisor {
         OpenSandboxes.leftovers ?? "'drillctl list' shows whether anything is left of it"
     }
 
-    /// Runs `body`, which brings a lab up, unless another command is doing so.
+    /// The name of this project's own lock or log in the folder of sandboxes, which all projects share.
+    private static func own(_ name: String) -> String {
+        var key = CacheKey()
+        key.add("project", string: SandboxRoll.currentProject ?? "")
+        return "\(name)-\(key.digest.prefix(8))"
+    }
+
+    /// Runs `body`, which brings a lab up, unless another command of this project is doing so.
     ///
     /// A lab that waits for its checkpoint or for a slot is on no list yet, so each command would start its own.
     ///
     /// - Throws: ``DrillError`` if another command is.
     static func alone(in runs: RunFolders, _ body: () async throws -> Void) async throws {
-        guard try await runs.alone("up", body) != nil else {
+        guard try await runs.alone(own("up"), body) != nil else {
             throw DrillError(
                 "another `drillctl up`, `watch` or `restore` is bringing a lab up",
                 next: "wait for it, or end it with Ctrl-C in its terminal")
@@ -76,7 +83,7 @@ enum Supervisor {
         guard Keeping.isWanted(for: environment) else { return try await environment.prepare() }
         let build = BuildKeeper.Elsewhere { builder in
             try await endKeptLab(of: environment)
-            let log = "\(environment.runs.root)/build.log"
+            let log = "\(environment.runs.root)/\(own("build")).log"
             let report = try await run(
                 ["--only-build"], for: environment, log: log, say: builder.progress.note)
             if case .failed(let why) = report { throw DrillError(why) }
@@ -99,7 +106,7 @@ enum Supervisor {
     ///
     /// - Throws: ``DrillError`` with the supervisor's last message and the path of its log.
     static func start(_ environment: DrillEnvironment) async throws -> LabUp {
-        let log = "\(environment.runs.root)/up.log"
+        let log = "\(environment.runs.root)/\(own("up")).log"
         switch try await run([], for: environment, log: log, say: tell) {
         case .ready(let lab): return lab
         case .failed(let why): throw DrillError("the lab did not come up", lastSeen: why, next: "see \(log)")

@@ -10,7 +10,7 @@ struct Up: AsyncParsableCommand {
         discussion: """
             Restores the lab from its checkpoint and hands it to a supervisor that lives until \
             `drillctl down`. The first time on a host it builds the checkpoint, which takes minutes and \
-            says how far it is. While a lab is up, another `up` only says so.
+            says how far it is. While this project's lab is up, another `up` only says so.
 
             If a play fails or the lab does not become healthy, its machines are kept. After an edit, `up` \
             goes on with them from the step that failed.

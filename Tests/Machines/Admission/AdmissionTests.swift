@@ -23,7 +23,7 @@ import Testing
     }
 
     private static let advice =
-        "; drillctl list shows them, and drillctl down ends a lab that is up"
+        "; drillctl list shows them, and drillctl down ends this project's lab"
 
     @Test func aFreedSlotGoesToTheOneThatWaits() async throws {
         let (pool, other) = try (pool(), pool(run: 2))
