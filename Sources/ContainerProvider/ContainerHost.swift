@@ -23,7 +23,27 @@ enum ContainerHost {
             remedy:
                 "use Linux 5.14 or newer, DRILL_RUNS on ext4, XFS or Btrfs, and: \(HostRequirements.allowingNamespaces)"
         ) { try await tryOverlay() }
-        return [ids, mapper, cgroup, overlay, watches]
+        let requirements = [ids, mapper, cgroup, overlay, watches]
+        guard cgroup.isMet, overlay.isMet else { return requirements }
+        let machine = await finding(
+            "a machine", remedy: "drillctl cache verify --deep, or a host that docs/hosts.md lists"
+        ) { try await tryMachine(from: .standard()) }
+        return requirements + [machine]
+    }
+
+    /// Boots one machine as a lab does, since a host can meet each requirement and still fail at that.
+    static func tryMachine(from cache: Cache) async throws -> String {
+        let runtime = try await ContainerRuntime(files: ContainerImage(atHandIn: cache))
+        return try await Site.withTrial(of: runtime, in: .open()) { site, spec in
+            let machine = runtime.machine(spec, at: site)
+            guard !runtime.image.isEmpty else {
+                try await machine.tryBoot()
+                return "its namespaces, network and mounts were made; there is no image to boot yet"
+            }
+            try await machine.replace(deadline: .seconds(120))
+            try await machine.cutPower()
+            return "one was booted"
+        }
     }
 
     private static func finding(

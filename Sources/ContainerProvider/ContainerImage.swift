@@ -46,6 +46,17 @@ package struct ContainerImage: Sendable {
         self.entries = entries
     }
 
+    /// The Debian tree of any lab that this user has built; it has no entries if there is none.
+    init(atHandIn cache: Cache) throws {
+        let ids = try SubordinateIDs.current()
+        let debian = try cache.entries(ofKind: "image").first { entry in
+            var status = stat()
+            return stat(Self.layer(in: entry.path), &status) == 0 && status.st_uid == ids.firstUser
+        }
+        self.ids = ids
+        entries = debian.map { [$0] } ?? []
+    }
+
     private struct LayerMaker {
         let builder: CheckpointBuilder
         let ids: SubordinateIDs
@@ -62,7 +73,9 @@ package struct ContainerImage: Sendable {
 
         func server(over debian: CacheEntry) async throws -> CacheEntry {
             try await changes(
-                "server", by: PackageResources.server_sh, [LabPlan.gateway, LabPlan.operatorAddress],
+                "server", by: PackageResources.server_sh,
+                [LabPlan.gateway, LabPlan.operatorAddress]
+                    + (builder.plan.hasStockSSHServer ? ["--stock-sshd"] : []),
                 over: debian,
                 step: "give the image a server's settings")
         }

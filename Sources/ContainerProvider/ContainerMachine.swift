@@ -130,16 +130,26 @@ actor ContainerMachine: DisklessMachine {
         try await cgroup.waitUntilEmpty()
         try cgroup.setFrozen(false)
         isFrozen = false
+        process = try await site.namespace.startSupervisor(
+            command("boot"), name: name, log: site.log("\(name)-boot"))
+    }
+
+    /// Takes all the steps of a boot that come before systemd; these need no image.
+    func tryBoot() async throws {
+        try cgroup["commands"].make()
+        let result = try await site.namespace.runSupervisor(
+            command("try-boot"), title: ["boot", name], deadline: .seconds(60))
+        guard result.succeeded else { throw MachineError(result.lastWords) }
+    }
+
+    private func command(_ verb: String) throws -> [String] {
         let boot = Boot(
             layers: files.layers, disk: files.disk, plain: files.plain, name: name, address: spec.address,
             hardwareAddress: spec.hardwareAddress, isPluggedIn: isPluggedIn, hosts: site.plan.hostsFile,
             cgroup: cgroup["system"].path, smallDisks: smallDisks.folders,
             hardware: site.plan.hasStockServers ? .init(memoryMB: spec.memoryMB, cpus: spec.cpus) : nil)
-        process = try await site.namespace.startSupervisor(
-            smallDisks.entering
-                + scripts.machine("boot", String(decoding: JSONEncoder().encode(boot), as: UTF8.self)),
-            name: name,
-            log: site.log("\(name)-boot"))
+        return try smallDisks.entering
+            + scripts.machine(verb, String(decoding: JSONEncoder().encode(boot), as: UTF8.self))
     }
 
     private func stopRebooting() async {

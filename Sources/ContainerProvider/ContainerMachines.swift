@@ -19,7 +19,7 @@ public struct ContainerMachines: Provider {
     /// Half of what the plan gives its machines, which have no kernel and no page cache of their own.
     public func memoryMB(of plan: LabPlan) -> Int { plan.memoryMB / 2 }
 
-    /// Tries subordinate ids, a delegated cgroup and an overlay in a user namespace.
+    /// Tries subordinate ids, a delegated cgroup, an overlay in a user namespace, and then one machine.
     public func hostChecks() async -> [HostFinding] { await ContainerHost.findings() }
 
     /// The machines' files as the plays left them.

@@ -15,6 +15,11 @@ struct ContainerRuntime: Runtime {
         files = try await ContainerImage(for: builder)
     }
 
+    init(files: ContainerImage) async throws {
+        cgroup = try await ControlGroup.delegated()
+        self.files = files
+    }
+
     var image: [CacheEntry] { files.entries }
 
     /// Half a core for a small lab, which mostly waits, and a whole one for a cluster.
@@ -35,10 +40,15 @@ struct ContainerRuntime: Runtime {
         try SandboxFolder.note(emptyTree: cgroup(of: layout.id).path, in: layout.statusFolder)
     }
 
-    func start(_ spec: MachineSpec, at site: Site, from source: BootSource) async throws -> any Machine {
-        let machine = ContainerMachine(
+    /// A machine that is still off.
+    func machine(_ spec: MachineSpec, at site: Site) -> ContainerMachine {
+        ContainerMachine(
             spec: spec, site: site, layers: image,
             cgroup: cgroup(of: site.namespace.layout.id)["machine-\(spec.name)"])
+    }
+
+    func start(_ spec: MachineSpec, at site: Site, from source: BootSource) async throws -> any Machine {
+        let machine = machine(spec, at: site)
         guard let frozen = source.stages.last else {
             try await machine.replace(deadline: .seconds(120))
             return machine

@@ -1,3 +1,4 @@
+import Foundation
 import Machines
 import Testing
 
@@ -7,8 +8,14 @@ import Testing
 @Suite struct HostTests {
     @Test func thisHostHasWhatContainersNeed() async {
         let findings = await ContainerMachines().hostChecks()
-        #expect(findings.count == 5)
+        #expect(findings.count == 6)
         for finding in findings { #expect(finding.isMet, "\(finding)") }
+    }
+
+    @Test func withoutAnImageTheStepsBeforeSystemdAreTried() async throws {
+        let empty = try Cache.standard(environment: ["DRILL_CACHE": "/var/tmp/cache-\(UUID().uuidString)"])
+        defer { try? FileManager.default.removeItem(atPath: empty.root) }
+        #expect(try await ContainerHost.tryMachine(from: empty).hasSuffix("there is no image to boot yet"))
     }
 
     @Test(arguments: [

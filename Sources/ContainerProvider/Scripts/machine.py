@@ -1,10 +1,11 @@
 """Gives a container machine its namespaces and its root file system.
 
     machine.py boot SPEC                 runs the machine's systemd until it ends
+    machine.py try-boot SPEC             does all that comes before systemd, which needs no layers
     machine.py with-root SPEC COMMAND... runs a program of the host beside the machine's files, which are in ./root
     machine.py as-root FOLDER COMMAND... runs a program of the host in a folder, which is made if there is none
 
-SPEC is JSON. All three run as the machine's root. They must be started as root of a user namespace in which id 0 is
+SPEC is JSON. All run as the machine's root. They must be started as root of a user namespace in which id 0 is
 the user's own and the ids from 1 on are subordinate ones: a machine gets only the latter.
 """
 
@@ -137,8 +138,9 @@ def make_for_machine(folder: str) -> None:
 
 
 def ip(*lines: str, must_work: bool = True) -> None:
-    errors = None if must_work else subprocess.DEVNULL
-    subprocess.run(["ip", "-batch", "-"], input="\n".join(lines).encode(), stderr=errors, check=must_work)
+    result = subprocess.run(["ip", "-batch", "-"], input="\n".join(lines).encode(), stderr=subprocess.PIPE, check=False)
+    if must_work and result.returncode != 0:
+        sys.exit(f"ip cannot set up the machine's network: {' '.join(result.stderr.decode().split())}")
 
 
 def execute(command: list[str], environment: dict[str, str]) -> NoReturn:
@@ -148,20 +150,20 @@ def execute(command: list[str], environment: dict[str, str]) -> NoReturn:
     os.execvpe(command[0], command, environment)
 
 
-def become_machine_root(namespaces: int = 0, outside: Callable[[int], None] = lambda _: None) -> None:
+def become_machine_root(namespaces: int = 0, outside: Callable[[str], None] = lambda _: None) -> None:
     """Moves this process into new namespaces, in which the user's own id does not exist.
 
-    Only a process that stayed behind may say which ids there are. That one also calls `outside` with this one's pid.
+    Only a process that stayed behind may say which ids there are. That one also calls `outside` with this one's
+    folder in /proc.
     """
-    own = os.getpid()
-    listed = os.readlink("/proc/self")  # differs from `own` if /proc belongs to an outer namespace
+    own = os.path.realpath("/proc/self")  # its number is not this process's pid if /proc belongs to an outer namespace
     waiting, ready = os.pipe()
     helper = os.fork()
     if helper == 0:
         os.close(ready)
         if os.read(waiting, 1):
             for table in ("uid_map", "gid_map"):
-                write(f"/proc/{listed}/{table}", f"0 {MACHINE_ROOT} 65536")
+                write(f"{own}/{table}", f"0 {MACHINE_ROOT} 65536")
             outside(own)
         os._exit(0)
     unshare(NEW_USER | namespaces)
@@ -181,6 +183,7 @@ def stage(files: Files) -> None:
     mount_new("tmpfs", files["disk"] + ".stage", options="mode=755")
     os.chdir(files["disk"] + ".stage")
     os.mkdir("root")
+    os.mkdir("empty")
     bind(files["disk"], "disk")
     for number, layer in enumerate(files["layers"]):
         bind(layer, f"layer{number}")
@@ -192,7 +195,7 @@ def mount_root(files: Files, further: Callable[[], None] = lambda: None) -> None
     """Mounts the machine's file systems in ./root, and calls `further` with that as the root folder."""
     for part in ("upper", "work"):
         os.makedirs(f"disk/{part}", exist_ok=True)
-    lower = ":".join(f"layer{number}" for number in range(len(files["layers"])))
+    lower = ":".join(f"layer{number}" for number in range(len(files["layers"]))) or "empty"
     mount("overlay", "root", "overlay", options=f"userxattr,lowerdir={lower},upperdir=disk/upper,workdir=disk/work")
     host, staged = os.open("/", os.O_PATH), os.open(".", os.O_PATH)
     # Links in the machine's files must not lead to the host's, so absolute paths are the machine's from here on.
@@ -237,22 +240,23 @@ def delegate(cgroup: str) -> int:
     return os.open(f"{cgroup}/cgroup.procs", os.O_WRONLY)
 
 
-def boot(spec: Boot) -> NoReturn:
+def boot(spec: Boot, is_trial: bool = False) -> NoReturn:
     name = spec["name"]
     shown = describe(spec["hardware"]) if "hardware" in spec else {}
     # Programs tell by this that the machine has booted again.
     shown["/proc/sys/kernel/random/boot_id"] = f"{uuid.uuid4()}\n"
 
-    def lay_cable(machine: int) -> None:
+    def lay_cable(machine: str) -> None:
         # The kernel removes the cable of the last boot in its own time.
         ip(f"link delete dev {name}", must_work=False)
         ip(
-            f"link add name {name} type veth peer name eth0 address {spec['hardwareAddress']} netns {machine}",
+            f"link add name {name} type veth peer name eth0 address {spec['hardwareAddress']} netns {machine}/ns/net",
             f"link set dev {name} master br0 {'up' if spec['isPluggedIn'] else 'down'}",
         )
 
     def furnish() -> None:
         if not os.path.lexists("/etc/hostname"):
+            os.makedirs("/etc", exist_ok=True)
             write("/etc/hosts", spec["hosts"])
             write("/etc/hostname", name + "\n")
         # A kubelet does not start without the kernel's log, which is the host's.
@@ -278,6 +282,8 @@ def boot(spec: Boot) -> NoReturn:
                 write(own, text)
                 mount(own, path, flags=BIND)
         mount("", "/", flags=RECURSIVE | SHARED)
+        if is_trial:
+            os._exit(0)
         execute(["/lib/systemd/systemd"], {"container": "recovery-drills"})
 
     stage(spec)
@@ -312,6 +318,8 @@ def main() -> None:
     match sys.argv[1:]:
         case ["boot", spec]:
             boot(json.loads(spec))
+        case ["try-boot", spec]:
+            boot(json.loads(spec), is_trial=True)
         case ["with-root", spec, *command]:
             with_root(json.loads(spec), command)
         case ["as-root", folder, *command]:
@@ -323,5 +331,5 @@ def main() -> None:
 if __name__ == "__main__":
     try:
         main()
-    except (OSError, subprocess.CalledProcessError) as error:
+    except OSError as error:
         sys.exit(str(error))

@@ -1,9 +1,16 @@
 #!/bin/bash
-# server.sh GATEWAY RESOLVER: makes the files in ./root those of a stock server, whose packages they have already.
-# `machine.py with-root` runs it.
+# server.sh GATEWAY RESOLVER [--stock-sshd]: makes the files in ./root those of a stock server, whose packages they have
+# already. `machine.py with-root` runs it.
 set -euo pipefail
 
 echo "nameserver $2" >root/etc/resolv.conf
+
+if [ "${3-}" = --stock-sshd ]; then
+    rm root/etc/ssh/sshd_config.d/machine.conf
+    sed -i 's|^ExecStart=.*|ExecStart=/usr/bin/ssh-keygen -A|' root/etc/systemd/system/ssh-host-key.service
+    # PAM refuses logins while /run/nologin exists, and a machine lacks the unit that removes it after the boot.
+    ln -s /dev/null root/etc/tmpfiles.d/systemd-nologin.conf
+fi
 
 cd root/etc/systemd/system
 # shutdown(8), and so Ansible's `reboot`, asks logind.

@@ -1,3 +1,4 @@
+import ContainerProvider
 import DrillComponents
 import Foundation
 public import Machines
@@ -31,11 +32,14 @@ public struct HostReport: Sendable {
         }
         var host = HostLook(cache: cache, runs: runs, path: Settings.current.variables["PATH"] ?? "")
         host.neededMemoryMB = environment.provider.memoryMB(of: profile.plan) + LabPlan.hostReserveMB
-        let ofProvider = await environment.provider.hostChecks().map { finding in
+        let usesVMs = environment.provider.capabilities.contains(.ownKernel)
+        var findings = await environment.provider.hostChecks()
+        // Plays that need no kernel run on containers first, whichever provider the drills use.
+        if usesVMs, !profile.plan.playsNeedVMs { findings += await ContainerMachines().hostChecks() }
+        let ofProvider = findings.map { finding in
             finding.remedy.map { HostCheck.missing(finding.name, finding.seen, remedy: $0) }
                 ?? .good(finding.name, finding.seen)
         }
-        let usesVMs = environment.provider.capabilities.contains(.ownKernel)
         let (hasResolver, hasDownloads) = (profile.plan.hasResolver, profile.manifest.downloads != nil)
         let servers = [
             hasResolver ? ("dnsmasq", "the lab's names") : nil, hasDownloads ? ("squid", "downloads") : nil,

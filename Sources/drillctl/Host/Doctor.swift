@@ -10,7 +10,8 @@ struct Doctor: AsyncParsableCommand {
         abstract: "Say what this host lacks, and the one command that fixes it.",
         discussion: """
             Looks for the programs, opens a namespace to see that it truly works, and measures memory, \
-            cores and disk. It changes nothing.
+            cores and disk. For a profile with a manifest it also boots one small container machine, or \
+            tries the first steps of that if no image is built yet. It changes nothing.
 
             With --report it also writes doctor-report.txt: how far set-up, the last build and the last run got, \
             without secrets, for whoever is to fix a failure on this host.
