@@ -46,6 +46,7 @@ func tests(_ module: String, _ dependencies: [Target.Dependency] = []) -> Target
 /// What the engine is made of, and all that is built on it imports.
 let engineParts: [Target.Dependency] = [
     "Runbooks", "Evidence", "Ledger", "Boundary", "Machines", "Operator", "StrictYAML", "DrillManifest",
+    "Surveys",
 ]
 
 let package = Package(
@@ -83,6 +84,12 @@ let package = Package(
             "Runbooks", ["CCMark", "StrictYAML", crypto],
             embedding: ["Words/languages.yml", "Check/operator-programs.txt"]),
         module("Ledger", []),
+        module(
+            "Surveys", [],
+            embedding: [
+                "start", "survey", "place", "rows", "system", "kubernetes", "vault", "postgres", "mariadb",
+                "sqlite", "folders",
+            ].map { "Readers/\($0).py" }),
         module("Evidence", ["Ledger", "StrictYAML", crypto]),
         module("Gate", ["Runbooks", "Evidence", "StrictYAML", "DrillManifest", argumentParser]),
         module(
@@ -151,6 +158,7 @@ let package = Package(
         tests("Runbooks", ["StrictYAML"]),
         tests("Evidence", ["Ledger"]),
         tests("Ledger"),
+        tests("Surveys"),
         .testTarget(
             name: "ReportTests", dependencies: ["Report", "Evidence", "Ledger", subprocess, system],
             path: "Tests/Report", exclude: ["Fixtures"], swiftSettings: strict),

@@ -1,0 +1,61 @@
+/// One reading of a running lab: what runs in it, and what data it has (docs/survey.md).
+///
+/// It contains names, counts and checksums, and never a row's or a file's content.
+package struct LabSurvey: Codable, Sendable, Equatable {
+    /// Something that a reader has found and could not read.
+    package struct Unread: Codable, Sendable, Equatable, CustomStringConvertible {
+        package var place: String
+        package var what: String
+        /// The kinds of item that may be missing in that place because of it.
+        package var kinds: [Kind]
+        package var reason: String
+
+        package init(place: String, what: String, kinds: [Kind], reason: String) {
+            (self.place, self.what, self.kinds, self.reason) = (place, what, kinds, reason)
+        }
+
+        package var description: String { "\(place): \(what) (\(reason))" }
+    }
+
+    package var items: [Item]
+    package var unread: [Unread] = []
+    /// What is still starting, in words, so that a later reading may find more.
+    package var starting: [String] = []
+
+    package init(items: [Item] = []) { self.items = items }
+
+    /// Joins the readings of several places, which may have seen the same item.
+    package init(joining parts: [LabSurvey]) {
+        var seen: Set<String> = []
+        items = parts.flatMap(\.items).filter { seen.insert($0.id).inserted }
+        (unread, starting) = (parts.flatMap(\.unread), parts.flatMap(\.starting))
+    }
+
+    /// Its items of one kind.
+    package func items(_ kind: Kind) -> [Item] { items.filter { $0.kind == kind } }
+
+    /// Adds to ``unread`` the data of which it shows only a sign, such as the port of a server without a reader.
+    package mutating func nameWhatNoReaderReached() {
+        let volumes = Set(items(.volume).map(\.name))
+        for claim in items(.claim) where !claim.about.isEmpty && !volumes.contains("of claim \(claim.name)") {
+            unread.append(
+                Unread(
+                    place: claim.place, what: "claim \(claim.name)", kinds: [.volume],
+                    reason: "no machine has it mounted"))
+        }
+        var reasons = ["redis-server", "valkey-server", "mongod", "influxd"].reduce(into: [String: String]())
+        {
+            $0[$1] = "the survey has no reader for it"
+        }
+        if items(.mount).isEmpty, !unread.contains(where: { $0.what == "vault" }) {
+            for program in ["vault", "bao"] { reasons[program] = "`operator.env` has no VAULT_ADDR" }
+        }
+        for port in items(.port) {
+            guard let program = port.about["program"], let reason = reasons[program] else { continue }
+            unread.append(
+                Unread(place: port.place, what: "the data of \(program)", kinds: [], reason: reason))
+        }
+    }
+
+    var itemsByID: [String: Item] { Dictionary(items.map { ($0.id, $0) }) { first, _ in first } }
+}

@@ -1,0 +1,68 @@
+"""Reads what a machine runs: units and timers, cron jobs, listening ports and containers."""
+
+import glob
+import os
+import re
+
+from place import Place
+from rows import checksums
+
+# Units that come and go with logins, consoles and boots.
+PASSING = re.compile(r"user@|user-runtime-dir@|systemd-(?!networkd\.|resolved\.)|.*getty|modprobe@|ssh(d)?@")
+# From here on the kernel chooses ports at random.
+FIRST_RANDOM_PORT = 32768
+
+
+def read_units(place: Place) -> None:
+    wanted = "--property=Id,ActiveState,UnitFileState,Type,TriggeredBy,MainPID,FragmentPath,Job"
+    shown = place.ask("systemctl", "show", "--all", wanted, "*.service", "*.timer", "*.socket", "multi-user.target")
+    for block in shown.split("\n\n"):
+        unit = dict(line.partition("=")[::2] for line in block.splitlines())
+        if unit["Id"] == "multi-user.target":
+            if unit["Job"]:
+                place.survey["starting"].append(f"{place.name} has not finished its boot")
+            continue
+        is_enabled = unit["UnitFileState"] == "enabled"
+        is_on_demand = bool(unit["TriggeredBy"]) or unit.get("Type") == "dbus"
+        # A unit without a process has only set something up, which a play may have done in another way.
+        runs = unit["ActiveState"] in ("active", "reloading") and (is_enabled or unit.get("MainPID") != "0")
+        if PASSING.match(unit["Id"]) or unit["UnitFileState"] == "transient":
+            continue
+        if is_enabled or (runs and not is_on_demand):
+            states = ["runs" if runs else None, "starts at boot" if is_enabled else None]
+            about = {"file": unit["FragmentPath"], "pid": unit.get("MainPID", "0")}
+            place.add("timer" if unit["Id"].endswith(".timer") else "unit", unit["Id"], states, about=about)
+
+
+def read_cron(place: Place) -> None:
+    """A job is compared by its checksum, since its command may contain a password."""
+    for path in glob.glob("/etc/crontab") + glob.glob("/etc/cron.d/*") + glob.glob("/var/spool/cron/crontabs/*"):
+        with open(path, "rb") as file:
+            jobs = [b" ".join(line.split()) for line in file if re.match(rb"\s*[0-9*@]", line)]
+        if jobs:
+            place.add("crontab", path, **checksums(place, len(jobs), jobs))
+    for path in glob.glob("/etc/cron.*ly/*"):
+        if os.access(path, os.X_OK):
+            place.add("cron job", path, ["runs"])
+
+
+def read_ports(place: Place) -> None:
+    ports: dict[int, dict[str, str]] = {}
+    for line in place.ask("ss", "--no-header", "--listening", "--tcp", "--numeric", "--processes").splitlines():
+        address, _, port = line.split()[3].rpartition(":")
+        is_local = address.startswith(("127.", "[::1]"))
+        if int(port) < FIRST_RANDOM_PORT and not (is_local and int(port) in ports):
+            program = re.search(r'"(.*?)"', line)
+            ports[int(port)] = {"program": program[1] if program else "", "reach": "local" if is_local else "network"}
+    for number, about in ports.items():
+        states = ["listens", "takes remote connections" if about["reach"] == "network" else None]
+        place.add("port", str(number), states, about=about)
+
+
+def read_containers(place: Place) -> None:
+    for one in place.containers:
+        settings = one["HostConfig"]
+        if one["State"]["Running"] and not settings.get("AutoRemove"):
+            mounts = [f"mounts {mount['Destination']}" for mount in one["Mounts"]]
+            facts = {"restart policy": settings["RestartPolicy"]["Name"] or "no"}
+            place.add("container", one["Name"], ["runs", *mounts], facts=facts, about={"image": one["Config"]["Image"]})
