@@ -49,7 +49,14 @@ struct BackupFolderTests {
         #expect(abs(found.ageSeconds - 6 * 3600) < 600)
         #expect(folder.newest(matching: "linked/shop.dump") == nil)
         #expect(folder.newest(matching: "today/shop.dump") == nil)
-        #expect(folder.newest(matching: "*") == nil)
+        #expect(folder.newest(matching: "linked") == nil && folder.newest(matching: "today") == nil)
+    }
+
+    @Test func aFolderIsAsOldAsItsNewestFileAndMayHaveNoWayOut() async throws {
+        let found = try await entry("*").find(in: folder)
+        #expect(found.file == "tuesday" && found.bytes == 8 && abs(found.ageSeconds - 6 * 3600) < 600)
+        try await shell("mkfifo backups/tuesday/pipe")
+        #expect(folder.newest(matching: "tuesday") == nil)
     }
 
     @Test(arguments: [

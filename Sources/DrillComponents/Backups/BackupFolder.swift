@@ -6,12 +6,14 @@ import Foundation
 ///
 /// It is named in git's own configuration, which no commit can change. A file that git only ignores could be added by one.
 struct BackupFolder: Sendable {
-    /// A regular file in it.
+    /// A regular file in it, or a folder such as a repository of restic or Borg.
     struct File: Equatable {
         /// Its path below the folder.
         let name: String
         let modified: Date
         let bytes: Int
+        /// For a folder, the path and the size of each file in it, one to a line.
+        var listing: String?
     }
 
     static let setting = "drills.backups"
@@ -21,7 +23,7 @@ struct BackupFolder: Sendable {
     /// Whether the operator wants what commands print in the evidence, although that may quote a backup.
     var keepsOutput = false
 
-    /// The newest regular file that matches a pattern; neither a file nor a folder that is a link counts.
+    /// The newest regular file that matches a pattern, or else the newest folder; a link never counts.
     func newest(matching pattern: String) -> File? {
         let files = FileManager.default
         var found = [(name: "", attributes: [FileAttributeKey.type: FileAttributeType.typeDirectory as Any])]
@@ -34,13 +36,40 @@ struct BackupFolder: Sendable {
                     .map { ($0, (try? files.attributesOfItem(atPath: path + $0)) ?? [:]) }
             }
         }
-        return found.compactMap { name, attributes -> File? in
-            guard attributes[.type] as? FileAttributeType == .typeRegular,
-                let modified = attributes[.modificationDate] as? Date,
-                let bytes = attributes[.size] as? NSNumber
-            else { return nil }
-            return File(name: String(name.dropFirst()), modified: modified, bytes: bytes.intValue)
-        }.max { ($0.modified, $0.name) < ($1.modified, $1.name) }
+        let regular = found.compactMap { Self.file(String($0.name.dropFirst()), $0.attributes) }
+        let folders = found.filter { $0.attributes[.type] as? FileAttributeType == .typeDirectory }
+        return (regular.isEmpty ? folders.compactMap { folder(String($0.name.dropFirst())) } : regular)
+            .max { ($0.modified, $0.name) < ($1.modified, $1.name) }
+    }
+
+    private static func file(_ name: String, _ attributes: [FileAttributeKey: Any]) -> File? {
+        guard attributes[.type] as? FileAttributeType == .typeRegular,
+            let modified = attributes[.modificationDate] as? Date, let bytes = attributes[.size] as? NSNumber
+        else { return nil }
+        return File(name: name, modified: modified, bytes: bytes.intValue)
+    }
+
+    /// A folder is as old as its newest file; nil if it has none.
+    ///
+    /// One with a socket or a pipe does not count either: even mounted read-only, that would be a way out of the sandbox.
+    private func folder(_ name: String) -> File? {
+        var inside: [File] = []
+        for below in ((try? FileManager.default.subpathsOfDirectory(atPath: "\(path)/\(name)")) ?? [])
+            .sorted()
+        {
+            let attributes =
+                (try? FileManager.default.attributesOfItem(atPath: "\(path)/\(name)/\(below)")) ?? [:]
+            if let file = Self.file(below, attributes) {
+                inside.append(file)
+            } else if ![.typeDirectory, .typeSymbolicLink].contains(attributes[.type] as? FileAttributeType) {
+                return nil
+            }
+        }
+        return inside.map(\.modified).max().map {
+            File(
+                name: name, modified: $0, bytes: inside.reduce(0) { $0 + $1.bytes },
+                listing: inside.map { "\($0.name) \($0.bytes)\n" }.joined())
+        }
     }
 }
 

@@ -7,7 +7,7 @@ import Machines
 import StrictYAML
 import Synchronization
 
-/// One file under a case's `realBackups`.
+/// One file or folder under a case's `realBackups`.
 struct RealBackupEntry: Sendable {
     /// Its name in `/backups`.
     let name: String
@@ -33,7 +33,8 @@ struct RealBackupEntry: Sendable {
     func find(in folder: BackupFolder, now: Date = Date()) async throws -> Verdict.Backup {
         guard let file = folder.newest(matching: pattern) else {
             throw DrillEnding.failed(
-                "the backup is missing: no file in \(folder.path) matches \(pattern), and links do not count")
+                "the backup is missing: no file in \(folder.path) matches \(pattern), and no folder of regular files; links do not count"
+            )
         }
         let age = now.timeIntervalSince(file.modified)
         guard age <= maxAge.seconds else {
@@ -47,7 +48,11 @@ struct RealBackupEntry: Sendable {
                 "the age of the backup \(file.name) is not known, since its time is \((-age).asTime) in the future"
             )
         }
-        let digest = try await Disk.onOwnThread { try FileDigest.sha256(of: "\(folder.path)/\(file.name)") }
+        let digest = try await Disk.onOwnThread {
+            // A repository may have terabytes, of which a restore reads little.
+            try file.listing.map { SourceDigest.of(content: Data($0.utf8)) }
+                ?? FileDigest.sha256(of: "\(folder.path)/\(file.name)")
+        }
         return Verdict.Backup(
             name: name, file: file.name, ageSeconds: max(0, age.rounded()), bytes: file.bytes, sha256: digest)
     }

@@ -9,7 +9,7 @@ extension Verdict {
         public var ageSeconds: Double
         /// Its size.
         public var bytes: Int
-        /// SHA-256 of its content, in lower-case hexadecimal.
+        /// SHA-256 of its content, or of the names and sizes of a folder's files, in lower-case hexadecimal.
         public var sha256: String
 
         package init(name: String, file: String, ageSeconds: Double, bytes: Int, sha256: String) {
