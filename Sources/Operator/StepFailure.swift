@@ -10,6 +10,7 @@ struct StepFailure: Sendable, Equatable {
     /// - Parameter turn: The human's turn, whose unanswered prompt explains a deadline.
     static func of(_ step: ShellStep, _ result: ShellStepResult, turn: HumanTurn?) -> StepFailure? {
         guard var failure = judged(step, result, turn: turn) else { return nil }
+        if let line = PsqlError(in: said(result, turn))?.line(in: step) { failure.line = line }
         if let rule = WallRule.named(by: said(result, turn)), telling.contains(rule) {
             failure.reason += "; \(rule.hint)"
         }
@@ -39,7 +40,9 @@ struct StepFailure: Sendable, Equatable {
         let complaint = BashComplaint.last(in: said, file: step.file)
         // A failed bash test (`[`) prints nothing: what the block printed before it explains more than an earlier
         // complaint.
-        let (complained, printed) = (LastWords.of(said), LastWords.of(result.stdout.text))
+        let (complained, printed) = (
+            PsqlError(in: said)?.message ?? LastWords.of(said), LastWords.of(result.stdout.text)
+        )
         let lastSaid =
             isTest(result.notes.failure?.line, of: step) ? printed ?? complained : complained ?? printed
         let lastWords =

@@ -251,7 +251,7 @@ import Testing
         let outcome = try await follow(text, Self.wide)
         #expect(
             outcome.steps.suffix(1).map(\.stdout) == [
-                "psql -d postgres -v ON_ERROR_STOP=1\nCREATE DATABASE \"$erp\";\n"
+                "psql -d postgres -v ON_ERROR_STOP=1 -f -\nCREATE DATABASE \"$erp\";\n"
             ])
     }
 

@@ -112,7 +112,8 @@ import Testing
         let wild = try Wild(text, Wild.wide)
         #expect(
             try wild.typed() == [
-                "psql erp -v ON_ERROR_STOP=1 <<'END_OF_INPUT_1'", "DROP TABLE a;", "END_OF_INPUT_1", "date",
+                "psql erp -v ON_ERROR_STOP=1 -f - <<'END_OF_INPUT_1'", "DROP TABLE a;", "END_OF_INPUT_1",
+                "date",
             ])
         #expect(try wild.isDrillable())
     }

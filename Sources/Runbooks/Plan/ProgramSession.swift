@@ -112,7 +112,8 @@ struct ProgramSession {
 
     private mutating func enter(_ program: Program, at line: Int, after prefix: String = "") {
         open.append(program)
-        let strictness = isStrict && program.name == "psql" ? " -v ON_ERROR_STOP=1" : ""
+        // With `-f`, psql names the line of an error.
+        let strictness = isStrict && program.name == "psql" ? " -v ON_ERROR_STOP=1 -f -" : ""
         add("\(prefix)\(program.command)\(strictness) <<'\(delimiter)'", at: line)
         if program.isShell { hasBegun = false }
     }

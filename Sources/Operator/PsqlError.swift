@@ -1,0 +1,24 @@
+/// The error with which psql's output ends; its very last line is often only a `^`.
+struct PsqlError {
+    let message: String
+    /// The line of psql's standard input, if it names one.
+    private let inputLine: Int?
+
+    init?(in output: String) {
+        let lines = output.split(whereSeparator: \.isNewline)
+        guard
+            let last = lines.last(where: { !$0.contains(/^(?:LINE \d+|DETAIL|HINT|CONTEXT|QUERY): |^ *\^$/) }
+            ),
+            let match = last.wholeMatch(of: /(?:psql:<stdin>:(\d+): )?(ERROR:  .*)/)
+        else { return nil }
+        (message, inputLine) = (String(match.2.prefix(400)), match.1.flatMap { Int($0) })
+    }
+
+    /// The runbook's line, if the step gives one here-document to psql.
+    func line(in step: ShellStep) -> Int? {
+        let lines = step.script.split(separator: "\n", omittingEmptySubsequences: false)
+        let openings = lines.indices.filter { lines[$0].contains(/psql.*[^<]<<[^<]/) }
+        guard let inputLine, openings.count == 1 else { return nil }
+        return min(step.firstLine + openings[0] + inputLine, step.lastLine)
+    }
+}
