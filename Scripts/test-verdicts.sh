@@ -1,10 +1,10 @@
 #!/bin/bash
 # test-verdicts.sh [PYTEST OPTION...]: drills small labs whose cases must not pass, and checks each verdict and its evidence.
-# The package must be built already. DRILLCTL names another program to test.
+# The package must be built already. DRILLCTL names another program to test. `-m slow` runs the tests that CI leaves out.
 set -euo pipefail
 
 cd "$(dirname "$0")/.."
 DRILLCTL=${DRILLCTL:-$(swift build --show-bin-path)/drillctl}
 export DRILLCTL
 venv=$(bash Scripts/python-venv.sh guard-tests Tests/guard/requirements.txt)
-exec "$venv/bin/python" -B -m pytest --quiet --tb=short -p no:cacheprovider Tests/verdicts "$@"
+exec "$venv/bin/python" -B -m pytest --quiet --tb=short -p no:cacheprovider -m 'not slow' Tests/verdicts "$@"

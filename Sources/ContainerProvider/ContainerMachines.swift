@@ -11,6 +11,7 @@ public struct ContainerMachines: Provider {
         "Machines share the host's kernel: they cannot mount block devices, NFS or iSCSI, and memory and processors are not limited.",
         "Machines share the host's page cache: a power cut loses no unflushed write, and no disk can be slowed.",
         "Machines share the host's clock, which is never set, and have no console.",
+        "Files get a new ctime and inode when a lab is restored, so a first incremental backup may contain them all.",
     ]
 
     /// Makes the provider; the host is not looked at before it is used.

@@ -11,10 +11,14 @@ extension ProfileManifest {
         public let stepTimeout: Duration
         /// Its cases.
         public let cases: [CaseEntry]
+        /// Why the machines are not restarted after its recoveries; nil if they are.
+        package let skipRestart: String?
 
         init(_ entry: YAMLMapping.Entry, stores: [String]) throws {
             name = try entry.keyNode.string(matching: /[A-Za-z][A-Za-z0-9]*/, "a name such as VaultSeal")
-            let keys = try entry.value.mapping(keys: ["breaks", "stepTimeout", "cases"])
+            let keys = try entry.value.mapping(keys: ["breaks", "stepTimeout", "cases", "skipRestart"])
+            skipRestart = try keys["skipRestart"]?.string(
+                matching: /(?s)\S+\s+\S.*/, "the reason, in a sentence")
             stepTimeout = try keys["stepTimeout"]?.duration() ?? .seconds(120)
             let listed = try keys.require("cases")
             var cases: [CaseEntry] = []
@@ -49,8 +53,12 @@ extension ProfileManifest {
         public let needs: [YAMLNode]
         /// The stores that must take a write after the fault, before the section begins.
         public let keepsWorking: Set<String>
-        /// The stores whose writes since the backup may be gone.
+        /// The stores whose writes since the backup may be gone; without a backup, those that a replica lacks.
         public let allowedLoss: Set<String>
+        /// The stores whose writes between the fault and the restore may be gone.
+        package let discards: Set<String>
+        /// What the recovery is meant to change, as the survey names it.
+        package let mayDiffer: [String]
         /// Words that a step of the section must print.
         public let mustReport: String?
         /// How the lab recovers without the section.
@@ -61,7 +69,7 @@ extension ProfileManifest {
         init(_ node: YAMLNode, stores: [String]) throws {
             let keys = try node.mapping(keys: [
                 "name", "backup", "prepare", "inject", "confirm", "keepsWorking", "allowedLoss", "mustReport",
-                "expect", "needs", "healsItself", "realBackups",
+                "expect", "needs", "healsItself", "realBackups", "discards", "mayDiffer",
             ])
             func nodes(_ key: String) -> [YAMLNode] { keys[key]?.oneOrMany() ?? [] }
             func someNodes(_ key: String) throws -> [YAMLNode] {
@@ -83,9 +91,11 @@ extension ProfileManifest {
             (keepsWorking, allowedLoss) = try (storeNames("keepsWorking"), storeNames("allowedLoss"))
             mustReport = try keys["mustReport"]?.string()
             healsItself = try keys["healsItself"]?.string()
-            if let allowed = keys["allowedLoss"], backup.isEmpty {
-                throw allowed.error(
-                    "this allows the loss of writes since the case's `backup`, but it has none")
+            discards = try storeNames("discards")
+            mayDiffer = try nodes("mayDiffer").map { node in
+                let expected = "a place and a name in quotes, such as \"db: table sessions\""
+                guard !node.isMapping else { throw node.error("expected \(expected)") }
+                return try node.string(matching: /[^:]+: .+/, expected)
             }
         }
     }

@@ -14,7 +14,7 @@ public struct ProfileManifest: Sendable {
         "schema", "root", "provider", "needs", "production", "machines", "image", "tools", "downloads",
         "ansible", "base", "gitops",
         "provision", "afterBoot", "operator", "runbook", "probes", "settle", "baseline", "stores", "drills",
-        "gates", "changes", "logs",
+        "gates", "changes", "logs", "data",
     ]
 
     /// The rules by which it is read and judged.
@@ -59,6 +59,8 @@ public struct ProfileManifest: Sendable {
     public let logs: YAMLNode?
     /// The commands that must print the same after a recovery as before the fault.
     public let baseline: [YAMLMapping.Entry]
+    /// The folders whose files a recovery must leave as they were, by machine; volumes need not be named.
+    package let dataFolders: [String: [String]]
     /// The stores that clients write to.
     public let stores: [YAMLMapping.Entry]
     /// The drills, in the file's order.
@@ -123,6 +125,11 @@ public struct ProfileManifest: Sendable {
         probes = try Self.probes(in: base == nil ? [keys.require("probes")] : values("probes"))
         settle = try values("settle").last?.duration() ?? .seconds(120)
         logs = values("logs").last
+        dataFolders = try (keys["data"]?.entries() ?? []).reduce(into: [:]) { [machines] folders, entry in
+            folders[try entry.keyNode.choice("machine", among: machines.map(\.name))] = try entry.value
+                .oneOrMany()
+                .map { try $0.string(matching: /\/.+/, "an absolute path, such as /srv/photos") }
+        }
         baseline = try keys["baseline"]?.entries() ?? []
         stores = try keys["stores"]?.entries() ?? []
         let storeNames = stores.map(\.key)

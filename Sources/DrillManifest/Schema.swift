@@ -46,5 +46,13 @@ extension ProfileManifest {
 
         /// Whether the files that are not in the checkpoint's key are empty while plays run.
         package var hidesDrillFilesFromPlays: Bool { self != .one }
+
+        /// Whether a recovery must leave the lab as it was, be backed up again, and survive a boot.
+        ///
+        /// With it, each store that still works takes a write between the fault and the section.
+        package var judgesBySurvey: Bool { self == .three }
+
+        /// Whether sshd has Debian's own settings: logins go through PAM, and there are three host keys.
+        package var hasStockSSHServer: Bool { self == .three }
     }
 }

@@ -112,8 +112,8 @@ struct ManifestTests {
             "21: drills.NodeKill.cases.keepsWorking: unknown store `order`; did you mean `orders`?"
         ),
         (
-            "needs: [console]", "allowedLoss: [orders]",
-            "21: drills.NodeKill.cases.allowedLoss: this allows the loss of writes since the case's `backup`, but it has none"
+            "needs: [console]", "mayDiffer: [db: table a]",
+            "21: drills.NodeKill.cases.mayDiffer: expected a place and a name in quotes, such as \"db: table sessions\""
         ),
         ("all, clocks behind", "db", "18: drills.NodeKill.cases: there is a case `db` already"),
         (

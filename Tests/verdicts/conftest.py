@@ -8,6 +8,10 @@ from pathlib import Path
 import pytest
 
 
+def pytest_configure(config):
+    config.addinivalue_line("markers", "slow: left out unless `-m slow` asks for it, since CI has no time for it")
+
+
 @dataclass
 class Case:
     """The evidence of one case."""
@@ -52,22 +56,22 @@ class Project:
         assert file.read_text().count(old) == 1, f"{path}: {old}"
         file.write_text(file.read_text().replace(old, new))
 
-    def start(self, *arguments):
+    def start(self, *arguments, **variables):
         """Starts a command, whose output and errors come through one pipe."""
         own = ("DRILL_PROFILE", "DRILL_PROVIDER", "DRILL_ROOT", "DRILL_EVIDENCE", "CLUSTER_RECOVERY", "KEEP")
         return subprocess.Popen(
             [os.environ["DRILLCTL"], *arguments],
             cwd=self.folder,
-            env={name: value for name, value in os.environ.items() if name not in own} | {"CI": "true"},
+            env={name: value for name, value in os.environ.items() if name not in own} | {"CI": "true"} | variables,
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
         )
 
-    def drillctl(self, *arguments):
+    def drillctl(self, *arguments, **variables):
         """Runs a command, and returns all that it has printed."""
-        command = self.start(*arguments)
+        command = self.start(*arguments, **variables)
         printed, _ = command.communicate()
         print(printed)
         assert command.returncode in (0, 1), printed

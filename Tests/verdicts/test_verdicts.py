@@ -52,7 +52,8 @@ def test_a_last_line_that_fails_is_named(cases):
 
 
 def test_a_lost_write_fails(cases):
-    assert cases["a write from before the backup is lost"].said == "failed: notes: lost: 1"
+    said = cases["a write from before the backup is lost"].said
+    assert said.startswith("failed: notes: 1 write is lost (number 1, from ") and said.endswith("older than the backup")
 
 
 def test_a_failure_explains_itself(project, cases):

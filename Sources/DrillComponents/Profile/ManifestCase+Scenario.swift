@@ -3,9 +3,14 @@ import DrillEngine
 import DrillManifest
 
 extension ManifestCase {
-    /// Adds what the case's components and real backups need to a scenario.
+    /// Adds the case's rules, and what its components and real backups need, to a scenario.
     func complete(_ scenario: inout Scenario, in system: ManifestSystem) {
         let (profile, testbed) = (system.profile, system.testbed)
+        var rules = RecoveryRules(areEnforced: profile.manifest.schema.judgesBySurvey)
+        (rules.mayDiffer, rules.discards) = (entry.mayDiffer, entry.discards)
+        rules.lagging = backup.isEmpty ? entry.allowedLoss : []
+        rules.skipRestart = profile.manifest.drills.first { $0.name == declared.drill }?.skipRestart
+        scenario.rules = rules
         scenario.arrange = {
             var hasBooted = false
             for action in prepare + inject where try await action.arrange(in: testbed) { hasBooted = true }

@@ -15,6 +15,11 @@ struct ManifestCase: Sendable {
     /// The case as the engine lists it.
     let declared: DrillCase
 
+    /// Whether its allowed loss comes from a backup's age, and not from a replica's lag.
+    var losesWritesSinceBackup: Bool {
+        !entry.allowedLoss.isEmpty && !(backup.isEmpty && realBackups.isEmpty)
+    }
+
     /// Decodes a case of a drill; `shared` are the capabilities that every case of the profile needs.
     init(
         _ entry: ProfileManifest.CaseEntry, drill: String, needs shared: Set<Capability>,
@@ -42,7 +47,12 @@ struct ManifestCase: Sendable {
             ("backup: ", backup.map(\.summary)), ("before: ", prepare.map(\.summary)),
             ("", inject.map { "\($0.summary) on \($0.target)" }), ("seen by ", confirm.map(\.probe.summary)),
             ("keeps working: ", entry.keepsWorking.sorted()),
-            ("may lose writes since the backup: ", entry.allowedLoss.sorted()),
+            (
+                backup.isEmpty ? "may lose its last writes: " : "may lose writes since the backup: ",
+                entry.allowedLoss.sorted()
+            ),
+            ("may discard writes since the fault: ", entry.discards.sorted()),
+            ("may differ: ", entry.mayDiffer),
             ("needs ", needs.map(\.rawValue).sorted() + (needsLimits ? [ResourceLimits.name] : [])),
             ("heals by itself: ", entry.healsItself.map { [$0] } ?? []),
         ]

@@ -140,11 +140,6 @@ struct ManifestLab: ServedLab {
     }
 }
 
-extension ProfileManifest.Schema {
-    /// Whether sshd has Debian's own settings: logins go through PAM, and there are three host keys.
-    var hasStockSSHServer: Bool { rawValue >= 3 }
-}
-
 extension ProfileManifest {
     /// The machines' addresses, by the ones in production that they replace.
     var replacedAddresses: [String: String] {

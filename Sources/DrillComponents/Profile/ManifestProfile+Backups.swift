@@ -9,7 +9,7 @@ extension ManifestProfile {
     /// A drill takes its backup seconds before the fault, so it keeps a loss budget that a nightly backup cannot.
     package func backupWarning(for row: RecoveryMap.Row) -> String? {
         guard let interval = manifest.production.backupEvery,
-            cases.contains(where: { $0.declared.drill == row.drill && !$0.entry.allowedLoss.isEmpty })
+            cases.contains(where: { $0.declared.drill == row.drill && $0.losesWritesSinceBackup })
         else { return nil }
         if case .seconds(let allowed) = row.lossBudget.measure, interval.seconds <= allowed { return nil }
         return "Production takes a backup every \(interval.asTime), so it would lose more than the "

@@ -5,9 +5,10 @@ import Evidence
 import Machines
 import Operator
 import Runbooks
+import Surveys
 
 /// The lab that a manifest describes, in one sandbox.
-struct ManifestSystem: ProbedSystem {
+struct ManifestSystem: SurveyedSystem {
     let profile: ManifestProfile
     let testbed: Testbed
     let lasting = LastingFaults()
@@ -66,6 +67,20 @@ struct ManifestSystem: ProbedSystem {
         try await testbed.services(since: seconds)
     }
 
+    func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey {
+        try await testbed.survey(of: profile.manifest, withData: withData, after: earlier)
+    }
+
+    func restart() async throws -> [String] {
+        let machines = try await sandbox.runningMachines()
+        try await sandbox.restart(machines, slowdown: testbed.slowdown) {
+            try await profile.afterBoot.run(in: testbed)
+        }
+        // A boot may take longer than a repair, for which `settle` was chosen.
+        _ = try await becomesHealthy(within: (profile.manifest.settle + .seconds(30)) * testbed.slowdown)
+        return machines
+    }
+
     func baseline() async throws -> any Baseline {
         var printed: [String: String] = [:]
         for (name, command) in profile.baseline { printed[name] = try await command.output(in: testbed) }
@@ -87,7 +102,7 @@ struct ManifestSystem: ProbedSystem {
         async let ofMachines = sandbox.lastLogs(
             by: #"""
                 journalctl --lines 3000 --no-pager --no-hostname --output short-iso |
-                    awk '/^[^ ]/ { skip = $2 ~ /^(sshd|sudo|qemu-ga)\[/ } !skip' | tail -n 300
+                    awk '/^[^ ]/ { skip = $2 ~ /^(sshd|sshd-session|sudo|qemu-ga)\[/ } !skip' | tail -n 300
                 """#)
         async let ofServices = testbed.serviceLogs()
         return await (ownLogs() + refusals() + ofServices + ofMachines).map { log in

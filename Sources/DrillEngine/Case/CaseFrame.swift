@@ -8,6 +8,7 @@ struct CaseFrame: Sendable {
     let evidence: EvidenceCase
     /// The sandbox's secrets, by name.
     let secrets: [String: String]
+    let host: HostDelays
     private let system: any SystemUnderTest
     private let draft: VerdictDraft
     private let sleep = HostSleep()
@@ -15,17 +16,24 @@ struct CaseFrame: Sendable {
 
     /// Enters the beginning of a case in its run's evidence.
     init(_ verdict: Verdict, on system: any SystemUnderTest, draft: VerdictDraft) throws {
+        var verdict = verdict
+        if system.stores.names.isEmpty, verdict.kind != .gate {
+            verdict.hasNoStore = true
+            verdict.note("The lab has no store, so no loss of writes was measured.")
+        }
         (begun, self.system, self.draft) = (verdict, system, draft)
         store = FolderChanges(in: system.sandbox.safe)
-        secrets = try draft.profile.secrets(in: system.sandbox.safe)
+        secrets = try draft.secrets(system.sandbox.safe)
         evidence = try draft.run.beginCase(verdict, redactor: Redactor(secrets))
+        host = HostDelays { [journal = evidence.journal] in journal.elapsed.seconds }
+        host.watch(isOwnLoad: system.sandbox.isOwnLoad)
     }
 
     /// Has the journal redact the secrets that the sandbox has by now.
     @Sendable func learnSecrets() {
         guard store.hasChanged() else { return }
         // A section may leave anything in the secret store, and what cannot be read there is no reason to lose a verdict.
-        try? evidence.journal.learn(draft.profile.secrets(in: system.sandbox.safe))
+        try? evidence.journal.learn(draft.secrets(system.sandbox.safe))
     }
 
     /// Runs the body of the case unless its draft was refused; returns what ended it early, if anything did.
@@ -45,11 +53,17 @@ struct CaseFrame: Sendable {
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         // While the sandboxes are being closed, an error says nothing about the runbook.
         let isCutOff = ending != nil && OpenSandboxes.areClosing
+        // Sleep explains neither a wrong command nor a lost write.
+        let isWrong =
+            begun.kind == nil && !host.hasExpiredWait && ending.map(DrillEnding.result)?.0 == .failed
         let explained =
             isCutOff
             ? CancellationError()
-            : await Self.blamingHost(of: system.sandbox, asleep: sleep.duration, for: ending)
+            : await Self.blamingHost(of: system.sandbox, asleep: isWrong ? nil : sleep.duration, for: ending)
         var verdict = await judge(explained)
+        if verdict.result == .failed, let excuse = host.excuse {
+            (verdict.result, verdict.reason) = (.unproven, "\(excuse); last seen: \(verdict.reason)")
+        }
         learnSecrets()
         if verdict.result != .passed, !isCutOff, draft.refusal == nil, keepingLogs { await explain(&verdict) }
         // Plays and scripts are read from the checkout while the drill runs, so an edit since the run began may have

@@ -17,10 +17,12 @@ extension CaseRun {
         let finding = try await watch.run()
         try judge(finding, mustBeginCalm: system.mustBeginCalm)
         guard await !holds || finding.didWait else { return }
+        let began = now
         do {
             // A probe may miss once in a healthy lab, as when a job's pod is just starting.
             _ = try await system.becomesHealthy(within: .seconds(15) * system.sandbox.provider.slowdown)
         } catch let error where error is WaitError || error is Unhealthy {
+            host.noteExpiredWait(since: began)
             throw DrillEnding.failed("the lab did not stay healthy: \(error)")
         }
         if await !holds { verdict.note("A probe failed once more after the recovery, and then held again.") }

@@ -43,6 +43,13 @@ extension CaseRun {
         notesWithoutOutput = verdict.notes
     }
 
+    /// Adds a note that quotes nothing from the lab, and so is never withheld; each is added only once.
+    func noteOwnWords(_ sentence: String) {
+        guard verdict.notes?.contains(sentence) != true else { return }
+        verdict.note(sentence)
+        notesWithoutOutput?.append(sentence)
+    }
+
     /// A text from the lab as the evidence may have it.
     func shown(_ text: String) -> String { withholdsOutput ? RealBackups.withheld : text }
 

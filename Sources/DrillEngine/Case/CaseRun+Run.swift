@@ -11,7 +11,7 @@ extension CaseRun {
         _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let frame = try CaseFrame(plan.naming(draft.verdict), on: system, draft: draft)
-        let drill = try CaseRun(system: system, plan: plan, in: frame, baseline: draft.baseline)
+        let drill = try CaseRun(system: system, plan: plan, in: frame, draft: draft)
         let ending = await frame.attempt { try await body(drill) }
         await drill.stopProbing()
         if ending != nil { await drill.readBackWhatAnswers() }

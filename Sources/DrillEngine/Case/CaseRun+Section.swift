@@ -40,6 +40,7 @@ extension CaseRun {
         mayExceedBudget = scenario.lossNotice?.mayExceedBudget == true
         expectation = scenario.expect
         course.isFollowed = true
+        if !plan.isByHand { followed = now }
     }
 
     private func check(_ notice: Scenario.LossNotice, in said: [String]) throws {
@@ -73,6 +74,7 @@ extension CaseRun {
         verdict.take(outcome)
         if outcome.steps.contains(where: \.succeeded) { course.hasSucceededStep = true }
         humanSeconds += outcome.humanMinutes * 60
+        if let seconds = outcome.secondsOfExpiredStep { host.noteExpiredWait(since: now - seconds) }
         if let ending { throw ending }
         return outcome.steps.map(\.stdout)
     }
@@ -83,6 +85,7 @@ extension CaseRun {
         do {
             try await clients.getThrough(since: confirmed ?? 0, to: stores)
         } catch let error as WaitError {
+            host.noteExpiredWait(since: now - error.waited.seconds)
             throw DrillEnding.failed(
                 "stores that should survive this fault take no writes; last seen: \(error)")
         }

@@ -7,18 +7,13 @@ extension CaseRun {
     /// Waits until the lab is healthy again, redundancy included, the fault is gone, and every store acknowledges again.
     public func settle() async throws {
         if !plan.isByHand { say("waiting until the lab is healthy") }
+        let began = now
         do {
             var served = try await becomesHealthy()
             stage = "the fault is still there"
             if fault is any RecheckedFault, !plan.isByHand { say("checking that the fault is gone") }
-            let end = try await (fault as? any RecheckedFault)?.awaitEnd(
-                within: plan.isByHand ? plan.settling : nil)
-            switch end {
-            case .gone, nil: break
-            case .goneLate: served = try await becomesHealthy()
-            case .unproven(let reason): course.doubt = reason
-            case .noted(let note): verdict.note(note)
-            }
+            if try await awaitEndOfFault() == .goneLate { served = try await becomesHealthy() }
+            followed = followed ?? served
             // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
             stage = "a store takes no writes after the recovery"
             try await clients.getThrough(since: served)
@@ -26,8 +21,30 @@ extension CaseRun {
             if let error = error as? Unhealthy {
                 stage = "\(complaint): \(error.names.joined(separator: ", "))"
             }
+            host.noteExpiredWait(since: (error as? WaitError).map { now - $0.waited.seconds } ?? began)
             throw DrillEnding.failed("\(complaint): \(error)")
         }
+    }
+
+    /// Waits until the fault is gone, and records it if that is not known.
+    @discardableResult
+    func awaitEndOfFault() async throws -> FaultEnd {
+        let began = now
+        let end: FaultEnd
+        do {
+            end =
+                if let fault = fault as? any RecheckedFault {
+                    try await fault.awaitEnd(within: plan.isByHand && followed == nil ? plan.settling : nil)
+                } else {
+                    try await fault?.askUntilGone(within: plan.settling) ?? .gone
+                }
+        } catch {
+            host.noteExpiredWait(since: began)
+            throw error
+        }
+        if case .unproven(let reason) = end { course.doubt = reason }
+        if case .noted(let note) = end, verdict.notes?.contains(note) != true { verdict.note(note) }
+        return end
     }
 
     /// Waits until the lab is healthy, and takes that as the end of the recovery; returns when the probes held.
@@ -45,6 +62,9 @@ extension CaseRun {
         let healthy = try evidence.journal.record(.whole(.init(seen: seen, seconds: now - began)))
         say("healthy again: \(seen.inOneLine)")
         verdict.recoverySeconds = healthy.at - (injected ?? 0) + humanSeconds
+        if let injected, let recovery = verdict.recoverySeconds, let budget = verdict.budgetSeconds {
+            course.excuseForLateness = host.excuse(in: injected...healthy.at, for: recovery - budget)
+        }
         await stopProbing()
         return served
     }
@@ -86,6 +106,20 @@ extension CaseRun {
             guard let change else { return checks > 1 }
             guard mayCheckAgain() else { throw DrillEnding.failed("\(complaint): \(change)") }
             try await Task.sleep(for: .seconds(1))
+        }
+    }
+}
+
+extension FaultInjector {
+    /// Waits until a fault that is written in Swift says that it is gone.
+    fileprivate func askUntilGone(within timeout: Duration) async throws -> FaultEnd {
+        switch try await isGone() {
+        case nil: return .noted("It was not checked whether the fault is gone, only that the lab is healthy.")
+        case true?: return .gone
+        case false?:
+            return try await eventually("the fault is gone", within: timeout, every: .milliseconds(300)) {
+                try await isGone() == true ? FaultEnd.goneLate : nil
+            }
         }
     }
 }

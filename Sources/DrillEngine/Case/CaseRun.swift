@@ -1,6 +1,7 @@
 import Boundary
 import Evidence
 import Foundation
+import Surveys
 
 /// One case of a drill as it runs: steady state, fault, confirmation, section, settling, ledger, verdict.
 ///
@@ -17,6 +18,13 @@ public actor CaseRun {
     nonisolated let learnSecrets: @Sendable () -> Void
     /// What the recovery must leave as it was; nil if that could not be recorded.
     let baseline: (any Baseline)?
+    /// What changes by itself in the lab, and so is not compared.
+    let learned: LearnedChurn
+    nonisolated let host: HostDelays
+    /// What else is demanded of the recovery; nil for a lab that is not surveyed.
+    private(set) var rules: RecoveryRules?
+    /// The lab before the clients started, and how long it took to read.
+    var firstSurvey: (survey: LabSurvey, seconds: Double)?
     private(set) var fault: (any FaultInjector)?
     var verdict: Verdict
     /// How far the drill has come.
@@ -29,6 +37,8 @@ public actor CaseRun {
     private(set) var injectedAt = Date()
     /// Seconds since the start of the case at which the fault was seen from elsewhere.
     private(set) var confirmed: Double?
+    /// Seconds since the start of the case at which the section had ended, or the person was done.
+    var followed: Double?
     /// The time that a person would have taken for the manual steps so far.
     var humanSeconds = 0.0
     /// What must hold after the recovery, besides the lab's health.
@@ -50,15 +60,14 @@ public actor CaseRun {
     /// The verdict's notes in that case.
     var notesWithoutOutput: [String]?
 
-    init(system: any SystemUnderTest, plan: DrillPlan, in frame: CaseFrame, baseline: (any Baseline)?) throws
-    {
+    init(system: any SystemUnderTest, plan: DrillPlan, in frame: CaseFrame, draft: VerdictDraft) throws {
         self.system = system
         self.plan = plan
         evidence = frame.evidence
         verdict = frame.begun
         secrets = frame.secrets
         learnSecrets = frame.learnSecrets
-        self.baseline = baseline
+        (baseline, learned, host) = (draft.baseline, draft.learned, frame.host)
         course = DrillCourse(isByHand: plan.isByHand)
         clients = try LedgerClients(in: system.sandbox, of: frame.evidence, stores: system.stores)
     }
@@ -78,9 +87,11 @@ public actor CaseRun {
     /// Damage from before the fault must not be blamed on the section, so a lab that is not healthy is unproven.
     public func steadyState(of scenario: Scenario) async throws {
         try await openRealBackups(of: scenario)
+        rules = scenario.rules
         let began = now
         do {
             try await scenario.arrange?()
+            try await takeFirstSurvey()
             async let services = try? (system as? any ProbedSystem)?.services(since: [Service].memory)
             try await clients.begin()
             if scenario.history > .zero {
@@ -116,6 +127,10 @@ public actor CaseRun {
         injected = moment
         injectedAt = Date(timeIntervalSinceNow: moment - now)
         startProbing()
+        for store in rules?.discards ?? [] where fault.allowedLoss[store] == nil {
+            verdict.ledger.concededSeconds[store] = 0
+        }
+        for store in rules?.lagging ?? [] { verdict.ledger.concededSeconds[store] = moment }
         guard let backup else { return }
         for store in backup.of.stores { verdict.ledger.concededSeconds[store] = moment - backup.began }
     }
@@ -150,6 +165,8 @@ public actor CaseRun {
         confirmed = moment
         verdict.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
         await (fault as? any RecheckedFault)?.didConfirm()
+        guard rules?.areEnforced == true, let injected else { return }
+        try await clients.tryEveryStore(broken: injected, since: moment) { self.now }
     }
 
     /// How the reason begins if the fault did not show.

@@ -13,6 +13,8 @@ struct DrillCourse: Sendable {
     var hasSucceededStep = false
     /// Why nothing is shown even if all else goes well.
     var doubt: String?
+    /// How the host has taken the time by which the recovery is late; nil if it has not.
+    var excuseForLateness: String?
     /// Whether every write was read back, and only conceded ones are missing.
     var isLedgerSound = false
 
@@ -55,6 +57,7 @@ struct DrillCourse: Sendable {
             : healsItself
                 ? "the lab is healthy again, which it also becomes by itself"
                 : "the section brought the lab back"
+        guard verdict.hasNoStore != true else { return who }
         let stores = verdict.outageSeconds.keys.sorted().joined(separator: ", ")
         return who
             + (verdict.concession.map { "; \($0)" }
@@ -69,6 +72,7 @@ struct DrillCourse: Sendable {
         guard let recovery = verdict.recoverySeconds, let budget = verdict.budgetSeconds, recovery > budget
         else { return nil }
         let words = "recovery took \(recovery.asTime), the budget is \(budget.asTime)"
+        if let excuseForLateness { return (.unproven, "\(excuseForLateness); last seen: \(words)") }
         return verdict.sandbox.accelerator == Accelerator.emulation.rawValue
             ? (.unproven, "\(words); on emulated machines, which are slower than prod's, that proves nothing")
             : (.failed, words)

@@ -112,6 +112,15 @@ struct SectionPlayer: Sendable {
     }
 }
 
+extension SectionOutcome {
+    /// For how long the step that failed had run, if it only ran out of time: the drill's, or that of its own command.
+    var secondsOfExpiredStep: Double? {
+        guard case .failed(_, let reason) = end, let step = steps.last else { return nil }
+        // 124 is the status of `timeout`.
+        return step.exit == 124 || reason.contains(/did not end within|(?i:timed out)/) ? step.seconds : nil
+    }
+}
+
 extension Verdict {
     /// Adds the steps of a section, and names the commands that failed without ending it.
     mutating func take(_ outcome: SectionOutcome) {

@@ -89,14 +89,15 @@ extension CheckRun {
         }
         try await check("stays healthy") { try await staysHealthy(after: change, at: applied, was: before) }
         guard holds else {
-            guard let accounts = await clients.accountsOfBrokenLab(since: applied, conceding: [:]) else {
+            guard let accounts = await clients.readBackBrokenLab()?.accounts(since: applied) else {
                 return
             }
+            if accounts.contains(where: { $0.judgement.isSound == false }) { host.forgetExpiredWait() }
             return try verdict.take(accounts, recordingIn: evidence.journal)
         }
         try await clients.end()
         try judge(
-            await clients.settleAccounts(since: applied, conceding: [:]), allowing: change.allowedOutage)
+            await clients.readBack().accounts(since: applied), allowing: change.allowedOutage)
         guard holds, !system.sandbox.provider.capabilities.contains(.ownKernel) else { return }
         let limited =
             try await MemoryLimits.lowered(from: before, to: services(since: applied))
@@ -130,6 +131,7 @@ extension CheckRun {
 
     private func judge(_ accounts: [LedgerAccount], allowing outage: Duration) throws {
         try verdict.take(accounts, recordingIn: evidence.journal)
+        guard verdict.hasNoStore != true else { return }
         // On slower machines the clients pause longer between their writes, which is no outage.
         let (stores, slowdown) = (system.stores, Double(system.sandbox.provider.slowdown))
         let pauses = stores.clients.map { ($0.name, Double($0.interval) / 1000 * (1 - 1 / slowdown)) }
@@ -157,10 +159,12 @@ extension CheckRun {
     /// After a check that does not hold, no further one is made.
     private func check(_ name: String, _ body: () async throws -> String) async throws {
         guard holds else { return }
+        let began = now
         do {
             record(name, holds: true, seen: try await body())
         } catch let error where !(error is DrillEnding || error is EvidenceError) {
             try Task.checkCancellation()
+            if error.isExpiredWait { host.noteExpiredWait(since: began) }
             record(name, holds: false, seen: "\(error)")
         }
     }

@@ -9,6 +9,7 @@ package actor CheckRun {
     /// What the guests answered to the commands of `parity.yml`.
     package nonisolated let observed: [ParityObservation]
     nonisolated let evidence: EvidenceCase
+    nonisolated let host: HostDelays
     var verdict: Verdict
     private nonisolated let label: CaseLabel
     private let secrets: [String: String]
@@ -19,7 +20,7 @@ package actor CheckRun {
         self.label = label
         self.system = system
         observed = run.record.observed
-        evidence = frame.evidence
+        (evidence, host) = (frame.evidence, frame.host)
         verdict = frame.begun
         secrets = frame.secrets
         learnSecrets = frame.learnSecrets
@@ -81,6 +82,9 @@ package actor CheckRun {
             say: { self.say($0) })
         let (outcome, ending) = try await player.follow(section)
         verdict.take(outcome)
+        if let seconds = outcome.secondsOfExpiredStep {
+            host.noteExpiredWait(since: evidence.journal.elapsed.seconds - seconds)
+        }
         if let ending { throw ending }
     }
 

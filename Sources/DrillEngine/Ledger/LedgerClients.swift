@@ -32,8 +32,10 @@ package final class LedgerClients: Sendable {
 
     /// Writes the program's plan into the sandbox; nothing is started yet.
     ///
-    /// - Parameter epoch: the moment from which times are counted, on the clock that the program reads.
-    package init(in sandbox: Sandbox, journal: URL, epoch: UInt64, stores: Stores) throws {
+    /// - Parameters:
+    ///   - epoch: The moment from which times are counted, on the clock that the program reads.
+    ///   - first: The number of the first write.
+    package init(in sandbox: Sandbox, journal: URL, epoch: UInt64, stores: Stores, first: Int = 1) throws {
         try LedgerProgram.need()
         self.stores = stores.names
         self.journal = journal
@@ -44,16 +46,56 @@ package final class LedgerClients: Sendable {
             prefix: sandbox.id, epoch: epoch, authority: stores.authority,
             credentials: stores.builtIn.credentials, burst: "/sandbox/\(WriteBurst.file)",
             stores: stores.builtIn.stores)
-        plan.clients = stores.clients
+        (plan.clients, plan.first) = (stores.clients, first)
         (self.plan, planFile) = (plan, "\(sandbox.shared)/\(Self.planName)")
         try SharedPath(planFile).replace(with: plan.encoded())
     }
 
     /// Begins to write, and waits until every store has acknowledged a write.
     package func begin() async throws {
+        guard !stores.isEmpty else { return try Data().write(to: journal) }
         let client = try await client("write")
         process.withLock { $0 = client }
         try await everyStore(stores, "has acknowledged a write", client) { !$0.acknowledged.isEmpty }
+    }
+
+    /// Has each store take a write that is in no case's ledger, so nothing may be read back after it.
+    static func writeOnce(to system: any SystemUnderTest) async throws {
+        let clients = try LedgerClients(
+            in: system.sandbox, journal: URL(filePath: system.sandbox.log("further-writes")),
+            epoch: Monotonic.nanoseconds, stores: system.stores, first: 900_001)
+        do {
+            try await clients.begin()
+            try await clients.end()
+        } catch {
+            await clients.abandon()
+            throw error
+        }
+    }
+
+    /// Waits until each store has taken a write that was sent after the fault was confirmed, or has shown that it cannot.
+    ///
+    /// Otherwise chance would decide whether there is a write for a restore to discard.
+    func tryEveryStore(
+        broken injected: Double, since confirmed: Double, now: @escaping @Sendable () -> Double
+    ) async throws {
+        do {
+            try await everyStore(stores, "has been tried", process.withLock(\.self)) { history in
+                let slowest = history.writes.filter { $0.outcome == .acknowledged }.map { $0.ended - $0.sent }
+                    .max()
+                if let open = history.writes.last, open.answered == nil,
+                    now() - open.sent > 2 + 3 * (slowest ?? 0)
+                {
+                    return true
+                }
+                let answered = history.writes.filter { $0.answered != nil && $0.ended >= injected }
+                guard let last = answered.last, last.sent >= confirmed else { return false }
+                // One write may fail only because its connection is from before the fault.
+                return last.outcome == .acknowledged || answered.count { $0.outcome != .acknowledged } > 1
+            }
+        } catch is WaitError {
+            // A store that is written to so seldom must not hold the recovery up.
+        }
     }
 
     /// Waits until stores acknowledge writes again.
@@ -86,17 +128,14 @@ package final class LedgerClients: Sendable {
     }
 
     /// Ends the writing in a lab that may still be broken, and reads back what can be; nil if that is nothing.
-    func accountsOfBrokenLab(
-        since injection: Double, conceding windows: [String: ClosedRange<Double>]
-    ) async -> [LedgerAccount]? {
+    func readBackBrokenLab() async -> LedgerJournal? {
         guard !Task.isCancelled, !OpenSandboxes.areClosing else { return nil }
         // Long enough for a store that works to answer the write in progress.
         await process.withLock { $0.take() }?.terminate(grace: timeout / 15)
-        guard (try? shortenReadings()) != nil,
-            let accounts = try? await settleAccounts(since: injection, conceding: windows),
-            accounts.contains(where: { $0.judgement.unread == nil })
+        guard (try? shortenReadings()) != nil, let found = try? await readBack(),
+            found.accounts().contains(where: { $0.judgement.unread == nil })
         else { return nil }
-        return accounts
+        return found
     }
 
     /// Gives a store that takes no writes little time to be read, since it will hardly answer.
@@ -118,14 +157,8 @@ package final class LedgerClients: Sendable {
         await process.withLock { $0.take() }?.kill()
     }
 
-    /// Reads everything back from every store and judges it.
-    ///
-    /// - Parameters:
-    ///   - injection: The moment from which outages are counted, in seconds since the start of the case.
-    ///   - windows: By store, the seconds of the case whose acknowledged writes may be gone.
-    func settleAccounts(
-        since injection: Double, conceding windows: [String: ClosedRange<Double>]
-    ) async throws -> [LedgerAccount] {
+    /// Reads everything back from every store, and returns the journal with that reading.
+    func readBack() async throws -> LedgerJournal {
         let written = try LedgerJournal(contentsOf: journal.path).stores.values
             .reduce(0) { $0 + $1.history.writes.count }
         let reader = try await client("read")
@@ -142,7 +175,7 @@ package final class LedgerClients: Sendable {
             await reader.kill()
             throw error
         }
-        return try LedgerJournal(contentsOf: journal.path).accounts(since: injection, conceding: windows)
+        return try LedgerJournal(contentsOf: journal.path)
     }
 
     private func client(_ verb: String) async throws -> NamespaceProcess {

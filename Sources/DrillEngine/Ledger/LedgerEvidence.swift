@@ -3,13 +3,10 @@ import Ledger
 import Runbooks
 
 extension Verdict {
-    /// Adds the accounts of the stores, to this verdict and to its journal.
+    /// Enters the accounts of the stores in this verdict, in place of earlier ones, and in its journal.
     mutating func take(_ accounts: [LedgerAccount], recordingIn journal: Journal) throws {
-        ledger.lost = 0
-        for account in accounts {
-            ledger.take(account)
-            outageSeconds.updateValue(account.outage, forKey: account.store)
-        }
+        ledger = ledger.counting(accounts)
+        for account in accounts { outageSeconds.updateValue(account.outage, forKey: account.store) }
         let gaps = accounts.compactMap { one in
             one.longestGap.map { (one.store, ($0 * 1000).rounded() / 1000) }
         }
@@ -26,7 +23,9 @@ extension Verdict {
             let most = ledger.concededSeconds[store].map { " of \($0.asTime)" } ?? ""
             return "\(store) the last \(seconds.asTime)\(most)"
         }
-        return "\(ledger.conceded) writes are lost, no more than the backups allow: "
+        let limit = ledger.concededUntil == nil ? "the backups allow" : "the case allows"
+        return
+            "\(ledger.conceded) \(ledger.conceded == 1 ? "write is" : "writes are") lost, no more than \(limit): "
             + stores.joined(separator: ", ")
     }
 }
@@ -36,13 +35,17 @@ extension LossBudget {
     ///
     /// The budget in RECOVERY_MAP.md is what the company can bear. What the backups of a destroyed machine may lack is
     /// a separate limit, in the code (``Lab/concessions(losing:)``). Either may be the stricter one.
-    func excess(of ledger: Verdict.Ledger) -> String? {
+    ///
+    /// - Parameter discarded: By store, the seconds after the fault whose writes a restore has discarded.
+    func excess(of ledger: Verdict.Ledger, discarded: [String: Double] = [:]) -> String? {
         switch measure {
         case .writes(let most):
             guard let lost = ledger.lost, lost > most else { return nil }
             return "writes lost: \(lost); RECOVERY_MAP.md allows \(text)"
         case .seconds(let most):
-            let beyond = ledger.recoveryPointSeconds.filter { $0.value > most }.sorted { $0.key < $1.key }
+            let beyond = ledger.recoveryPointSeconds.merging(discarded, uniquingKeysWith: +).filter {
+                $0.value > most
+            }.sorted { $0.key < $1.key }
             guard !beyond.isEmpty else { return nil }
             let stores = beyond.map { "\($0.key) the last \($0.value.asTime)" }
             return "writes lost: \(stores.joined(separator: ", ")); RECOVERY_MAP.md allows \(text)"

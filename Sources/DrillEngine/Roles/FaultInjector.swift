@@ -24,6 +24,10 @@ public protocol FaultInjector: Sendable {
     ///
     /// - Throws: An error if it is not seen in time; the case is then unproven.
     func confirm() async throws -> String
+    /// Checks once, after the recovery, whether it is gone; the case fails if it stays.
+    ///
+    /// - Returns: Nil if it cannot tell. The verdict then says that this was not checked.
+    func isGone() async throws -> Bool?
 }
 
 extension FaultInjector {
@@ -35,6 +39,8 @@ extension FaultInjector {
     public var survivors: Set<String> { [] }
     /// Nothing is needed.
     public func prepare() async throws {}
+    /// It cannot tell.
+    public func isGone() async throws -> Bool? { nil }
 
     /// The same fault with nothing injected, which must leave its case unproven.
     public var switchedOff: any FaultInjector { SwitchedOffFault(fault: self) }

@@ -58,6 +58,8 @@ public struct Scenario: Sendable {
     public var healsItself = false
     /// Finds the files of production that the section restores, and shows them to it.
     package var realBackups: (@Sendable () async throws -> RealBackups)?
+    /// What else is demanded of the recovery; nil for a lab that is not surveyed.
+    package var rules: RecoveryRules?
 
     /// A scenario with nothing but its fault and the check before it.
     public init(fault: any FaultInjector, steady: @escaping Check) {

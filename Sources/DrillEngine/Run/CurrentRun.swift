@@ -27,6 +27,8 @@ public actor CurrentRun {
     private let opened = Once<EvidenceRun>()
     private let observed = Once<Inspection.Parity>()
     private let baseline = Once<any Baseline>()
+    private let churn = Once<LearnedChurn>()
+    private var learned = LearnedChurn()
     private nonisolated let places = Mutex<(evidence: URL, secrets: String)?>(nil)
     private let missed = MissedCases()
 
@@ -59,6 +61,13 @@ public actor CurrentRun {
             or: "the isolation did not hold when this run began, so nothing is injected in it")
     }
 
+    /// Learns what changes by itself in the lab.
+    ///
+    /// That may need a sandbox, so it comes before a case takes its own.
+    package func learnChurn(of fixture: DrillFixture) async throws {
+        learned = try await churn.value { try await fixture.churn() }
+    }
+
     /// Restores a lab for a case, runs `body` with it and the draft of the case's verdict, and ends the lab.
     ///
     /// - Throws: What `body` throws, or what kept the case from getting a lab. Then the case is unproven in the run's
@@ -75,6 +84,9 @@ public actor CurrentRun {
     ) async throws -> Value {
         var hasLab = false
         do {
+            if fixture.environment.profile.drills.contains(where: { $0.name == label.drill }) {
+                try await learnChurn(of: fixture)
+            }
             let purpose = "\(label.drill): \(label.name)"
             return try await fixture.builder.restore(fixture.checkpoint, purpose: purpose).closing {
                 sandbox in
@@ -99,7 +111,8 @@ public actor CurrentRun {
         let profile = fixture.environment.profile
         let system = try profile.system(in: sandbox)
         let inspection = Inspection(profile: profile, system: system)
-        var draft = VerdictDraft(run, in: fixture.subject)
+        var draft = VerdictDraft(run, of: fixture.subject.checkout) { try profile.secrets(in: $0) }
+        draft.learned = learned
         do {
             try Self.mayGoOn(run.record)
             try await inspection.proveIsolation { try Self.keep($0, in: run) }

@@ -14,17 +14,20 @@ public struct VerdictDraft: Sendable {
     var hasDrift = false
     /// The parts of the lab that must not change, as they were before anything happened; nil if they could not be read.
     var baseline: (any Baseline)?
+    /// What changes by itself in the lab.
+    var learned = LearnedChurn()
     /// The run that it belongs to.
     let run: EvidenceRun
     /// The checkout that the drills run from; people may edit it meanwhile.
     let checkout: Checkout
+    /// Reads the secrets in a sandbox's secret store, by name.
+    let secrets: @Sendable (_ folder: String) throws -> [String: String]
 
-    let profile: any Profile
-
-    init(_ run: EvidenceRun, in environment: DrillEnvironment) {
-        self.run = run
-        checkout = environment.checkout
-        profile = environment.profile
+    init(
+        _ run: EvidenceRun, of checkout: Checkout,
+        secrets: @escaping @Sendable (String) throws -> [String: String]
+    ) {
+        (self.run, self.checkout, self.secrets) = (run, checkout, secrets)
         let record = run.record
         verdict.commit = record.commit ?? "unknown"
         verdict.dirty = record.dirty ?? true

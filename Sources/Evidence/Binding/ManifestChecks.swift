@@ -7,7 +7,7 @@ package import StrictYAML
 /// component's keys, and finds files by the words of the values.
 package struct ManifestChecks: Sendable {
     /// The keys that bear on the verdict of every case.
-    private static let shared = ["schema", "probes", "settle", "baseline", "stores"]
+    private static let shared = ["schema", "probes", "settle", "baseline", "stores", "data"]
 
     private let manifest: YAMLMapping
     private let files: NamedFiles
@@ -43,6 +43,9 @@ package struct ManifestChecks: Sendable {
         // No file's path begins with a slash.
         for (key, node) in parts {
             digests["/\(key)"] = SourceDigest.of(content: Data(node.canonicalText.utf8))
+        }
+        if let reason = try? manifest["drills"]?.anyMapping()[drill]?.anyMapping()["skipRestart"] {
+            digests["/skipRestart"] = SourceDigest.of(content: Data(reason.canonicalText.utf8))
         }
         return SourceDigest.of(digests)
     }

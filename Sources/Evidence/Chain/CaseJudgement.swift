@@ -37,6 +37,9 @@ struct CaseJudgement {
                 "it passed, and its journal does not tell of a fault, its confirmation and a lab that is whole again"
             )
         }
+        if verdict.checks?.allSatisfy(\.holds) == false {
+            complaints.append("it passed, although a check after the recovery failed")
+        }
         let recovery = verdict.recoverySeconds ?? 0
         if recovery + 0.001 < whole - injected {
             complaints.append("its journal tells of a longer recovery than the verdict")
@@ -67,9 +70,7 @@ struct CaseJudgement {
         let accounts = try LedgerJournal(parsing: ledger).accounts(
             since: injected ?? 0,
             conceding: verdict.ledger.concessions(from: injected, until: events.moment(.confirmed)))
-        var again = Verdict.Ledger(lost: 0)
-        again.concededSeconds = verdict.ledger.concededSeconds
-        for account in accounts { again.take(account) }
+        var again = verdict.ledger.counting(accounts)
         // Older verdicts say how many writes were lost, but not which.
         if verdict.ledger.lostWrites == nil { again.lostWrites = nil }
         // Older verdicts have a negative recovery point for writes that were lost after the fault.
@@ -80,7 +81,9 @@ struct CaseJudgement {
             complaints.append("its ledger, judged again, tells of other writes than the verdict")
         }
         guard verdict.result == .passed else { return }
-        if accounts.isEmpty { complaints.append("it passed, and its ledger names no store") }
+        if accounts.isEmpty, verdict.hasNoStore != true {
+            complaints.append("it passed, and its ledger names no store")
+        }
         for account in accounts where account.judgement.isSound != true {
             complaints.append("it passed, and its ledger is not sound: \(account.complaint ?? account.store)")
         }

@@ -4,12 +4,24 @@ extension Verdict.Ledger {
     /// For each store whose only copy was destroyed, the span of the case, in seconds, whose writes may be gone.
     ///
     /// It begins before the injection, by as many seconds as the store's backups may lag behind. It ends when the fault
-    /// was confirmed: after that the destroyed machine cannot have acknowledged anything.
+    /// was confirmed: after that the destroyed machine cannot have acknowledged anything. A case may name another
+    /// end, such as the restore that discarded later writes.
     public func concessions(from injected: Double?, until confirmed: Double?) -> [String: ClosedRange<Double>]
     {
         guard let injected, let confirmed, confirmed >= injected else { return [:] }
         // A damaged verdict may hold a negative number, which counts as 0.
-        return concededSeconds.mapValues { injected - max(0, $0)...confirmed }
+        return concededSeconds.reduce(into: [:]) { spans, store in
+            let begin = injected - max(0, store.value)
+            spans[store.key] = begin...max(begin, concededUntil?[store.key] ?? confirmed)
+        }
+    }
+
+    /// The counts of these accounts, with the same allowed loss.
+    package func counting(_ accounts: [LedgerAccount]) -> Self {
+        var counts = Self(lost: 0)
+        (counts.concededSeconds, counts.concededUntil) = (concededSeconds, concededUntil)
+        for account in accounts { counts.take(account) }
+        return counts
     }
 
     /// Adds the result for one store, once all its writes are read back.

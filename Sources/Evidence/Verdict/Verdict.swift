@@ -5,7 +5,7 @@ package import Foundation
 /// A new verdict is unproven until the drill proves something else. Unknown values are written as `null`, never left
 /// out and never as zero. `notes`, `mutation`, `lostWrites`, `providerLimits`, `wallLowered` and a substitution's
 /// `standIn` are left out if there is nothing to report, and so are `warnings`, `unreadStores`, `longestGapSeconds` and
-/// `probeFailedSeconds`; `kind`, `checks` and `base` are left out of a drill's verdict.
+/// `probeFailedSeconds`; `kind` and `base` are left out of a drill's verdict.
 public struct Verdict: Codable, Sendable, Equatable {
     /// The schema that this code writes, and the only one that it reads.
     public static let currentSchema = "drill-verdict/1"
@@ -36,7 +36,7 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var schema: String
     /// What was judged, if not a drill; such a verdict has ``checks`` in place of a section and a fault.
     public var kind: Kind?
-    /// What a fidelity gate or an applied change was found to be, in order.
+    /// What a fidelity gate or an applied change was found to be, in order; in a drill, what followed the recovery.
     public var checks: [Check]?
     /// The commit whose lab a change was applied to.
     public var base: String?
@@ -86,6 +86,10 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var unreadStores: [String]?
     /// The real backups that the section was given; absent if it was given none.
     public var backups: [Backup]?
+    /// How the lab after the recovery compares with the lab before the fault; absent if it was not surveyed twice.
+    package var survey: Survey?
+    /// True if the lab has no store, so that no loss was measured; absent otherwise.
+    package var hasNoStore: Bool?
     /// What the drill ran in.
     public var sandbox: Sandbox
     /// When the case began.

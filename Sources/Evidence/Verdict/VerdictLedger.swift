@@ -19,6 +19,8 @@ extension Verdict {
         public var recoveryPointSeconds: [String: Double]
         /// For each store whose only copy was destroyed, how many seconds its backups may lag behind.
         public var concededSeconds: [String: Double]
+        /// For each store, the second of the case at which its allowed loss ends; by default, the fault's confirmation.
+        package var concededUntil: [String: Double]?
 
         /// Creates the counts; leave `lost` nil until the writes have been read back.
         public init(acknowledged: Int = 0, refused: Int = 0, unknown: Int = 0, lost: Int? = nil) {
@@ -39,6 +41,7 @@ extension Verdict {
             unknown = try container.decode(Int.self, forKey: .unknown)
             lost = try container.decodeIfPresent(Int.self, forKey: .lost)
             conceded = try container.decodeIfPresent(Int.self, forKey: .conceded) ?? 0
+            concededUntil = try container.decodeIfPresent([String: Double].self, forKey: .concededUntil)
             lostWrites = try container.decodeIfPresent([String: String].self, forKey: .lostWrites)
             recoveryPointSeconds =
                 try container.decodeIfPresent([String: Double].self, forKey: .recoveryPointSeconds) ?? [:]

@@ -88,7 +88,10 @@ extension VerdictList {
         let budget = verdict.budgetSeconds.map { " of \($0.asTime)" } ?? ""
         let gone = verdict.ledger.conceded > 0 ? ", \(verdict.ledger.conceded) allowed" : ""
         let unread = verdict.unreadStores.map { "; not read back: \($0.joined(separator: ", "))" } ?? ""
-        let lost = verdict.ledger.lost.map { "\($0) of \(verdict.ledger.acknowledged)\(gone)\(unread)" }
+        let lost =
+            verdict.hasNoStore == true
+            ? "not measured"
+            : verdict.ledger.lost.map { "\($0) of \(verdict.ledger.acknowledged)\(gone)\(unread)" }
         return [
             name(verdict), verdict.result.rawValue, outage ?? "-",
             recovery + budget, lost ?? (verdict.kind == .gate ? "-" : "not read back"),

@@ -12,7 +12,7 @@ enum SandboxProcesses {
     }
 
     /// Whether the folder, or one below it, is the root of one of the process's mounts.
-    private static func sees(_ folder: MountedPath, _ pid: Int32) -> Bool {
+    static func sees(_ folder: MountedPath, _ pid: Int32) -> Bool {
         MountEntry.all(of: "\(pid)").contains { mount in
             mount.device == folder.device && "\(mount.root)/".hasPrefix("\(folder.path)/")
         }

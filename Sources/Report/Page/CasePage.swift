@@ -23,6 +23,7 @@ struct CasePage {
     let base: String?
     let checks: [CheckRow]
     let hasChecks: Bool
+    let survey: SurveyPart?
     let took: String
     let outages: [OutageCell]
     let outageShort: String
@@ -103,6 +104,7 @@ struct CasePage {
             CheckRow(check: $0.name, result: $0.holds ? "passed" : "failed", seen: $0.seen)
         }
         hasChecks = !checks.isEmpty
+        survey = verdict.survey.map(SurveyPart.init)
         took = verdict.finished.map { $0.seconds(since: verdict.started).asTime } ?? "cut off"
         outages = verdict.outageSeconds.sorted { $0.key < $1.key }.map { store, seconds in
             let text = seconds.map { $0 == 0 ? "none" : $0.asTime } ?? "not back"
@@ -167,6 +169,7 @@ struct CasePage {
 
     private static func loss(_ verdict: Verdict) -> String {
         let ledger = verdict.ledger
+        guard verdict.hasNoStore != true else { return "not measured" }
         guard let lost = ledger.lost else { return "not read back" }
         let conceded = ledger.conceded > 0 ? ", \(ledger.conceded) of them allowed" : ""
         let unread = verdict.unreadStores.map { "; not read back: \($0.joined(separator: ", "))" } ?? ""

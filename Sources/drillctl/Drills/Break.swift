@@ -16,11 +16,12 @@ struct Break: AsyncParsableCommand {
               on pi2      switch a machine on; `off pi2` switches it off
               plug pi2    plug its network cable back in
               new pi2     replace it with a blank machine that knows your key
-              disk out    bring the off-site disk to your laptop; `disk back` returns it
-              tell box    give the off-site box the host keys that you know
+              disk out    bring the off-site disk to your laptop; `disk back` returns it (profile lab)
+              tell box    give the off-site box the host keys that you know (profile lab)
               status      show what the lab looks like from outside
+              done        say that you have finished; this stops the clock if the lab is healthy
               give up     end the drill as failed; no write is read back
-            When the lab is healthy again every write is read back, and the score is printed. Its evidence \
+            When you are done and the lab is healthy, every write is read back, and the score is printed. Its evidence \
             lies apart, under evidence/by-hand.
 
             Example:
@@ -78,6 +79,7 @@ private struct Broken: Sendable {
         plan.settling = .seconds(8 * 3600)
         if isBlind { plan.say = { _ in } }
         let fixture = try await environment.prepare()
+        try await CurrentRun.on(.byHand).learnChurn(of: fixture)
         tell("restoring a lab")
         let sandbox = try await fixture.builder.restore(
             fixture.checkpoint, purpose: "drillctl break \(one.drill)", use: .visit)
@@ -94,9 +96,11 @@ private struct Broken: Sendable {
             try await drill.steadyState(of: scenario)
             try await drill.inject(scenario.fault)
             try await drill.confirm()
+            let prompt = SwitchPrompt(system: system)
             Self.handOver(sandbox, plan, isBlind: isBlind)
+            answer("type here:   \(prompt.wishes)")
             await drill.leaveToAPerson(scenario)
-            try await SwitchPrompt(system: system).whileOpen { try await drill.settle() }
+            try await prompt.whileOpen { try await drill.settle() }
             try await drill.checkLedger()
         }
     }
@@ -110,6 +114,5 @@ private struct Broken: Sendable {
         }
         answer("your laptop: \(CommandLine.arguments[0]) shell --sandbox \(sandbox.id)")
         answer("secrets:     \(sandbox.safe)")
-        answer("your hands:  type \(SwitchPrompt.wishes) here")
     }
 }

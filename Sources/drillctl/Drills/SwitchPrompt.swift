@@ -7,9 +7,14 @@ import Operator
 struct SwitchPrompt: Sendable {
     let system: any SystemUnderTest
 
-    /// All that can be typed.
-    static let wishes =
-        "`on pi1`, `off pi1`, `plug pi1`, `new pi1`, `disk out`, `disk back`, `tell box`, `status` or `give up`"
+    /// All that can be typed in this lab.
+    var wishes: String {
+        let machines = system.sandbox.plan.machines.map(\.name).joined(separator: ", ")
+        // Only a lab that is written in Swift has an off-site box.
+        let offsite = system is any ProbedSystem ? "" : "`disk out`, `disk back`, `tell box`, "
+        return
+            "`on`, `off`, `plug` or `new` with a machine (\(machines)), \(offsite)`status`, `done` or `give up`"
+    }
 
     /// What a typed line asks for.
     enum Wish: Equatable {
@@ -20,6 +25,7 @@ struct SwitchPrompt: Sendable {
         case disk(isOut: Bool)
         case tellBox
         case status
+        case done
         case giveUp
 
         init?(_ line: String) {
@@ -32,19 +38,29 @@ struct SwitchPrompt: Sendable {
             case ("disk", 2) where ["out", "back"].contains(words[1]): self = .disk(isOut: words[1] == "out")
             case ("tell", 2) where words[1] == "box": self = .tellBox
             case ("status", 1): self = .status
+            case ("done", 1): self = .done
             case ("give", 2) where words[1] == "up": self = .giveUp
             default: return nil
             }
         }
     }
 
-    /// Runs `body`, and meanwhile carries out what the person types; `give up` cancels it.
+    /// Carries out what the person types, and runs `body` after `done` or the end of the input; `give up` cancels it.
     func whileOpen(_ body: @escaping @Sendable () async throws -> Void) async throws {
+        let (working, work) = AsyncStream<Void>.makeStream()
         try await withThrowingTaskGroup { group in
-            group.addTask { try await body() }
             group.addTask {
-                for await line in Self.lines() { try await fulfil(line) }
-                // This task must not end with the input: that would cancel `body`, and the lab may still become whole.
+                for await _ in working {}
+                try Task.checkCancellation()
+                try await body()
+            }
+            group.addTask {
+                for await line in Self.lines() {
+                    try await fulfil(line)
+                    if Wish(line) == .done { work.finish() }
+                }
+                work.finish()
+                // This task must not end with the input: that would cancel `body`, and the lab may still become healthy.
                 while true { try await Task.sleep(for: .seconds(3600)) }
             }
             defer { group.cancelAll() }
@@ -54,7 +70,7 @@ struct SwitchPrompt: Sendable {
 
     private func fulfil(_ line: String) async throws {
         guard !line.allSatisfy(\.isWhitespace) else { return }
-        guard let wish = Wish(line) else { return answer("type \(Self.wishes)") }
+        guard let wish = Wish(line) else { return answer("type \(wishes)") }
         do {
             switch wish {
             case .on(let name):
@@ -78,6 +94,8 @@ struct SwitchPrompt: Sendable {
                 answer("the off-site box knows the host keys of your safe")
             case .status:
                 answer(await system.status())
+            case .done:
+                answer("waiting until the lab is healthy; `status` shows what is missing")
             case .giveUp:
                 throw DrillEnding.failed(
                     "given up by hand, before the lab was healthy; nothing was read back")

@@ -1,0 +1,50 @@
+import Evidence
+import Ledger
+
+/// Which writes of one store a case of a manifest may lose, and why it may not lose the others.
+///
+/// All times are seconds since the start of the case.
+struct AllowedLoss {
+    let store: String
+    /// When the fault was injected, when it was confirmed, and when the section had ended.
+    let injected: Double, confirmed: Double, followed: Double
+    /// When the backup began, or 0 for a replica that lags; nil if no write from before the fault may be lost.
+    let since: Double?
+    /// Whether the writes between the fault and the restore may be lost.
+    let discards: Bool
+
+    /// When the last write that may be lost, and is, was answered; nil if there is none.
+    ///
+    /// The allowed span ends there, because the writes that come after a restore are kept, and are no gap in a backup.
+    func end(of lost: [WriteHistory.Write]) -> Double? {
+        guard since != nil || discards else { return nil }
+        return lost.filter { $0.sent <= (discards ? followed : confirmed) }.map(\.ended).max()
+    }
+
+    /// How many writes are lost, from when, and why that is not allowed.
+    func words(for lost: [WriteHistory.Write]) -> String {
+        let groups = Dictionary(grouping: lost, by: whyNot).sorted { $0.value[0].number < $1.value[0].number }
+        return groups.map { why, writes in
+            let (first, last) = (moment(writes[0].ended), moment(writes[writes.count - 1].ended))
+            let numbers = LedgerAccount.ranges(writes.map(\.number))
+            return writes.count == 1
+                ? "\(store): 1 write is lost (number \(numbers), from \(first) the fault): it is \(why)"
+                : "\(store): \(writes.count) writes are lost (numbers \(numbers), from \(first) to \(last) the fault): they are \(why)"
+        }.joined(separator: "; ")
+    }
+
+    private func moment(_ time: Double) -> String {
+        "\(abs(time - injected).asTime) \(time < injected ? "before" : "after")"
+    }
+
+    private func whyNot(_ write: WriteHistory.Write) -> String {
+        if write.sent > followed { return "newer than the recovery" }
+        if write.sent > confirmed, !discards {
+            return "newer than the fault, and the case has no `discards: [\(store)]`"
+        }
+        guard let begin = since ?? (discards && write.ended >= injected ? injected : nil) else {
+            return "acknowledged, and the case has no `allowedLoss: [\(store)]`"
+        }
+        return write.ended < begin ? "older than the backup" : "older than a write that is still there"
+    }
+}

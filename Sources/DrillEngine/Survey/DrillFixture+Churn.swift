@@ -1,0 +1,65 @@
+import Foundation
+import Machines
+import Surveys
+
+/// What changes by itself in a lab, as far as that could be learned.
+struct LearnedChurn: Error {
+    var churn = Churn()
+    /// Why more may change by itself than this says; nil if all was learned.
+    var doubt: String? = "it was not asked for"
+}
+
+extension DrillFixture {
+    /// Finds in the cache what changes by itself in this checkpoint's lab, or learns it in a sandbox of its own.
+    ///
+    /// - Throws: An error if the lab cannot be restored.
+    func churn() async throws -> LearnedChurn {
+        guard let profile = environment.profile as? any SurveyedProfile else { return LearnedChurn() }
+        var key = CacheKey()
+        try key.add("checkpoint", file: checkpoint.entry.manifest)
+        key.add("settings", string: profile.surveySettings)
+        for (name, source) in SurveyRequest.modules { key.add("reader \(name)", string: source) }
+        do {
+            let entry = try await environment.cache.entry(kind: "survey", key: key) { folder in
+                environment.say("learning what changes by itself in a healthy lab, once for this checkpoint")
+                let learned = try await builder.restore(
+                    checkpoint, purpose: "learning what changes by itself"
+                )
+                .closing { await learn(in: $0) }
+                // Throwing keeps it out of the cache, so the next run tries again.
+                guard learned.doubt == nil else { throw learned }
+                try JSONEncoder().encode(learned.churn).write(to: URL(filePath: "\(folder)/churn.json"))
+            }
+            defer { withExtendedLifetime(entry) {} }
+            let data = try Data(contentsOf: URL(filePath: "\(entry.path)/churn.json"))
+            return LearnedChurn(churn: try JSONDecoder().decode(Churn.self, from: data), doubt: nil)
+        } catch let partial as LearnedChurn {
+            return partial
+        }
+    }
+
+    /// Surveys a healthy lab, has clients write to it, restarts it, and surveys it again.
+    private func learn(in sandbox: Sandbox) async -> LearnedChurn {
+        var learned = LearnedChurn()
+        do {
+            guard let system = try environment.profile.system(in: sandbox) as? any SurveyedSystem else {
+                return learned
+            }
+            try await Inspection(profile: environment.profile, system: system).proveIsolation { _ in }
+            let first = try await system.settledSurvey()
+            try await LedgerClients.writeOnce(to: system)
+            // This much is known even of a lab that does not come back from a restart.
+            learned.churn = Churn(from: first, to: try await system.settledSurvey(after: first))
+            _ = try await system.restart()
+            let (second, _) = try await system.survey(
+                untilLike: first, within: .seconds(30) * sandbox.provider.slowdown
+            ) {
+                SurveyComparison(from: first, to: $0)
+            }
+            return LearnedChurn(churn: Churn(from: first, to: second), doubt: nil)
+        } catch {
+            learned.doubt = "\(error)"
+            return learned
+        }
+    }
+}

@@ -1,0 +1,106 @@
+import Evidence
+import Foundation
+import Testing
+
+@testable import DrillEngine
+
+/// Each phase of a case can fail it, against a ``FakeLab``.
+struct CasePhasesTests {
+    private let restore = "rm broken; cp copy next; mv next rows"
+
+    @Test func `a right section is followed by a survey, a backup and a boot`() async throws {
+        let (verdict, done) = try await FakeLab.drill("rm broken")
+        #expect(verdict.result == .passed, "\(verdict.reason)")
+        #expect(done == "backup backup boot" && verdict.survey?.scope == "1 unit")
+    }
+
+    @Test(arguments: [
+        ("false", "R.md:6: exit status 1"),
+        ("true", "not healthy after the section was followed: app: broken"),
+        ("rm broken; sed -i 1d rows", "before the fault): it is older than the backup"),
+        ("rm broken cron.service", "box: unit cron.service no longer runs"),
+        ("rm broken copy; mkdir copy", "the backup no longer works"),
+        ("rm broken; echo touch broken >boot.sh", "the recovery does not survive a boot: app: broken"),
+        ("rm broken; echo rm cron.service >boot.sh", "does not survive a boot: box: unit cron.service"),
+        ("rm broken; echo cp /dev/null rows >boot.sh", "does not survive a boot: rows: "),
+    ])
+    func `a wrong section fails`(block: String, words: String) async throws {
+        let (verdict, _) = try await FakeLab.drill(block)
+        // Beside hundreds of other tests, the host may really be starved.
+        #expect(verdict.result == .failed || verdict.reason.hasPrefix("the time ran out while this host"))
+        #expect(verdict.reason.contains(words) && verdict.recoverySeconds == nil)
+    }
+
+    @Test func `a fault without effect proves nothing`() async throws {
+        let (verdict, _) = try await FakeLab.drill("true") { scenario, _ in
+            scenario.fault = scenario.fault.switchedOff
+        }
+        #expect(verdict.result == .unproven && verdict.reason.hasPrefix(CaseRun.notConfirmed))
+    }
+
+    @Test func `an older schema warns, and has no second backup and no boot`() async throws {
+        let (verdict, done) = try await FakeLab.drill("rm broken cron.service") { scenario, _ in
+            scenario.rules?.areEnforced = false
+        }
+        #expect(verdict.result == .passed && done == "backup")
+        #expect(verdict.warnings?.first?.hasSuffix(#"mayDiffer: ["box: unit cron.service"]"#) == true)
+    }
+
+    @Test func `what is declared or switched off is in the verdict`() async throws {
+        let (verdict, done) = try await FakeLab.drill("rm broken cron.service") { scenario, _ in
+            scenario.rules?.mayDiffer = ["box: unit cron.*"]
+            scenario.rules?.skipRestart = "It takes an hour."
+        }
+        #expect(verdict.result == .passed && done == "backup backup")
+        #expect(verdict.survey?.declared == ["box: unit cron.service no longer runs"])
+        #expect(
+            verdict.notes?.last == "The machines were not restarted after the recovery: It takes an hour.")
+    }
+
+    @Test func `a difference proves nothing if it might come by itself`() async throws {
+        let (verdict, _) = try await FakeLab.drill(
+            "rm broken cron.service", learned: LearnedChurn(doubt: "no boot"))
+        #expect(verdict.result == .unproven && verdict.reason.hasSuffix("no boot"))
+    }
+
+    @Test func `a restore always discards a write, which the case must allow`() async throws {
+        let (refused, _) = try await FakeLab.drill(restore)
+        #expect(refused.result == .failed && refused.reason.contains("has no `discards: [rows]`"))
+        let (allowed, _) = try await FakeLab.drill(restore) { scenario, _ in
+            scenario.rules?.discards = ["rows"]
+        }
+        #expect(allowed.result == .passed && allowed.ledger.conceded > 1, "\(allowed.reason)")
+    }
+
+    @Test func `a fault in Swift says whether it is gone, or the verdict says that it cannot`() async throws {
+        let (asked, _) = try await FakeLab.drill("true") { $0.fault = FileFault(lab: $1, kind: "unseen") }
+        #expect(asked.result != .passed && asked.reason.contains("until the fault is gone"))
+        let (unasked, _) = try await FakeLab.drill("true") {
+            $0.fault = FileFault(lab: $1, kind: "unseen", canTell: false)
+        }
+        #expect(unasked.notes?.count { $0.hasPrefix("It was not checked whether the fault is gone") } == 1)
+    }
+
+    @Test func `a lab without a store passes, and says that no loss was measured`() async throws {
+        let (verdict, _) = try await FakeLab.drill("rm broken", hasStore: false) { scenario, _ in
+            scenario.backup = nil
+        }
+        #expect(verdict.reason == "the section brought the lab back")
+        #expect(verdict.notes == ["The lab has no store, so no loss of writes was measured."])
+    }
+
+    @Test func `only a delay within the expired wait excuses it`() {
+        func excuse(_ span: ClosedRange<Double>, share: Double) -> String? {
+            let host = HostDelays(now: { 100 }, delays: [.init(span: span, share: share)])
+            #expect(host.excuse == nil)
+            host.noteExpiredWait(since: 60)
+            return host.excuse
+        }
+        #expect(excuse(0...70, share: 0) == nil)
+        #expect(
+            excuse(70...100, share: 0)?.hasSuffix("suspended or paused, which took 30.0 s of 40.0 s") == true)
+        #expect(
+            excuse(0...100, share: 0.1)?.hasSuffix("busy with other work, which took 36.0 s of 40.0 s")
+                == true)
+    }
+}

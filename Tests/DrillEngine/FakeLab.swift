@@ -1,0 +1,176 @@
+import Boundary
+import DrillManifest
+import Evidence
+import Foundation
+import Ledger
+import Operator
+import Runbooks
+import Surveys
+
+@testable import DrillEngine
+@testable import Machines
+
+/// A lab without machines, whose state is the files of one folder; the operator's shell and the ledger's client are real.
+///
+/// It is healthy while there is no file `broken`. Each `*.service` is a unit that runs, and `rows` is its store. A boot runs
+/// `boot.sh`. The file `done` lists its backups and boots.
+struct FakeLab: SurveyedSystem, Baseline {
+    let sandbox: Sandbox
+    let hasStore: Bool
+
+    /// Runs a case whose section is one block, and checks that its evidence verifies.
+    static func drill(
+        _ block: String, hasStore: Bool = true, learned: LearnedChurn = LearnedChurn(doubt: nil),
+        adjust: (inout Scenario, FakeLab) -> Void = { _, _ in }
+    ) async throws -> (verdict: Verdict, done: String) {
+        let folder = FileManager.default.temporaryDirectory.appending(
+            path: "fake-\(UUID().uuidString.prefix(8))")
+        try HostFiles.makePrivateFolder("\(folder.path)/empty")
+        defer { try? FileManager.default.removeItem(at: folder) }
+        return try await open(in: folder.path).closing { sandbox in
+            let lab = FakeLab(sandbox: sandbox, hasStore: hasStore)
+            try await lab.shell("touch cron.service rows done boot.sh")
+            var scenario = try lab.scenario(of: DrillCase(drill: "Broken", name: "one"))
+            adjust(&scenario, lab)
+            let store = EvidenceStore(root: folder.appending(path: "evidence"))
+            var draft = VerdictDraft(try store.openRun(RunRecord()), of: Checkout(path: folder.path)) { _ in
+                [:]
+            }
+            (draft.baseline, draft.learned) = (lab, learned)
+            let (verdict, _) = try await CaseRun.run(plan(block), on: lab, draft: draft) { [scenario] in
+                try await $0.play(scenario)
+            }
+            if let problem = try EvidenceTrail(verifying: store.root).problems.first {
+                throw NotYet("\(problem)")
+            }
+            return (verdict, try await lab.shell("paste -sd ' ' done | tr -d '\\n'"))
+        }
+    }
+
+    private static func plan(_ block: String) throws -> DrillPlan {
+        let map = """
+            | profile | section | drill | cases | change classes | recovery budget | loss budget | section sha256 \
+            | last verdict | date | recovery |
+            |---|---|---|---|---|---|---|---|---|---|---|
+            | fake | Fix | Broken | one | recovery | 10 min | 1 h | - | - | - | - |
+
+            """
+        let runbook = try Runbook(
+            text: "## Fix\n\n1. [AGENT] Fix it.\n\n   ```sh\n   \(block)\n   ```\n", name: "R.md")
+        var plan = DrillPlan(
+            drill: "Broken", caseName: "one", section: try runbook.section(titled: "Fix"),
+            row: try RecoveryMap(text: map, name: "M").rows[0], bindings: [:], human: .empty,
+            stepDeadline: .seconds(60))
+        plan.settling = .milliseconds(100)
+        return plan
+    }
+
+    private static func open(in folder: String) async throws -> Sandbox {
+        var plan = LabPlan(
+            profile: "fake", folder: "\(folder)/empty", architecture: .host, machines: [], diskMB: 1,
+            forwards: [])
+        plan.production = ["192.0.2.1/32"]
+        let claim = try await Claim.take(
+            runs: .open(environment: ["DRILL_RUNS": "\(folder)/runs"]), plan: plan, purpose: "a test",
+            demand: Demand(memoryMB: 1, cores: 0),
+            progress: BringUp(timings: Timings(folder: folder)) { _ in })
+        let request = SiteRequest(
+            plan: plan, purpose: "a test", runtime: NoMachines(), source: .image, tools: plan.folder,
+            programs: LedgerProgram.built)
+        return Sandbox(
+            claim: claim, site: try await Site.open(request, claim: claim), request: request, machines: [])
+    }
+
+    @discardableResult
+    func shell(_ script: String) async throws -> String {
+        let said = try await HostCommand.run(
+            ["sh", "-ec", "cd \"$0\"; \(script)", sandbox.shared], deadline: .seconds(60))
+        guard said.succeeded else { throw NotYet(said.lastWords) }
+        return said.text
+    }
+
+    func has(_ file: String) -> Bool { FileManager.default.fileExists(atPath: "\(sandbox.shared)/\(file)") }
+
+    var stores: Stores {
+        let rows = StoreClientPlan(
+            name: "rows",
+            client: .commands(
+                write: #"printf '%s\t%s\n' "$1" "$(cat)" >>rows"#, readAll: "cat rows", folder: "/sandbox"),
+            interval: 100, timeout: 30_000, readTimeout: 30_000)
+        return Stores(clients: hasStore ? [rows] : [], authority: "/dev/null", timeout: .seconds(60))
+    }
+
+    func scenario(of one: DrillCase) throws -> Scenario {
+        var scenario = Scenario(fault: FileFault(lab: self)) { try await becomesHealthy(within: .zero) }
+        scenario.backup = .init(stores: ["rows"], productionInterval: nil) {
+            try await shell("cat rows >copy; echo backup >>done")
+        }
+        scenario.rules = RecoveryRules(areEnforced: true)
+        return scenario
+    }
+
+    func becomesHealthy(within timeout: Duration) async throws -> [String: String] {
+        guard !has("broken") else { throw Unhealthy(["app: broken"]) }
+        return ["app": "well"]
+    }
+
+    func survey(withData: Bool, after earlier: LabSurvey?) throws -> LabSurvey {
+        let units = try FileManager.default.contentsOfDirectory(atPath: sandbox.shared).filter {
+            $0.hasSuffix(".service")
+        }
+        return LabSurvey(items: units.map { .init(.unit, $0, in: "box", states: ["runs"]) })
+    }
+
+    func restart() async throws -> [String] {
+        try await shell("echo boot >>done; . ./boot.sh")
+        _ = try await becomesHealthy(within: .zero)
+        return ["box"]
+    }
+
+    var probes: [(name: String, check: @Sendable () async throws -> Void)] { [] }
+    var mustBeginCalm: Bool { true }
+    var manualSteps: ManualSteps { ManualSteps(in: sandbox) { _ in } }
+    func operatorRoot(isDrilled: Bool) -> OperatorRoot { OperatorRoot(home: sandbox.shared) }
+    func services(since seconds: Double) -> [Service] { [] }
+    func status() -> String { "" }
+    func baseline() -> any Baseline { self }
+    func change(in sandbox: Sandbox) -> String? { nil }
+    func lastLogs() -> [JournalEntry.Logged] { [] }
+}
+
+/// A fault that is a file in a ``FakeLab``.
+struct FileFault: FaultInjector {
+    let lab: FakeLab
+    var kind = "broken"
+    var canTell = true
+    let target = "box"
+    let vantage = "the folder"
+
+    func inject() async throws { try await lab.shell("touch \(kind)") }
+    func confirm() async throws -> String { try await lab.shell("ls \(kind)") }
+    func isGone() -> Bool? { canTell ? !lab.has(kind) : nil }
+}
+
+private struct NoMachines: Runtime, Provider {
+    let name = "fake"
+    let capabilities: Set<Capability> = []
+    let limits: [String] = []
+    let image: [CacheEntry] = []
+    let acceleration: AcceleratorChoice? = nil
+    var provider: any Provider { self }
+    private var none: NotYet { NotYet("a fake lab has no machines") }
+
+    func memoryMB(of plan: LabPlan) -> Int { 1 }
+    func busyCores(of plan: LabPlan) -> Double { 0 }
+    func hostChecks() -> [HostFinding] { [] }
+    func prepare(_ layout: inout NamespaceLayout, for plan: LabPlan, from source: BootSource) {}
+    func checkpoint(for builder: CheckpointBuilder) throws -> Checkpoint { throw none }
+    func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool { throw none }
+    func bootBlank(for builder: CheckpointBuilder, purpose: String) throws -> Sandbox { throw none }
+    func start(_ spec: MachineSpec, at site: Site, from source: BootSource) throws -> any Machine {
+        throw none
+    }
+    func freeze(
+        _ machines: [any Machine], as strength: CheckpointStrength, into folder: String, at site: Site
+    ) throws { throw none }
+}
