@@ -17,11 +17,11 @@ package struct NewProject: Sendable {
         package var notes: [String] = []
     }
 
-    private let tree: WorkingTree
-    private let name: String
+    let tree: WorkingTree
+    let name: String
     /// The current folder, relative to the repository.
     private let place: String
-    private var folder: String { "drills/\(name)" }
+    var folder: String { "drills/\(name)" }
 
     /// Prepares a profile of a name in the repository around a folder.
     package init(named name: String, around place: String) throws {
@@ -163,7 +163,7 @@ package struct NewProject: Sendable {
     }
 
     /// Throws unless the profile's folder holds only what an earlier `init` has written, as it was written.
-    private func refuseToOverwrite() throws {
+    func refuseToOverwrite() throws {
         let unedited = try DraftRecord(of: name, in: tree).unedited
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(tree.folder)/\(folder)")) ?? []
         let own = names.filter { !unedited.contains("\(folder)/\($0)") }.sorted()
@@ -174,7 +174,7 @@ package struct NewProject: Sendable {
     }
 
     /// Removes what an earlier `init` has written for this profile, and nobody has edited.
-    private func removeDraft() throws {
+    func removeDraft() throws {
         for path in try DraftRecord(of: name, in: tree).unedited {
             try FileManager.default.removeItem(atPath: "\(tree.folder)/\(path)")
         }
@@ -183,7 +183,7 @@ package struct NewProject: Sendable {
     }
 
     /// Writes a profile's files, and those of the project that are not there yet.
-    private func write(
+    func write(
         _ own: [(String, String)], map: String, runbook: String, adding known: Result = Result()
     ) throws -> Result {
         let schema = HostFiles.text("\(Installation.folder)/docs/profile.schema.json")
