@@ -8,7 +8,11 @@ else
 
 .DEFAULT_GOAL := help
 .PHONY: help setup build up down test drill controls api-check soak gameday wall-trace report-check lint fmt bench doctor clean
-.PHONY: install dist programs tutorial
+.PHONY: install dist programs tutorial debian13
+
+# From 6.4 on, Swift defaults to another build system, which puts programs and tests elsewhere. Scripts name this one too.
+native := --build-system native
+drillctl = "$$(swift build $(native) --show-bin-path)/drillctl"
 
 # A git hook sets these to its own repository, but the tests create and change others.
 unexport GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE
@@ -30,7 +34,7 @@ endif
 drill up bench doctor soak: for := --chosen-profile
 # The tests and the controls are written for profile lab, whatever `drillctl use` has chosen.
 test controls wall-trace report-check: export DRILL_PROFILE := $(or $(DRILL_PROFILE),lab)
-test tutorial: for := --tests
+test: for := --tests
 
 # The tests that need no lab are a third of the build. These targets leave them out, until another one has built them.
 ifeq ($(filter-out drill up bench soak gameday,$(MAKECMDGOALS))$(wildcard .build/debug/Modules/GateTests.swiftmodule),)
@@ -47,7 +51,7 @@ no_step = no step that $(if $(FILTER),the controls of FILTER='$(FILTER)' remove 
 runbook = $(or $(CLUSTER_RECOVERY),Fixtures/$(or $(DRILL_PROFILE),lab)/CLUSTER_RECOVERY.md)
 
 help: ## print this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST))
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST))
 	@printf '\n  make drill PROFILE=cluster     another profile than lab, or than the one of `drillctl use`\n'
 	@printf '  make drill PROVIDER=qemu       on VMs instead of containers\n'
 	@printf '  make drill ARCH=arm64          profile lab on emulated arm64 machines\n'
@@ -66,14 +70,14 @@ setup: ## install what this host lacks, and say so first
 # program (BuildAge.swift). Each build has its own first mark, since another one may be waiting for it.
 build: setup ## build everything, tests and drills included
 	@mkdir -p .build; begun=$$(mktemp .build/begun.XXXXXX) && trap 'rm -f "$$begun"' EXIT && \
-	  swift build --build-tests && mv "$$begun" .build/debug/begun && touch .build/debug/ended
+	  swift build $(native) --build-tests && mv "$$begun" .build/debug/begun && touch .build/debug/ended
 
 up: build ## bring the lab up and leave it up, to try things in
-	@"$$(swift build --show-bin-path)/drillctl" up
+	@$(drillctl) up
 
 # This does not build first: a build would wait for running drills, and these may be waiting for this lab to end.
 down: ## end that lab
-	@drillctl="$$(swift build --show-bin-path)/drillctl"; [ -x "$$drillctl" ] || \
+	@drillctl=$(drillctl); [ -x "$$drillctl" ] || \
 	  { echo 'down: error: drillctl is not built: make build' >&2; exit 2; }; "$$drillctl" down
 
 test: build ## set up, build, run every test that needs no lab, and see that those of the isolation ran and passed
@@ -86,9 +90,9 @@ drill: build ## set up, build, run the drills, and print their verdicts
 	@Scripts/drill.sh
 
 controls: build ## drill what must not pass: wrong sections, wrong shares, a fault that is switched off
-	@"$$(swift build --show-bin-path)/drillctl" explain --cases "$$CASES" >/dev/null || exit $$?; \
+	@$(drillctl) explain --cases "$$CASES" >/dev/null || exit $$?; \
 	events=$$(mktemp); trap 'rm -f "$$events"' EXIT; \
-	$(if $(filter 1,$(ARM64)),ARM64=1) swift test --skip-build --disable-xctest \
+	$(if $(filter 1,$(ARM64)),ARM64=1) swift test $(native) --skip-build --disable-xctest \
 	  --filter '^Controls\.$(if $(STEP),(?=.*/(removed|swapped)))$(if $(FILTER),.*($(FILTER)))' \
 	  --event-stream-output-path "$$events" --event-stream-version 6.3 || exit $$?; \
 	grep -qE '"kind":"testEnded".*"testID":"Controls\.[^"]*\(' "$$events" || \
@@ -98,18 +102,18 @@ soak: build ## drill RUNS times over (20), every case passing each time; or KILL
 	@FILTER='$(FILTER)' Scripts/soak.sh $(if $(KILLS),kills $(KILLS),runs $(or $(RUNS),20))
 
 gameday: build ## run every drill of every profile (or of PROFILE), sum up, and write one report; goes on where it was stopped
-	@"$$(swift build --show-bin-path)/drillctl" gameday $(if $(filter 1,$(NEW)),--new) \
+	@$(drillctl) gameday $(if $(filter 1,$(NEW)),--new) \
 	  $(if $(filter command line,$(origin PROFILE)),--profile $(PROFILE))
 
 # The test of a forwarded port is left out, since it listens on the host's loopback on purpose.
 wall-trace: build ## record the sockets of the modules that drive the lab, and see that none outside a sandbox speaks IP
 	@trace=$$(mktemp) && trap 'rm -f "$$trace"' EXIT && Scripts/wall-trace.sh "$$trace" \
-	    swift test --skip-build --disable-xctest --no-parallel --filter '^(Boundary|Operator)Tests\.' \
+	    swift test $(native) --skip-build --disable-xctest --no-parallel --filter '^(Boundary|Operator)Tests\.' \
 	    --skip '\.(PlayGuard|GuardLint|SocketTrace|ReplicaJudge|HumanAtTerminal)Tests' --skip aForwardedPortLives
 
 report-check: build ## install Chromium if it is missing, and look at a report in it
 	@Scripts/setup.sh --browser
-	@REPORT_CHECK=1 swift test --skip-build --disable-xctest --filter '^ReportTests\.BrowserTests'
+	@REPORT_CHECK=1 swift test $(native) --skip-build --disable-xctest --filter '^ReportTests\.BrowserTests'
 
 lint: ## find what is wrong without running anything
 	@Scripts/lint.sh
@@ -121,22 +125,26 @@ fmt: ## format the Swift code
 	@swift format --in-place --parallel --recursive Sources Tests Drills Package.swift
 
 bench: build ## measure restores, cases and changes; DRILLS='A B' chooses the drills, AGAINST=lab compares, CHANGES=1 only changes
-	@swift run --skip-build drillctl bench $(addprefix --drill ,$(DRILLS)) $(addprefix --against ,$(AGAINST)) \
+	@$(drillctl) bench $(addprefix --drill ,$(DRILLS)) $(addprefix --against ,$(AGAINST)) \
 	  $(if $(filter 1,$(CHANGES)),--changes)
 
 doctor: ## say what this host lacks for the lab, and the command that fixes it
 	@Scripts/setup.sh --check $(for)
-	@swift run drillctl doctor
+	@swift run $(native) drillctl doctor
 
-# DEBUG=1 installs the debug build, which is there already after `make build`.
+# DEBUG=1 installs the debug build, which is there already after `make build`. Installed programs are stripped, so a release
+# build saves the time for debug information.
 PREFIX ?= /usr/local
-configuration = --configuration $(if $(filter 1,$(DEBUG)),debug,release)
-programs = "$$(swift build $(configuration) --show-bin-path)"
+configuration = --configuration $(if $(filter 1,$(DEBUG)),debug,release -debug-info-format none)
+programs = "$$(swift build $(native) $(configuration) --show-bin-path)"
 install: for := --provider=containers
 dist: for := --provider=containers --dist
+version = $$($(programs)/drillctl --version)
+package = "dist/recovery-drills_$(version)_$$(dpkg --print-architecture).deb"
+tarball = "dist/recovery-drills-$(version)-linux-$$(dpkg --print-architecture).tar.gz"
 
 programs: setup
-	@for product in drillctl drill-gate ledger-client keyless; do swift build $(configuration) --product $$product || exit; done
+	@DRILLS_ONLY=1 swift build $(native) $(configuration)
 
 install: programs ## install drillctl below PREFIX (/usr/local); it then needs neither Swift nor this folder
 	@prefix='$(patsubst ~/%,$(HOME)/%,$(PREFIX))'; as=(); \
@@ -146,9 +154,12 @@ install: programs ## install drillctl below PREFIX (/usr/local); it then needs n
 dist: programs ## make a tarball and a Debian package in dist/
 	@Scripts/dist.sh $(programs)
 
-tutorial: build ## install into an empty prefix, and follow docs/tutorial.md there
-	@prefix=$$(mktemp -d) && trap 'rm -rf "$$prefix"' EXIT && \
-	  Scripts/install.sh "$$(swift build --show-bin-path)" "$$prefix" && Scripts/test-tutorial.py "$$prefix"
+tutorial: dist ## unpack that package into an empty folder, and follow docs/tutorial.md with it
+	@root=$$(mktemp -d) && trap 'rm -rf "$$root"' EXIT && \
+	  dpkg-deb --extract $(package) "$$root" && Scripts/test-tutorial.py "$$root/usr"
+
+debian13: dist ## install that package in a new Debian 13 root, and follow the tutorial with Debian 13 machines
+	@Scripts/test-debian13.sh $(package) $(tarball)
 
 clean: ## remove what was built; evidence and the lab's cache stay (README: to remove it all)
 	@swift package clean

@@ -5,14 +5,14 @@
 set -euo pipefail
 
 cd "$(dirname "$0")/.."
-[ $# -gt 0 ] || set -- f6080b7 d273c50
+[ $# -gt 0 ] || set -- f6080b7 d273c50 a29ae56
 status=0
 for release in "$@"; do
     echo "api-check: comparing with $release" >&2
     allowed=Scripts/api-allowed/$release.txt
     [ -f "$allowed" ] || allowed=/dev/null
     # The comparison needs only the modules' interfaces. They are built in a folder of their own, and without any code.
-    swift package --scratch-path .build/api --experimental-prepare-for-indexing \
+    swift package --build-system native --scratch-path .build/api --experimental-prepare-for-indexing \
         diagnose-api-breaking-changes "$release" --breakage-allowlist-path "$allowed" || status=1
 done
 exit $status

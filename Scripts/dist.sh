@@ -17,6 +17,7 @@ DESTDIR=$scratch/deb Scripts/install.sh "$1" /usr >/dev/null
 # dpkg-shlibdeps names the packages of the libraries that the programs are linked with. It wants to be in a source tree.
 mkdir "$scratch/debian" "$scratch/deb/DEBIAN" && touch "$scratch/debian/control"
 libraries=$(cd "$scratch" && dpkg-shlibdeps -O --ignore-missing-info -ldeb/usr/lib/recovery-drills deb/usr/lib/recovery-drills/* 2>/dev/null)
+[[ $libraries != *cmark* ]] || { echo "dist: error: only this release of Debian has all of: ${libraries#*=}" >&2; exit 1; }
 cat >"$scratch/deb/DEBIAN/control" <<END
 Package: recovery-drills
 Version: $version

@@ -12,18 +12,23 @@ lib=$root/lib/recovery-drills share=$root/share/recovery-drills
 cd "$(dirname "$0")/.."
 
 # put PATH: writes standard input to a file below the prefix.
-put() { install -D --mode=644 /dev/stdin "$root/$1"; }
+put() { mkdir -p "$(dirname "$root/$1")" && cat >"$root/$1"; }
 
 rm -rf "$lib" "$share"
 install -d "$root/bin" "$lib" "$share"
 for program in drillctl drill-gate ledger-client keyless; do install --strip "$build/$program" "$lib"; done
-# The programs look for Swift's libraries in the toolchain, and then beside themselves.
-ldd "$lib/drillctl" "$lib/drill-gate" | awk '$3 ~ /\/lib\/swift\/linux\// { print $3 }' | sort -u |
+# Other hosts have no Swift, and cmark-gfm's libraries have another name in each release of Debian.
+ldd "$lib/drillctl" "$lib/drill-gate" | awk '$3 ~ /\/lib\/swift\/linux\/|\/libcmark-gfm/ { print $3 }' | sort -u |
     xargs install --mode=644 --strip --target-directory="$lib"
+# The linker has also named the toolchain's folder, where another host may have another version of Swift.
+patchelf --set-rpath '$ORIGIN' "$lib"/{drillctl,drill-gate,keyless} "$lib"/libcmark-gfm-extensions.*
+patchelf --remove-rpath "$lib/ledger-client"
+notice=/usr/share/doc/libcmark-gfm-dev/copyright
+[ ! -f "$notice" ] || put share/recovery-drills/cmark-gfm.copyright <"$notice"
 for program in drillctl drill-gate; do ln -sfn "../lib/recovery-drills/$program" "$root/bin/$program"; done
 
 git ls-files -z --cached --others --exclude-standard Ansible Fixtures Examples docs README.md RECOVERY_MAP.md \
-    Scripts/setup.sh Scripts/setup-containers.sh |
+    Scripts/setup.sh Scripts/setup-containers.sh Scripts/git |
     tar --create --null --files-from=- | tar --extract --no-same-owner --no-same-permissions --directory "$share"
 
 drillctl=$lib/drillctl

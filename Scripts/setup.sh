@@ -67,8 +67,8 @@ case $(uname -m) in
     *) die "this processor is $(uname -m); x86_64 and aarch64 are known" ;;
 esac
 wanted=(
-    # for drillctl itself; cmark-gfm brings its libraries, whose packages have their version in their names
-    git ca-certificates libxml2 cmark-gfm
+    # for drillctl itself
+    git ca-certificates
     # to run the lab: the machines' image, the sandbox around them, and what runs inside
     postgresql-client python3-pip mmdebstrap e2fsprogs zstd bubblewrap util-linux iproute2 procps socat
     openssh-client openssl ansible-core python3 curl jq debian-archive-keyring gpg
@@ -82,6 +82,10 @@ wanted=(
 # To build: the C++ headers that swift-crypto compiles against, and the system libraries.
 [ -n "$is_installed" ] || wanted+=(
     make g++ pkg-config libcurl4-openssl-dev libpq-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libsqlite3-0 libncurses6
+    # brings the libxml2 that Swift's tools need, whose own package is named differently from release to release
+    libxml2-utils
+    # to install
+    patchelf
 )
 [ -z "$vms" ] || wanted+=("$qemu" qemu-utils nbdkit)
 # Without root, the image is built in a user namespace, and uidmap is needed to map the owners of its files.
@@ -92,7 +96,7 @@ wanted=(
 
 [ -z "$dist" ] || wanted+=(dpkg-dev)
 [ -z "$browser" ] || wanted+=(chromium)
-[ -z "$tests" ] || wanted+=(postgresql qemu-guest-agent python3-venv python3-jsonschema)
+[ -z "$tests" ] || wanted+=(postgresql qemu-guest-agent python3-venv python3-jsonschema faketime)
 # Each of these packages starts a proxy for the whole host. Drills start their own, so those services are kept off.
 proxies=(squid haproxy)
 [ -z "$tests$downloads" ] || wanted+=("${proxies[@]}")
@@ -112,7 +116,7 @@ python_with_pip() {
 # The names in `wanted` that are not installed.
 missing_packages() {
     command -v apt-get >/dev/null ||
-        die "this is no Debian: there is no apt-get. Install what these Debian packages hold by your own means, or use a Debian 12 VM: ${wanted[*]}"
+        die "this is no Debian: there is no apt-get. Install what these Debian packages hold by your own means, or use a Debian VM: ${wanted[*]}"
     local installed
     installed=" $(dpkg-query --show --showformat='${Package}=${db:Status-Status} ' "${wanted[@]}" 2>/dev/null || true) "
     local name

@@ -13,7 +13,7 @@ cd "$(dirname "$0")/.."
 what=${1-} times=${2-}
 case "$what:$times" in runs:[1-9]* | kills:[1-9]*) ;; *) die "usage: soak.sh runs N | kills N" ;; esac
 filter='^Drills\.'${FILTER:+".*($FILTER)"}
-drillctl=$(swift build --show-bin-path)/drillctl
+drillctl=$(swift build --build-system native --show-bin-path)/drillctl
 "$drillctl" explain --cases "${CASES-}" >/dev/null
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/soak.XXXXXX")
 running='' runs=''
@@ -89,7 +89,7 @@ soak_kills() {
     for n in $(seq "$times"); do
         before_mounts=$(mounts)
         wait=$((2 + RANDOM % 58))
-        start swift test --skip-build --disable-xctest --filter "$filter" >/dev/null 2>&1
+        start swift test --build-system native --skip-build --disable-xctest --filter "$filter" >/dev/null 2>&1
         sleep "$wait"
         # The test process comes some seconds after `swift test`.
         until victim=$(test_process "$running" | head -1); [ -n "$victim" ] || ! kill -0 "$running" 2>/dev/null; do sleep 0.2; done

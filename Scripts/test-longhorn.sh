@@ -5,7 +5,7 @@
 set -euo pipefail
 
 cd "$(dirname "$0")/.."
-drillctl=$(swift build --show-bin-path)/drillctl
+drillctl=$(swift build --build-system native --show-bin-path)/drillctl
 project=$(mktemp -d "${TMPDIR:-/tmp}/test-longhorn.XXXXXX")
 trap 'rm -rf "$project"' EXIT
 cp -r Tests/longhorn/. Ansible "$project"

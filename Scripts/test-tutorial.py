@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""test-tutorial.py PREFIX: follows docs/tutorial.md in an empty folder, with the drillctl in PREFIX.
+"""test-tutorial.py PREFIX [--debian RELEASE]: follows docs/tutorial.md in an empty folder, with the drillctl in PREFIX.
 
 Its `sh` blocks are run in one shell, and its `diff` blocks are applied to the files that they name. The lines of its
-`text` blocks must be printed, in their order; an ellipsis stands for any text.
+`text` blocks must be printed, in their order; an ellipsis stands for any text. With --debian, the machines
+are of that release.
 """
 
 import os
@@ -27,10 +28,15 @@ def apply(diff: str, file: Path) -> None:
     file.write_text(text)
 
 
-def follow(prefix: str) -> None:
+def follow(prefix: str, release: str | None = None) -> None:
     script = ["set -euo pipefail", "trap 'kill $(jobs -p) 2>/dev/null || true; drillctl down --all' EXIT"]
     expected: list[str] = []
-    for kind, file, body in BLOCK.findall(TUTORIAL.read_text()):
+    text = TUTORIAL.read_text()
+    if release:
+        changes = f"/^  debian:/d; s/bookworm/{release}/; s/^image:.*/&\\n  debian: {release}/"
+        edit = f"sed -i '{changes}' drills/sandbox/profile.yml drills/sandbox/parity.yml"
+        text = text.replace("\ndrillctl init\n", f"\ndrillctl init\n{edit}\n")
+    for kind, file, body in BLOCK.findall(text):
         if kind == "text":
             expected += body.splitlines()
         else:
@@ -70,6 +76,8 @@ if __name__ == "__main__":
     match sys.argv[1:]:
         case [installed]:
             follow(os.path.abspath(installed))
+        case [installed, "--debian", debian]:
+            follow(os.path.abspath(installed), debian)
         case [edited, hunks]:
             apply(hunks, Path(edited))
         case _:

@@ -18,7 +18,7 @@ Scripts/test-output.py progress "$events" <"$scratch/events" &
 progress=$!
 # Held open here, so that the reader also sees an end if `swift test` fails before it opens the stream.
 exec 3>"$scratch/events"
-swift test --skip-build --disable-xctest --skip '^Drills\.' --skip '^Controls\.(?!ControlWords)' \
+swift test --build-system native --skip-build --disable-xctest --skip '^Drills\.' --skip '^Controls\.(?!ControlWords)' \
     --event-stream-output-path "$scratch/events" --event-stream-version 0 "$@" >"$log" 2>&1 3>&-
 status=$?
 exec 3>&-
