@@ -6,7 +6,7 @@ set -euo pipefail
 
 [ $# = 0 ] || { echo 'drill: error: takes no arguments; set FILTER, CASES, STALE or TRACE: see make help' >&2; exit 1; }
 cd "$(dirname "$0")/.."
-built=$(swift build --show-bin-path)
+built=$(swift build --build-system native --show-bin-path)
 drillctl=$built/drillctl
 # `swift test list` prints the same, but compiles all manifests again whenever a variable has changed.
 tests=${FILTER:+$("$built/recovery-drillsPackageTests.xctest" --testing-library swift-testing --list-tests)}
@@ -15,7 +15,7 @@ export DRILL_OTHERS
 [ -n "$DRILL_OTHERS" ] || { echo 'no drill is stale, so none is run'; exit 0; }
 
 # The checkpoint is built before the drills, so that the machines of a build that fails are kept.
-"$drillctl" checkpoint >/dev/null
+checkpoint=$("$drillctl" checkpoint)
 # If its output is no terminal, `swift test` holds back what a test prints until the test ends, and loses it when it is
 # killed. So the drills' progress takes a way around it.
 if [ ! -t 1 ]; then
@@ -23,8 +23,12 @@ if [ ! -t 1 ]; then
     export DRILL_PROGRESS=/proc/$$/fd/9
 fi
 tracer=()
-[ -z "${TRACE:-}" ] || tracer=(Scripts/wall-trace.sh "$TRACE")
+if [ -n "${TRACE:-}" ]; then
+    tracer=(Scripts/wall-trace.sh)
+    ! grep -qE '^provider +containers' <<<"$checkpoint" || tracer+=(--containers)
+    tracer+=("$TRACE")
+fi
 # If this script ends by anything but Ctrl-C, `setpriv` interrupts the drills, which would otherwise go on. With TRACE,
 # their parent is strace, which does go on.
-"${tracer[@]}" setpriv --pdeathsig INT -- swift test --skip-build --disable-xctest \
+"${tracer[@]}" setpriv --pdeathsig INT -- swift test --build-system native --skip-build --disable-xctest \
     --filter "^Drills\\.(${DRILL_OTHERS//;/|}|OtherDrills)/" 9>&-
