@@ -46,7 +46,8 @@ public struct ProfileFiles: Sendable {
 
     /// Decodes the `runbook` key, and checks that the files that it names exist.
     public func runbook(_ node: YAMLNode?, near document: YAMLNode) throws -> RunbookSettings {
-        let settings = try node.map(RunbookSettings.init) ?? RunbookSettings()
+        var settings = try node.map(RunbookSettings.init) ?? RunbookSettings()
+        try settings.lab.read(document.anyMapping(), in: folder)
         // The gate reads these from a commit, where a link is only the name of its target.
         for file in [settings.path] + settings.filesFromManifest {
             _ = try path(file, at: node ?? document, followsLinks: false)

@@ -13,6 +13,7 @@ struct StepRunner {
     /// The variables that each shell has been given; a step may change them afterwards.
     private var exported: [[Login]: Set<String>] = [:]
     private var hasFilesToCopy = false
+    private var hasStarted = false
     /// The shells on machines that have a forwarded port open.
     private var forwarding: Set<[Login]> = []
 
@@ -203,11 +204,13 @@ struct StepRunner {
         return task
     }
 
-    /// What the operator's shell still needs: the files beside the runbook, and variables.
+    /// What the operator's shell still needs: its folder, the files beside the runbook, and variables.
     private mutating func preparing() -> String {
-        defer { hasFilesToCopy = false }
+        guard !hasStarted else { return exports(to: []) }
+        hasStarted = true
         let copy = "cp -R --remove-destination \"$__drill_folder/.files-\(token)/.\" .; "
-        return (hasFilesToCopy ? copy : "") + exports(to: [])
+        return (section.context.startsInRepository ? "cd ~/lab; " : "") + (hasFilesToCopy ? copy : "")
+            + exports(to: [])
     }
 
     private mutating func exports(to logins: [Login]) -> String {

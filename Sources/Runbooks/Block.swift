@@ -37,6 +37,8 @@ public struct Block: Sendable, Hashable {
         case likely
         /// It may well be meant as it is.
         case possible
+        /// Only its capitals suggest it.
+        case slight
     }
 
     /// The placeholders of other styles that have no value.
@@ -53,6 +55,8 @@ public struct Block: Sendable, Hashable {
         taken.formUnion(found.flatMap(\.0))
         found += StandIn.doubtful(in: parsed, beginnings: wording.languages.flatMap(\.placeholders))
             .filter { taken.isDisjoint(with: $0) }.map { ($0, .possible) }
+        taken.formUnion(found.flatMap(\.0))
+        found += StandIn.capitals(in: parsed).filter { taken.isDisjoint(with: $0) }.map { ($0, .slight) }
         guard !found.isEmpty else { return [] }
         let isOpen = openness()
         return found.filter { isOpen($0.0) }.map {

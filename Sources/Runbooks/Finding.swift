@@ -20,6 +20,8 @@ public struct Finding: Sendable, Hashable {
     package enum Weight: Sendable, Comparable {
         /// It only says how the text is read.
         case note
+        /// The check calls the section not drillable; under `schema: 1` and `2` a drill still tries it.
+        case warning
         /// The check calls the section not drillable; under `schema: 1` a drill still tries it.
         case undrillable
         /// A step would be typed in the wrong place, or could not be done at all, so no drill starts.
@@ -36,6 +38,8 @@ public struct Finding: Sendable, Hashable {
         case entry(of: String, key: String, value: String)
         /// An entry of `steps` for what stands on a line, with its keys as YAML.
         case rule(StepRule.Subject, line: Int, String)
+        /// The same entry of `steps` for the block at each of some lines.
+        case blocks([Int], String)
         case file(String)
     }
 
@@ -45,8 +49,8 @@ public struct Finding: Sendable, Hashable {
     public let kind: Kind
     /// What was found, and its fix.
     public internal(set) var message: String
-    let weight: Weight
-    let suggestion: Suggestion?
+    package let weight: Weight
+    var suggestion: Suggestion?
 
     init(_ weight: Weight, _ kind: Kind, line: Int, _ message: String, suggest suggestion: Suggestion? = nil)
     {
@@ -59,9 +63,6 @@ public struct Finding: Sendable, Hashable {
 
     /// Whether it only says how the text is read, and leaves the section drillable.
     public var isNote: Bool { weight == .note }
-
-    /// Whether it keeps a drill from starting under every schema.
-    package var stopsEveryRun: Bool { weight >= .blocking }
 
     /// Whether it notes something that a person might do, and that no setting speaks of.
     package var isLeftOut: Bool {

@@ -61,6 +61,7 @@ public struct Runbook: Sendable {
     public func section(titled title: String, drill: String, case name: String?) throws(RunbookError)
         -> Section
     {
+        guard title != Self.noSection else { return try Self.withoutCommands() }
         let labels = try labels(titled: title, drill: drill)
         let nested = labels.count == 1 ? sections.on(labels[0].lines, by: \.line).first?.subsections : nil
         return builder.section(

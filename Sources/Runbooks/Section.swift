@@ -32,6 +32,7 @@ public struct Section: Sendable, Hashable {
         /// The runbook's folder on this host, and the files in it that steps may call.
         package var folder = "."
         package var files: [String] = []
+        package var startsInRepository = false
     }
 
     /// The SHA-256 of the UTF-8 source, in lower-case hex.

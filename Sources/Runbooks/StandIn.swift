@@ -70,6 +70,26 @@ enum StandIn {
         }
     }
 
+    /// The places of names such as `BACKUP_NAME` in arguments, where they are not the names of variables.
+    static func capitals(in script: ShellScript) -> [Range<Int>] {
+        var takeNames = Vocabulary.builtins.union(["grep", "printenv", "sed", "awk", "jq"])
+        takeNames.remove("cd")
+        var found: [Range<Int>] = []
+        for command in script.commands where takeNames.isDisjoint(with: Call.all(in: command).map(\.name)) {
+            for word in command.words.dropFirst()
+            where word.text.has("_") && !word.text.has(anyOf: [" ", "$"]) {
+                let names: [ArraySlice<UInt8>] = script.bytes[word.range].split { !$0.isWord }
+                found += names.filter(isInCapitals).map(\.indices)
+            }
+        }
+        return found.filter { !Replacement.isVariable($0, in: script.bytes) }
+    }
+
+    private static func isInCapitals(_ name: ArraySlice<UInt8>) -> Bool {
+        name.first?.isUpperCase == true && name.contains(UInt8(ascii: "_"))
+            && !name.contains(where: \.isLowerCase)
+    }
+
     /// The end of `<some words>`, `<a.b/c>` or `<clé>`; `sort <in >out` has a space before its `>`.
     private static func phrase(at start: Int, in bytes: [UInt8]) -> Int? {
         guard bytes[start].isOne(of: "<"), start == 0 || !bytes[start - 1].isOne(of: "<\\") else {

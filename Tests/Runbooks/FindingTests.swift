@@ -87,10 +87,11 @@ import Testing
     }
 
     @Test(arguments: [
-        ("sudo flux reconcile", ["flux"]), ("ssh pi2 docker-compose up -d", ["docker-compose"]),
+        ("ssh pi1 sudo flux reconcile", ["flux"]), ("ssh pi2 docker-compose up -d", ["docker-compose"]),
         ("/usr/local/bin/kubectl get nodes", ["/usr/local/bin/kubectl"]),
         ("ssh pi1 kubectl get nodes", ["kubectl"]),
-        ("docker ps", ["docker"]), ("a=$(velero get) && A=1 helm list | yq", ["helm", "velero", "yq"]),
+        ("docker -H ssh://pi1 ps", ["docker"]),
+        ("a=$(velero get) && A=1 helm list | yq", ["helm", "velero", "yq"]),
         ("ssh pi1 \"ps; sudo -u a bash -c 'k3s check'\"", ["k3s"]),
         ("echo \"$(helm list)\" `flux`", ["flux", "helm"]),
         ("case $a in helm | k3s) flux ;; *) : ;; esac", ["flux"]), ("ssh pi1 \"ps ax | grep -c k3s\"", []),

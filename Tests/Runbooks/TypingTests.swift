@@ -99,7 +99,7 @@ import Testing
             ])
         #expect(try steps.map(\.input?.program) == [name, nil] && wild.isDrillable())
         let literal = try Wild(sh: script).checked().flatMap(\.findings)
-        #expect(literal.first?.kind == .login && literal.first?.stopsEveryRun == true)
+        #expect(literal.first?.kind == .login && literal.first?.weight == .blocking)
     }
 
     @Test(arguments: [

@@ -15,11 +15,11 @@ struct Wild {
     var profile = CheckedProfile()
 
     /// Puts the text under the section's heading, unless it is to be the whole file.
-    init(_ body: String, _ settings: String = "", isWhole: Bool = false) throws {
+    init(_ body: String, _ settings: String = "", isWhole: Bool = false, lab: KnownLab = KnownLab()) throws {
         text = (isWhole ? "" : "## Vault is sealed\n\n") + body + "\n"
-        runbook = try Runbook(
-            text: text, name: "R.md",
-            settings: RunbookSettings(YAMLNode(parsing: settings, file: "profile.yml")))
+        var decoded = try RunbookSettings(YAMLNode(parsing: settings, file: "profile.yml"))
+        decoded.lab = lab
+        runbook = try Runbook(text: text, name: "R.md", settings: decoded)
         profile.hosts = ["pi1", "pi2", "pi3", "*.lab.test"]
     }
 

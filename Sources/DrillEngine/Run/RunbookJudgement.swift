@@ -32,7 +32,7 @@ package struct RunbookJudgement: Sendable {
     package let sections: [SectionFinding]
     /// What could not be checked, in sentences.
     package let notChecked: [String]
-    private let refusesEveryFinding: Bool
+    private let stoppingWeight: Finding.Weight
 
     /// Judges a whole runbook, or only what some cases play.
     ///
@@ -48,20 +48,28 @@ package struct RunbookJudgement: Sendable {
         notChecked =
             profile.gaps + (rows == nil ? ["titles were not checked: name a RECOVERY_MAP.md with --map"] : [])
             + skipped
-        refusesEveryFinding = profile.refusesEveryFinding
+        stoppingWeight = profile.stoppingWeight
     }
 
     /// What keeps a drill of a section from starting.
     package func obstacles(in section: SectionFinding) -> [RunbookProblem] {
-        section.problems { refusesEveryFinding ? !$0.isNote : $0.stopsEveryRun }
+        section.problems { $0.weight >= stoppingWeight }
     }
 
     /// What keeps any drill from starting, each once.
     package var obstacles: [RunbookProblem] { ofDrilledSections(obstacles) }
 
-    /// The findings with which a drill still starts under `schema: 1`, each once.
+    /// The findings with which a drill still starts under an older schema, each once.
     package var tolerated: [RunbookProblem] {
-        ofDrilledSections { $0.problems { !refusesEveryFinding && !$0.isNote && !$0.stopsEveryRun } }
+        ofDrilledSections { $0.problems { !$0.isNote && $0.weight < stoppingWeight } }
+    }
+
+    /// The same, each with the first schema that refuses it.
+    fileprivate var toleratedWithSchemas: [String] {
+        let warnings = ofDrilledSections { $0.problems { $0.weight == .warning } }
+        return tolerated.map {
+            "\($0) (`schema: \(warnings.contains($0) ? 3 : 2)` would not start the drill)"
+        }
     }
 
     /// What a drill leaves out although a person might do it, each once.
@@ -95,7 +103,7 @@ extension DrillEnvironment {
             throw RunbookError(
                 obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: next)])
         }
-        var notes = judgement.tolerated.map { "\($0) (`schema: 2` would not start the drill)" }
+        var notes = judgement.toleratedWithSchemas
         if !runbook.mustReport, cases.contains(where: { known.mustReport[$0.drill]?[$0.name] != nil }) {
             notes.append("`mustReport: false`: the section was not asked to report the loss")
         }

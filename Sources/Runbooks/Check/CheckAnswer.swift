@@ -14,8 +14,10 @@ package struct CheckAnswer: Sendable {
     package let sections: [SectionFinding]
     /// A sentence each for the sections and the drills that were not.
     package let asides: [String]
+    /// Whether all that was asked for can be drilled.
+    package let isYes: Bool
 
-    package init(_ all: [SectionFinding], to question: Question) {
+    package init(_ all: [SectionFinding], to question: Question, rows: [RecoveryMap.Row] = []) {
         func isAsked(_ section: SectionFinding) -> Bool {
             switch section.part {
             case .settings: true
@@ -39,10 +41,9 @@ package struct CheckAnswer: Sendable {
             (undrilled.isEmpty ? [] : ["no drill plays: \(undrilled.joined(separator: "; "))"])
             + (missing.isEmpty
                 ? [] : ["no section for \(missing.joined(separator: ", ")); `sections` names one"])
-    }
-
-    /// Whether all that was asked for can be drilled.
-    package var isYes: Bool {
-        sections.contains(where: \.isDrillable) && sections.allSatisfy(\.reasons.isEmpty)
+        let hasDrillsWithoutRunbook = rows.contains { $0.section == Runbook.noSection }
+        isYes =
+            (sections.contains(where: \.isDrillable) || question == .everyDrill && hasDrillsWithoutRunbook)
+            && sections.allSatisfy(\.reasons.isEmpty)
     }
 }

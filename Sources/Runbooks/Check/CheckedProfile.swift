@@ -21,8 +21,8 @@ public struct CheckedProfile {
     /// Returns why a line names production, or nil.
     public var addressCheck: (String) -> String? = { _ in nil }
 
-    /// Whether every finding keeps a drill from starting, and not only a step that would be typed in the wrong place.
-    package var refusesEveryFinding = false
+    /// The least weight of a finding that keeps a drill from starting.
+    package var stoppingWeight = Finding.Weight.blocking
     /// The words that a step must print, by drill and case.
     package var mustReport: [String: [String: String]] = [:]
     /// The folder of this host that the operator has as `~/lab`.

@@ -51,6 +51,14 @@ struct HostCheck {
             \.host)
     }
 
+    /// The servers of the network shares that a command names: `//nas/copies` or `nas:/copies`.
+    static func shareServers(in calls: [Call]) -> [String] {
+        calls.filter { $0.place != .container && $0.name.begins(withAnyOf: ["mount", "smbclient", "sshfs"]) }
+            .flatMap(\.arguments).filter { $0.hasPrefix("//") || $0.has(":/") }
+            .compactMap { $0.split { ":/".contains($0) }.first.map { String($0).withoutUser } }.filter(
+                isOutside)
+    }
+
     private func resolved(_ word: String, line: Int) -> [(text: String, line: Int)] {
         word.hasPrefix("$") ? variables[String(word.dropFirst())] ?? [] : [(word, line)]
     }

@@ -95,6 +95,7 @@ private struct Checker {
     func plays() -> (plays: [Play], missing: [SectionFinding]) {
         var (plays, missing): ([Play], [SectionFinding]) = ([], [])
         for row in map ?? [] where chosen == nil || chosen?[row.drill] != nil {
+            guard row.section != Runbook.noSection else { continue }
             let found = candidates(for: row)
             if found.isEmpty { missing.append(self.missing(row)) }
             for play in found {

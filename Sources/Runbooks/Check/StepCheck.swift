@@ -10,6 +10,8 @@ struct StepCheck {
     /// Whether the operator's shell may have left its home, or made files in it.
     private var hasMoved = false
     private var hasSourced = false
+    /// Whether the block that is being checked has been reported as one for a machine.
+    private var isMisplaced = false
     private var hostCheck = HostCheck()
 
     init(section: Section, profile: CheckedProfile) {
@@ -64,6 +66,7 @@ struct StepCheck {
             reportHost(host, line: line)
         }
         defined.formUnion(script.functions)
+        isMisplaced = !isOnMachine && !isLogin && checkPlace(of: block, script: script)
         for command in script.commands {
             let offset = script.line(at: command.range.lowerBound)
             let line = block.firstLine + offset
@@ -71,6 +74,10 @@ struct StepCheck {
             let calls = Call.all(in: command)
             for call in calls {
                 checkProgram(call, line: line, isOnMachine: isOnMachine || call.place == .host)
+            }
+            for host in HostCheck.shareServers(in: calls)
+            where !profile.has(host: host) && !production.contains(where: { $0.has(host) }) {
+                reportHost(host, line: line, weight: .warning)
             }
             if !isLogin { checkHabits(of: command, calls: calls, in: script, step: step, line: line) }
             remember(command, in: script, isOnMachine: isOnMachine)
@@ -121,8 +128,13 @@ struct StepCheck {
     private mutating func checkProgram(_ call: Call, line: Int, isOnMachine: Bool) {
         let program = call.program.text
         guard call.program.isLiteral, call.place != .container, !program.isEmpty,
-            !defined.contains(program)
+            !defined.contains(program), isOnMachine || !isMisplaced
         else { return }
+        if call.name == "ansible-playbook", !isOnMachine, !hasMoved,
+            let path = call.arguments.last(where: { $0.has(".y") && isOutOfReach($0) })
+        {
+            report(.missingProgram, line, Self.outOfReach(path), weight: .warning)
+        }
         let isOwn = program.has("/") && !program.begins(withAnyOf: Self.systemFolders)
         let takesScript = Call.shells.contains(program) || ["source", ".", "python3"].contains(program)
         if let path = isOwn ? program : takesScript ? call.arguments.first : nil, !isOnMachine {
@@ -170,7 +182,9 @@ struct StepCheck {
                 suggest: .rule(.block, line: line, "on: MACHINE"))
         }
         let path = written.split(separator: "/").filter { $0 != "." && $0 != "~" }.joined(separator: "/")
-        if path.hasPrefix("lab/") {
+        let isFromRepository = section.context.startsInRepository && !written.hasPrefix("~")
+        if isFromRepository, isInRepository(path) { return }
+        if path.hasPrefix("lab/"), !isFromRepository {
             guard let folder = profile.labFolder,
                 !FileManager.default.fileExists(atPath: folder + path.dropFirst(3))
             else { return }
@@ -181,8 +195,15 @@ struct StepCheck {
         // A step has written it.
         guard !section.source.has(anyOf: [">" + written, "> " + written]) else { return }
         let exists = FileManager.default.fileExists(atPath: "\(section.context.folder)/\(path)")
-        let isListed = section.context.files.contains { path == $0 || path.hasPrefix($0 + "/") }
-        guard !exists || !isListed else { return }
+        guard !exists || !isListed(path) else { return }
+        if !exists, isFromRepository || isOutOfReach(path) {
+            return report(
+                .missingProgram, line,
+                isFromRepository
+                    ? "`\(written)` is not in the repository; a section starts in its top folder"
+                    : Self.outOfReach(written),
+                weight: hasMoved ? .note : .undrillable)
+        }
         let message =
             exists
             ? "`\(written)` is beside the runbook, but not in the sandbox; name it under `files`"
@@ -192,7 +213,46 @@ struct StepCheck {
                 hasMoved ? .note : .undrillable, .missingProgram, line: line, message, suggest: .file(path)))
     }
 
+    private func isListed(_ path: String) -> Bool {
+        section.context.files.contains { path == $0 || path.hasPrefix($0 + "/") }
+    }
+
+    private func isInRepository(_ path: String) -> Bool {
+        profile.labFolder.map { FileManager.default.fileExists(atPath: "\($0)/\(path)") } ?? false
+    }
+
+    /// Whether a path would be right if the section started in the repository.
+    private func isOutOfReach(_ path: String) -> Bool {
+        !section.context.startsInRepository && !isListed(path) && isInRepository(path)
+    }
+
+    private static func outOfReach(_ path: String) -> String {
+        "`\(path)` is in ~/lab, but the section starts in the operator's home; "
+            + "with `schema: 3` and `root: ../..` it starts in ~/lab"
+    }
+
     // MARK: Hosts
+
+    /// Whether a block on the operator's side is meant for a machine; reports that once, if no other finding does.
+    private mutating func checkPlace(of block: Block, script: ShellScript) -> Bool {
+        let calls = script.commands.flatMap { command in
+            Call.all(in: command).filter { $0.place == .here }.map { (call: $0, range: command.range) }
+        }
+        guard
+            let (call, range) = calls.first(where: \.call.administers)
+                ?? calls.first(where: { $0.call.needsEngine && !hasEngine })
+        else { return false }
+        let line = block.firstLine + script.line(at: range.lowerBound)
+        guard !hasLogin(before: line) else { return true }
+        let what =
+            call.administers
+            ? "\(script.text(range).quoted) is typed on the operator's side, which has no root and no services"
+            : "`\(call.name)` is typed on the operator's side, which runs no containers"
+        report(
+            .login, line, "\(what); say `on: MACHINE`", suggest: .rule(.block, line: line, "on: MACHINE"),
+            weight: call.administers ? .blocking : .undrillable)
+        return true
+    }
 
     /// Reports the lines that name production, and returns the messages.
     private mutating func checkProduction(_ lines: [(line: Int, text: Substring)]) -> [String] {
@@ -218,12 +278,12 @@ struct StepCheck {
         }
     }
 
-    private mutating func reportHost(_ host: String, line: Int) {
+    private mutating func reportHost(_ host: String, line: Int, weight: Finding.Weight = .undrillable) {
         let network = LabNetwork.isAddress(host) ? ", or name its network under `networks`" : ""
         report(
             .unknownHost, line,
             "\(host) is not a machine of the lab; say under `hosts` which one it means\(network)",
-            suggest: .entry(of: "hosts", key: host, value: "MACHINE"))
+            suggest: .entry(of: "hosts", key: host, value: "MACHINE"), weight: weight)
     }
 
     // MARK: What needs a person
@@ -253,22 +313,6 @@ struct StepCheck {
                 .needsPerson, line,
                 "\(text) opens a prompt, and the lines after it would not be typed there; give it its command as an argument",
                 suggest: never, weight: Call.shells.contains(calls[0].name) ? .undrillable : .blocking)
-        }
-        if step.logins.isEmpty, calls.contains(where: { $0.place == .here && $0.administers }),
-            !hasLogin(before: line)
-        {
-            report(
-                .login, line,
-                "\(text) is typed on the operator's side, which has no root and no services; say `on: MACHINE`",
-                suggest: .rule(.block, line: line, "on: MACHINE"), weight: .blocking)
-        }
-        if step.logins.isEmpty, let engine = calls.first(where: { $0.place == .here && $0.needsEngine }),
-            profile.operatorPrograms?.has(engine.name) != false, !hasLogin(before: line), !hasEngine
-        {
-            report(
-                .login, line,
-                "`\(engine.name)` is typed on the operator's side, which runs no containers; say `on: MACHINE`",
-                suggest: .rule(.block, line: line, "on: MACHINE"))
         }
         if words == ["exit"] || words == ["exit", "0"], !command.isInSubshell, !hasLogin(before: line) {
             report(
@@ -306,7 +350,7 @@ struct StepCheck {
     /// Whether a doubt about the place is named already, so that the lines after it need none of their own.
     private func hasLogin(before line: Int) -> Bool {
         section.findings.on(max(0, line - 100)...line, by: \.line).contains {
-            $0.kind == .login && !$0.isNote
+            $0.kind == .login && $0.weight >= min(.undrillable, profile.stoppingWeight)
         }
     }
 }

@@ -1,17 +1,23 @@
 /// Writes the lines of a manifest that would settle a check's findings.
 public enum Suggestions {
-    /// A `runbook:` mapping with words in capitals to fill in; what would only settle a note is commented out.
+    /// A `runbook:` mapping with words in capitals to fill in.
+    ///
+    /// What would only settle a note, or skip a command for lack of its program, is commented out.
     public static func yaml(for sections: [SectionFinding], of runbook: Runbook) -> String {
         var seen: Set<String> = []
         var groups: [String: [String]] = [:]
         let findings = sections.flatMap { section in section.findings.map { (section.file, $0) } }
         for (file, finding) in findings.filter({ !$0.1.isNote }) + findings.filter(\.1.isNote) {
-            guard let suggestion = finding.suggestion,
-                let (group, identity, text) = line(for: suggestion, in: runbook.builder.outline),
-                seen.insert(group + identity).inserted
-            else { continue }
-            groups[group, default: []].append(
-                "\(finding.isNote ? "# " : "")\(text)  # \(file):\(finding.line), \(finding.kind.rawValue)")
+            guard let suggestion = finding.suggestion else { continue }
+            let skips =
+                finding.kind == .missingProgram
+                && suggestion == .rule(.command, line: finding.line, "run: never")
+            for (group, identity, text) in entries(for: suggestion, in: runbook.builder.outline)
+            where seen.insert(group + identity).inserted {
+                groups[group, default: []].append(
+                    "\(finding.isNote || skips ? "# " : "")\(text)  # \(file):\(finding.line), \(finding.kind.rawValue)"
+                )
+            }
         }
         guard !groups.isEmpty else { return "# No setting would change what the check finds.\n" }
         var lines = [
@@ -26,18 +32,20 @@ public enum Suggestions {
         return lines.map { $0 + "\n" }.joined()
     }
 
-    private static func line(
+    private static func entries(
         for suggestion: Finding.Suggestion, in outline: Outline
-    ) -> (group: String, identity: String, text: String)? {
+    ) -> [(group: String, identity: String, text: String)] {
         switch suggestion {
-        case .setting(let key, let value): return ("", key, "\(key): \(value)")
-        case .entry(let group, let key, let value): return (group, key, "\(quoted(key)): \(quoted(value))")
-        case .file(let path): return path.has("..") ? nil : ("files", path, "- \(quoted(path))")
+        case .setting(let key, let value): return [("", key, "\(key): \(value)")]
+        case .entry(let group, let key, let value): return [(group, key, "\(quoted(key)): \(quoted(value))")]
+        case .file(let path): return path.has("..") ? [] : [("files", path, "- \(quoted(path))")]
+        case .blocks(let lines, let keys):
+            return lines.flatMap { entries(for: .rule(.block, line: $0, keys), in: outline) }
         case .rule(let subject, let line, let keys):
             // An inline command has no block; its paragraph stands for it.
             guard let anchor = anchor(subject, at: line, in: outline) ?? anchor(.prose, at: line, in: outline)
-            else { return nil }
-            return ("steps", anchor + keys, "- {\(anchor), \(keys)}")
+            else { return [] }
+            return [("steps", anchor + keys.prefix { $0 != ":" }, "- {\(anchor), \(keys)}")]
         }
     }
 

@@ -165,10 +165,8 @@ public struct MapCheck: Sendable {
         var coveredUpTo = 0
         return runbook.sections.compactMap { section in
             guard section.line > coveredUpTo else { return nil }
-            let isTitle =
-                !section.subsections.isEmpty && section.ownSteps.isEmpty && section.ownProblems.isEmpty
             let isNamed = named.contains(section.title)
-            guard isNamed || !isTitle else { return nil }
+            guard isNamed || !section.isOnlyTitle else { return nil }
             // Its nested sections are part of it, and are not reported again.
             coveredUpTo = section.lastLine
             guard !isNamed else { return nil }

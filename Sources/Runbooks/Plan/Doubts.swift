@@ -11,17 +11,18 @@ struct Doubts {
         self.entries = entries.filter { $0.step.block != nil }
         self.rules = rules
         let headings = outline.headings
-        var labelled: Set<[Int]> = []
+        var labelled: [Cue: Set<[Int]>] = [:]
         for remark in remarks {
             let blocks = self.entries.on(remark.subject, by: \.step.position)
             // The labels of one choice are of one kind, and under one heading.
             let above = headings.partitionPoint { $0.line >= remark.line }
             let level = headings[above...].first.flatMap { $0.line == remark.line ? $0.level : nil }
             let parent = headings[..<above].last { $0.level ?? 0 < level ?? .max }
-            let isSecond =
-                remark.cues.has(.variant) && remark.position != .apart && !blocks.isEmpty
-                && !labelled.insert([parent?.line ?? 0, level ?? 0]).inserted
-            ask(remark, about: blocks, isSecondVariant: isSecond)
+            let repeated = [Cue.variant, .option].filter { cue in
+                remark.cues.has(cue) && remark.position != .apart && !blocks.isEmpty
+                    && !labelled[cue, default: []].insert([parent?.line ?? 0, level ?? 0]).inserted
+            }
+            ask(remark, about: blocks, repeating: repeated)
         }
         for tab in outline.labels where tab.isLaterTab {
             guard self.entries.on(tab.lines, by: \.step.position).contains(where: { !$0.rule.decides }) else {
@@ -33,7 +34,7 @@ struct Doubts {
     }
 
     private mutating func ask(
-        _ remark: Remark, about blocks: ArraySlice<StepPlan.Entry>, isSecondVariant: Bool
+        _ remark: Remark, about blocks: ArraySlice<StepPlan.Entry>, repeating labels: [Cue]
     ) {
         let open = blocks.filter { !$0.rule.decides && (remark.position == .title || !$0.isMarked) }
         for entry in remark.position == .title ? Array(open.prefix(1)) : open {
@@ -47,11 +48,15 @@ struct Doubts {
                 report(
                     .doNotRun, remark.text, line: line, isCertain: remark.isCertain(.warning), about: subject,
                     at: line)
-            } else if remark.cues.has(.alternative) || isSecondVariant {
+            } else if remark.cues.has(.alternative) || labels.contains(.variant) {
                 report(
                     .alternative, remark.text, line: line, isCertain: remark.isCertain(.alternative),
                     about: subject,
                     at: line)
+            } else if labels.contains(.option) {
+                report(
+                    .alternative, remark.text, line: line, isCertain: false, about: subject, at: line,
+                    weight: .warning)
             } else if remark.cues.has(.condition), remark.position == .leadIn {
                 findings.append(
                     Finding(
@@ -86,7 +91,7 @@ struct Doubts {
 
     private mutating func report(
         _ kind: Finding.Kind, _ words: String, line: Int, isCertain: Bool, about subject: StepRule.Subject,
-        at subjectLine: Int
+        at subjectLine: Int, weight: Finding.Weight = .undrillable
     ) {
         let message =
             kind == .doNotRun
@@ -96,7 +101,7 @@ struct Doubts {
                 + "give each its `cases`, or say `run: never` or `run: always`"
         findings.append(
             Finding(
-                isCertain && rules.settings.reading == .wide ? .refused : .undrillable, kind, line: line,
+                isCertain && rules.settings.reading == .wide ? .refused : weight, kind, line: line,
                 message,
                 suggest: .rule(subject, line: subjectLine, kind == .doNotRun ? "run: never" : "cases: [CASE]")
             ))

@@ -3,13 +3,15 @@ struct PlaceDoubts {
     private(set) var findings: [Finding] = []
     /// The lines of the remarks that have been followed, or asked about.
     private var settled: Set<Int> = []
+    /// The index of each remark's finding, by the remark's line, until a login follows it.
+    private var asked: [Int: Int] = [:]
     /// Whether nothing has been typed since the last login.
     private var isFresh = false
 
     /// A login or an `exit` does what the words before it say.
     mutating func shellChanged(at line: Int, in entry: StepPlan.Entry) {
         settled.formUnion(entry.remarks(aboutPlaceOf: line).map(\.line))
-        isFresh = true
+        (isFresh, asked) = (true, [:])
     }
 
     /// Takes the commands of the statement that is typed next.
@@ -20,9 +22,12 @@ struct PlaceDoubts {
         // Setting a variable only prepares the command that the words mean.
         guard commands.contains(where: { !$0.words.isEmpty && $0.words[0].text != "export" }) else { return }
         defer { isFresh = false }
-        guard !remarks.isEmpty else { return }
+        guard !remarks.isEmpty || !asked.isEmpty else { return }
         let calls = commands.flatMap(Call.all)
         let isPlaced = entry.rule.on != nil || entry.prompts[line]?.host != nil
+        if !isPlaced, let remark = entry.place, !fits(remark, calls: calls, logins: logins, lasts: true) {
+            extendSuggestion(for: remark, to: entry)
+        }
         for remark in remarks {
             let lasts = remark.cues.has(.everything) || remark.position == .title || remark.position == .apart
             if !remark.namesPlace || !lasts || !isPlaced && !remark.cues.has(.everything) {
@@ -31,16 +36,27 @@ struct PlaceDoubts {
             guard !isPlaced, !fits(remark, calls: calls, logins: logins, lasts: lasts) else { continue }
             settled.insert(remark.line)
             let isCertain = remark.isCertain(.place) && !entry.isMarked
+            let place = "on: \(remark.cues.machine ?? "MACHINE")"
+            let isWarning = remark.cues.needsLabName && !remark.quotesLogin
+            asked[remark.line] = findings.count
             findings.append(
                 Finding(
-                    isCertain ? .blocking : .undrillable, .login, line: remark.line,
+                    isCertain ? .blocking : isWarning ? .warning : .undrillable, .login, line: remark.line,
                     "\(remark.text.quoted) names a place, and line \(line) is typed \(logins.place); "
-                        + "say `on: MACHINE` or `on: operator`",
+                        + "say `\(place)` or `on: operator`",
                     suggest: remark.position == .title
-                        ? .rule(.heading, line: remark.line, "on: MACHINE")
-                        : .rule(.block, line: line, "on: MACHINE")))
+                        ? .rule(.heading, line: remark.line, place)
+                        : .blocks([entry.line], place)))
             return
         }
+    }
+
+    /// Lets one round of suggestions place all the blocks that a remark is about.
+    private mutating func extendSuggestion(for remark: Remark, to entry: StepPlan.Entry) {
+        guard let index = asked[remark.line], case .blocks(let lines, let place) = findings[index].suggestion,
+            lines.last != entry.line
+        else { return }
+        findings[index].suggestion = .blocks(lines + [entry.line], place)
     }
 
     private func fits(_ remark: Remark, calls: [Call], logins: [Login], lasts: Bool) -> Bool {

@@ -22,7 +22,7 @@ struct RuleBook: Sendable {
     /// Places the rules; throws if one of the manifest fits nothing, since it may be all that holds a block back.
     init(_ settings: RunbookSettings, for outline: Outline) throws(RunbookError) {
         self.settings = settings
-        wording = Wording(adding: settings.languages)
+        wording = Wording(adding: settings.languages, lab: settings.lab)
         var problems: [RunbookProblem] = []
         for directive in outline.directives { read(directive, in: outline) }
         for entry in settings.played {

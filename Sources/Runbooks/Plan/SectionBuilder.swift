@@ -13,7 +13,8 @@ struct SectionBuilder: Sendable {
         plan = StepPlan(outline, rules: rules)
         setting = ValueSetting(rules.settings)
         context = Section.Context(
-            shell: settings.shell, values: rules.settings.values, folder: folder, files: settings.files)
+            shell: settings.shell, values: rules.settings.values, folder: folder, files: settings.files,
+            startsInRepository: settings.lab.startsInRepository)
         operatorHosts = Self.operatorHosts(in: plan, aliases: rules.settings.hosts)
     }
 
@@ -120,7 +121,7 @@ struct SectionBuilder: Sendable {
         block.standIns(wording: rules.wording).map { text, line, likelihood in
             let isRefused = likelihood == .certain || likelihood == .likely && rules.settings.reading == .wide
             return Finding(
-                isRefused ? .refused : .undrillable, .placeholder, line: line,
+                isRefused ? .refused : likelihood == .slight ? .note : .undrillable, .placeholder, line: line,
                 Placeholder.unbound(text)
                     + (likelihood == .certain ? "" : ", or itself if it is meant as it stands"),
                 suggest: .entry(of: "values", key: text, value: "VALUE"))

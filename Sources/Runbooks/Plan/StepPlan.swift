@@ -48,6 +48,7 @@ struct StepPlan: Sendable {
                 .note, .notRun, line: $0, "not run: an HTML `<pre>`; put it in a fence if it holds commands")
         }
         findings += outline.problems.map { Finding(.refused, .markdown, line: $0.line ?? 1, $0.message) }
+        findings += StrayCommands(outline: outline, rules: rules).findings(besides: findings)
         findings = (findings + rules.findings).inOrder
     }
 

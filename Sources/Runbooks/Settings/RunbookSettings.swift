@@ -51,6 +51,7 @@ public struct RunbookSettings: Sendable, Hashable {
     package private(set) var isBorrowed = false
     /// The machines' addresses, by those of production that they replace; they are the lab's and no section's.
     package var replacedAddresses: [String: String] = [:]
+    package var lab = KnownLab()
 
     /// The settings of a profile that has none.
     public init() {}
@@ -101,6 +102,7 @@ public struct RunbookSettings: Sendable, Hashable {
         networks += own.networks
         languages += own.languages
         replacedAddresses = own.replacedAddresses
+        lab = own.lab
     }
 
     /// The paths of `files`, relative to the manifest's folder as `path` is.

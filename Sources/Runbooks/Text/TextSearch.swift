@@ -18,11 +18,11 @@ extension StringProtocol {
 
 extension String {
     /// Whether it contains one of the texts, byte for byte; the standard library's search is too slow for megabytes.
-    func has(anyOf texts: [String]) -> Bool {
+    package func has(anyOf texts: [String]) -> Bool {
         withCString { whole in texts.contains { strstr(whole, $0) != nil } }
     }
 
-    func has(_ text: String) -> Bool { has(anyOf: [text]) }
+    package func has(_ text: String) -> Bool { has(anyOf: [text]) }
 
     func begins(withAnyOf texts: [String]) -> Bool { texts.contains { hasPrefix($0) } }
 

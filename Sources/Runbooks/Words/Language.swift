@@ -18,6 +18,8 @@ enum Cue: String, Sendable, CaseIterable {
     case alternative
     /// It labels one of several ways, if another label is near: "For workers:".
     case variant
+    /// The same, where the label calls itself a way: "Quick method:".
+    case option
     case condition
     /// A person is to do something.
     case instruction

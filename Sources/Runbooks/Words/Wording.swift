@@ -5,6 +5,10 @@ struct Wording: Sendable {
     /// The cues of a text.
     struct Cues: Sendable {
         fileprivate var found: [Cue: Bool] = [:]
+        /// Whether only a name of this lab shows that the text is about a place.
+        fileprivate(set) var needsLabName = false
+        /// The lab's machine, if the text names exactly one.
+        fileprivate(set) var machine: String?
 
         var isEmpty: Bool { found.isEmpty }
 
@@ -34,11 +38,42 @@ struct Wording: Sendable {
     private static let widestGap = 6
 
     let languages: [Language]
+    private let machines: [String: String]
+    /// These spell the names of the lab's machines and groups like a host that every language knows.
+    private let asHosts: (machines: Replacement, groups: Replacement)
 
     /// The built-in languages, and those of the settings.
-    init(adding more: [Language] = []) { languages = Language.builtIn + more }
+    init(adding more: [Language] = [], lab: KnownLab = KnownLab()) {
+        (languages, machines) = (Language.builtIn + more, lab.machines)
+        asHosts = (
+            Replacement(lab.machines.keys.map { ($0, "host1") }, of: .host),
+            Replacement(lab.groups.map { ($0, "host1") }, of: .host)
+        )
+    }
 
-    func cues(in text: String) -> Cues {
+    func cues(in whole: String) -> Cues {
+        let text = String(whole.prefix(Self.longest))
+        var cues = cuesOfPhrases(in: text)
+        let bytes = Array(text.utf8)
+        let named = Set(
+            asHosts.machines.matches(in: bytes).compactMap {
+                machines[String(decoding: bytes[$0.range], as: UTF8.self)]
+            })
+        cues.machine = named.count == 1 ? named.first : nil
+        guard !cues.has(.place), !cues.has(.mention) else { return cues }
+        // A group often has a name such as "web", so a mere mention of it says nothing.
+        for (spelt, kinds) in [
+            (asHosts.machines(text), [Cue.place, .mention]), (asHosts.groups(text), [.place]),
+        ]
+        where spelt != text {
+            for cue in kinds.filter(cuesOfPhrases(in: spelt).has) {
+                (cues.found[cue], cues.needsLabName) = (false, true)
+            }
+        }
+        return cues
+    }
+
+    private func cuesOfPhrases(in text: String) -> Cues {
         let sentences = Self.sentences(of: text)
         var cues = Cues()
         for (index, written) in sentences.enumerated() {
@@ -62,9 +97,13 @@ struct Wording: Sendable {
 
     /// Whether a text is in one of the languages, or too short to tell.
     func understands(_ text: String) -> Bool {
-        let words = Self.sentences(of: text).joined().filter { $0.text.first?.isLetter == true }
+        let tokens = Array(Self.sentences(of: text).joined())
+        let words = tokens.filter { $0.text.first?.isLetter == true }
+        // A few labels and keywords have none of the frequent words, in any language.
+        let hasSentence =
+            words.count >= 20 || words.count >= 6 && tokens.split { !$0.isWord }.contains { $0.count >= 5 }
         // Some scripts have no spaces.
-        let isLong = words.count >= 6 || words.contains { $0.text.utf8.count > 2 * max(8, $0.text.count) }
+        let isLong = hasSentence || words.contains { $0.text.utf8.count > 2 * max(8, $0.text.count) }
         return !isLong
             || languages.contains { language in
                 words.count { language.common.contains($0.text) } * 12 >= words.count

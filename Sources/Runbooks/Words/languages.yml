@@ -57,7 +57,7 @@ english:
     excludefromrunall|ignore true !
     must|should not|never ? run|executed|used|execute
     not|t|never use|type|paste|execute|try|copy this|these|that|it
-    avoid this|these|running
+    ^|,|should|must|always|but avoid this|these|running
     not to do|run
     under no circumstances
     this|it|command ? destroys|wipes|erases|deletes ? ? ? data|everything
@@ -87,6 +87,8 @@ english:
     ^ if you use|have|run|are
     ^ on|with|using|via NAME ? ? $
     ^ debian|ubuntu|rhel|centos|fedora|alpine|arch|macos|linux|windows ? ? $
+  option: |
+    ^ ? ? ? option|method|variant|approach|way $
   condition: |
     ^ if
   instruction: |
@@ -173,6 +175,8 @@ french:
     ^ pour le|la|les|l|un|une ? ? ? $
     ^ pour|sous|avec|via NAME ? ? $
     ^ si vous utilisez|avez|êtes
+  option: |
+    ^ ? option|méthode|variante ? ? $
   condition: |
     ^ si
   instruction: |

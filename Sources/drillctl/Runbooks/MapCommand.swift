@@ -68,6 +68,9 @@ struct MapCommand: ParsableCommand {
                 answer(error.description)
                 throw ExitStatus.no
             }
+            if map == nil, try Checkout().kind == .installation {
+                tell("there is no project here, so this is the built-in map; `drillctl init` writes yours")
+            }
             let problems = check.problems()
             let stale = check.standings().filter(\.isStale)
             for problem in problems { answer(try MapCommand.short(problem.description)) }

@@ -52,7 +52,7 @@ struct RunbookCommand: ParsableCommand {
         func run() async throws {
             let input = try RunbookCheckInput(path: path, profile: profile, manifest: manifest, map: map)
             let judgement = try await input.judgement()
-            let answer = CheckAnswer(judgement.sections, to: input.question)
+            let answer = CheckAnswer(judgement.sections, to: input.question, rows: input.rows ?? [])
             let notChecked = judgement.notChecked
             if json {
                 print(

@@ -1,0 +1,38 @@
+package import Runbooks
+import StrictYAML
+
+extension ProfileManifest.Schema {
+    /// The least weight of a finding of `runbook check` that stops a run.
+    package var stoppingWeight: Finding.Weight {
+        self == .three ? .warning : refusesEveryFinding ? .undrillable : .blocking
+    }
+
+    /// Whether a section starts at the top of the repository, if that is the manifest's `root`.
+    package var startsInRepository: Bool { self == .three }
+}
+
+extension KnownLab {
+    /// Adds what a manifest says; a file with a `runbook` key alone says nothing.
+    mutating func read(_ manifest: YAMLMapping, in folder: String) throws {
+        guard let number = try manifest["schema"]?.int(),
+            let schema = ProfileManifest.Schema(rawValue: number),
+            let entries = manifest["machines"]
+        else { return }
+        for machine in try ProfileManifest.MachineEntry.all(in: entries, schema: schema) {
+            for name in [machine.name] + machine.aliases { machines[name] = machine.name }
+        }
+        startsInRepository = try manifest["root"]?.string() == "../.." && schema.startsInRepository
+        // A mistake in a step is reported where the step is decoded, and an inventory need not be YAML.
+        let inventories = (manifest["provision"]?.oneOrMany() ?? []).compactMap {
+            try? $0.anyMapping()["ansible"]?.anyMapping()["inventory"]?.string()
+        }
+        groups = Set(inventories).sorted().compactMap { WorkingTree.resolve($0, in: folder) }
+            .flatMap { Self.groups(in: try? YAMLNode(contentsOf: "\(folder)/\($0)")) }.filter { $0 != "all" }
+    }
+
+    private static func groups(in node: YAMLNode?) -> [String] {
+        ((try? node?.entries()) ?? []).flatMap {
+            [$0.key] + groups(in: try? $0.value.anyMapping()["children"])
+        }
+    }
+}
