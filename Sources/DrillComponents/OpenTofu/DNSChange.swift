@@ -55,7 +55,7 @@ struct DNSChange {
     private let zone: ThrowawayZone?
 
     private static let wordsOfDNS: Set<Substring> = [
-        "dns", "route53", "record", "records", "recordset", "rrset", "nameservers", "registrar",
+        "route53", "record", "records", "recordset", "rrset", "nameservers", "registrar",
     ]
 
     /// Nil if the change has nothing to do with DNS.
@@ -69,12 +69,19 @@ struct DNSChange {
         case "cloudflare_record", "cloudflare_dns_record": kind = .record
         case "cloudflare_zone": kind = .zone
         case _ where words.first == "cloudflare" && hasZone: kind = .inZone
-        case _ where change.type.hasPrefix("ovh_domain") || !Self.wordsOfDNS.isDisjoint(with: words):
+        case _ where Self.isDNS(words):
             kind = .elsewhere
         default: return nil
         }
         self.change = change
         self.zone = zone
+    }
+
+    /// Whether the words of a resource's type mean DNS: `hetznerdns_zone` and `digitalocean_domain` do.
+    private static func isDNS(_ words: [Substring]) -> Bool {
+        // A domain of libvirt is a virtual machine.
+        let isDomain = ["domain", "zone"].contains(words.dropFirst().first) && words.first != "libvirt"
+        return isDomain || words.contains { $0.contains("dns") || wordsOfDNS.contains($0) }
     }
 
     /// The record as it is, or else as it will be; nil for other resources.

@@ -89,7 +89,8 @@ struct PlanRulesTests {
     @Test(arguments: [
         ("ovh_domain_zone_record", false), ("ovh_domain_name_servers", false), ("aws_route53_zone", false),
         ("google_dns_record_set", false), ("cloudflare_account_dns_settings", false),
-        ("cloudflare_r2_bucket", true),
+        ("hetznerdns_zone", false), ("digitalocean_domain", false), ("dnsimple_zone", false),
+        ("cloudflare_r2_bucket", true), ("libvirt_domain", true), ("aws_opensearch_domain", true),
     ])
     func otherDNSIsOutsideTheZone(type: String, passes: Bool) throws {
         #expect(try review("\(type).a", ["create"], ["after": ["name": "a"]]).passes == passes)
