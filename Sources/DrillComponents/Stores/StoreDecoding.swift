@@ -16,8 +16,12 @@ extension StoreClientPlan {
     init(_ entry: YAMLMapping.Entry, _ components: Components, user: String) throws {
         let name = try entry.keyNode.string(
             matching: /[a-z][a-z0-9_-]*/, "a name of small letters and digits")
-        let kind = try entry.value.anyMapping()["use"]?.choice("store client", among: Self.clients.keys)
-        let own = kind.flatMap { Self.clients[$0] } ?? ["write", "readAll"]
+        let written = try entry.value.anyMapping()
+        let kind = try written["use"]?.choice(
+            "store client", among: Set(Self.clients.keys).union(MachineStore.Kind.allCases.map(\.rawValue)))
+        // Without `on`, PostgreSQL is reached over the network.
+        let local = kind == "postgres" && written["on"] == nil ? nil : kind.flatMap(MachineStore.Kind.init)
+        let own = local.map { $0.keys + ["on"] } ?? kind.flatMap { Self.clients[$0] } ?? ["write", "readAll"]
         let keys = try entry.value.mapping(keys: own + ["use", "every", "timeout"])
         func text(_ key: String) throws -> String { try keys.require(key).string() }
         func url() throws -> String {
@@ -26,20 +30,24 @@ extension StoreClientPlan {
         }
 
         let (client, secretFile): (Client, String?)
-        switch kind {
-        case "postgres":
+        switch (local, kind) {
+        case (let local?, _):
+            client = Self.client(of: try MachineStore(local, keys, components), named: name, user: user)
+            secretFile = nil
+        case (_, "postgres"):
             client = try .postgres(
                 address: keys.require("address").string(matching: /[^:\s]+:[0-9]{1,5}/, "HOST:PORT"),
                 database: text("database"), user: text("user"),
                 sslMode: keys["sslmode"]?.choice("sslmode", among: Self.sslModes) ?? "verify-full")
             secretFile = try text("passwordFile")
-        case "vault":
+        case (_, "vault"):
             client = try .vault(
                 nodes: [url()], mount: keys["mount"]?.string() ?? "secret",
                 path: keys["path"]?.string() ?? "ledger")
             secretFile = try text("tokenFile")
-        case "git": (client, secretFile) = try (.git(url: url(), user: text("user")), text("passwordFile"))
-        case "http": (client, secretFile) = try (.http(url: url()), keys["tokenFile"]?.string())
+        case (_, "git"):
+            (client, secretFile) = try (.git(url: url(), user: text("user")), text("passwordFile"))
+        case (_, "http"): (client, secretFile) = try (.http(url: url()), keys["tokenFile"]?.string())
         default:
             // The ledger's client sees the profile's folder at this path.
             client = try .commands(
@@ -56,14 +64,25 @@ extension StoreClientPlan {
             timeout: milliseconds("timeout") ?? 5000, readTimeout: 20_000)
     }
 
+    private static func client(of store: MachineStore, named name: String, user: String) -> Client {
+        func remote(_ script: String) -> String { ssh(to: store.machine, as: user, script) }
+        let mark = "/tmp/prepared-\(name)"
+        return .commands(
+            write:
+                "[ -e \(mark) ] || { \(remote(store.prepare)) </dev/null; : >\(mark); }; exec \(remote(store.write))",
+            readAll: "exec \(remote(store.readAll))", folder: "/profile")
+    }
+
     /// The text for bash of a script's path, or of a `run` or `script` that may be meant for a machine.
     private static func command(_ node: YAMLNode, _ components: Components, user: String) throws -> String {
-        func quoted(_ text: String) -> String { "'\(text.replacing("'", with: #"'\''"#))'" }
         guard node.isMapping else {
-            return #"exec bash -euo pipefail \#(quoted(try components.files.path(node))) "$@""#
+            return #"exec bash -euo pipefail \#(try components.files.path(node).asShellWord) "$@""#
         }
         let command = try ShellCommand(node.mapping(keys: ["run", "script", "on"]), components)
-        guard let machine = command.machine else { return command.script }
+        return command.machine.map { "exec \(ssh(to: $0, as: user, command.script))" } ?? command.script
+    }
+
+    private static func ssh(to machine: String, as user: String, _ script: String) -> String {
         // A client stays outside the machine, so that it sees an outage of the network as users do.
         let options = [
             "IdentityFile=/safe/\(OperatorSide.ssh)/id_ed25519",
@@ -71,9 +90,9 @@ extension StoreClientPlan {
             "BatchMode=yes", "ConnectTimeout=5", "ServerAliveInterval=2", "ServerAliveCountMax=3",
             "ControlMaster=auto", "ControlPath=/tmp/store-%C", "ControlPersist=30",
         ]
-        let remote = quoted("sudo bash -euo pipefail -c \(quoted(command.script)) store")
+        let remote = "sudo bash -euo pipefail -c \(script.asShellWord) store".asShellWord
         return
-            #"exec ssh -F /dev/null -o \#(options.joined(separator: " -o ")) \#(user)@\#(machine) \#(remote) "$@""#
+            #"ssh -F /dev/null -o \#(options.joined(separator: " -o ")) \#(user)@\#(machine) \#(remote) "$@""#
     }
 
     /// The same store on machines that are slower by a factor.
