@@ -72,7 +72,7 @@ package struct Runner: Sendable {
         async throws -> Bool
     {
         let (lab, run) = (try await prepare(environment), run)
-        return await withTaskGroup(of: Verdict.Result?.self) { group in
+        let isClean = await withTaskGroup(of: Verdict.Result?.self) { group in
             func add(_ name: String, _ body: @escaping @Sendable () async throws -> Verdict.Result) {
                 group.addTask {
                     do {
@@ -99,9 +99,15 @@ package struct Runner: Sendable {
             }
             return isClean
         }
+        // A game day calls this for one drill after the other, and concludes in its own way.
+        if let folder = run.folders?.evidence {
+            try RunJUnit(VerdictList(run: folder), of: environment.profile.name, missing: []).write(
+                into: folder)
+        }
+        return isClean
     }
 
-    /// Prints the table of verdicts, and searches the evidence for secrets.
+    /// Prints the table of verdicts, writes them as JUnit, and searches the evidence for secrets.
     ///
     /// - Parameter expectsAll: Whether each chosen case must have a verdict, or be listed as not run.
     package func conclude(expectsAll: Bool = true) throws -> Status {
@@ -110,20 +116,22 @@ package struct Runner: Sendable {
         guard !list.verdicts.isEmpty else { return .nothingRan }
         let takesColor = isatty(STDOUT_FILENO) == 1 && environment.settings.allowsColor
         print("\n" + list.table(color: takesColor) + "evidence: \(folder.path)")
+        let missing = expectsAll ? Self.missing(of: chosen, in: list) : []
+        try RunJUnit(list, of: environment.profile.name, missing: missing).write(into: folder)
         let search = try SecretSearch(in: [folder], for: [SafeKeeping(folder: secrets)])
         print(search.text)
-        let missing = expectsAll ? Self.missing(of: chosen, in: list) : []
-        if !missing.isEmpty { print("no verdict: \(missing.joined(separator: "; "))") }
+        let names = missing.map { $0 == $1 ? $0 : "\($0) / \($1)" }
+        if !names.isEmpty { print("no verdict: \(names.joined(separator: "; "))") }
         return list.verdicts.allSatisfy { $0.result == .passed } && search.findings.isEmpty && missing.isEmpty
             ? .passed : .notPassed
     }
 
-    private static func missing(of chosen: Selection.Chosen, in list: VerdictList) -> [String] {
-        let listed =
-            list.verdicts.flatMap { ["\($0.drill) / \($0.case)", $0.drill] }
-            + list.skipped.map { "\($0.drill) / \($0.case)" }
-        return (chosen.cases.map { "\($0.drill) / \($0.name)" } + chosen.gates.map(\.name)).filter {
-            !listed.contains($0)
-        }
+    private static func missing(of chosen: Selection.Chosen, in list: VerdictList) -> [(
+        drill: String, name: String
+    )] {
+        let listed = list.verdicts.map { [$0.drill, $0.case] } + list.skipped.map { [$0.drill, $0.case] }
+        let cases = chosen.cases.filter { !listed.contains([$0.drill, $0.name]) }
+        let gates = chosen.gates.filter { !list.verdicts.map(\.drill).contains($0.name) }
+        return cases.map { ($0.drill, $0.name) } + gates.map { ($0.name, $0.name) }
     }
 }

@@ -51,7 +51,8 @@ func attach(_ evidence: EvidenceCase) throws {
     let ledger = evidence.folder.appending(path: CaseFiles.ledger)
     let files = FileManager.default.fileExists(atPath: ledger.path) ? [ledger] : []
     for file in [evidence.verdictFile, evidence.journal.url] + files {
-        let name = "\(evidence.folder.lastPathComponent)-\(file.lastPathComponent)"
+        let name = (evidence.folder.pathComponents.suffix(2) + [file.lastPathComponent]).joined(
+            separator: "-")
         Attachment.record(Array(try Data(contentsOf: file)), named: name)
     }
 }

@@ -34,7 +34,9 @@ public func check(_ gate: FidelityGate, sourceLocation: SourceLocation = #_sourc
 private func record(_ verdict: Verdict, _ evidence: EvidenceCase, at location: SourceLocation) throws {
     try attach(evidence)
     if verdict.result != .passed {
-        Issue.record("\(verdict.result.rawValue): \(verdict.reason)", sourceLocation: location)
+        Issue.record(
+            "\(verdict.drill) / \(verdict.case) \(verdict.result.rawValue): \(verdict.reason)",
+            sourceLocation: location)
     }
 }
 
