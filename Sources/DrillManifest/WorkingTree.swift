@@ -70,14 +70,19 @@ package struct WorkingTree: Sendable {
     ) throws {
         let files = FileManager.default
         try files.createDirectory(atPath: target, withIntermediateDirectories: true)
+        var folders: Set<Substring> = []
         for path in Set(paths).union(more) where everyLink || !isLink(path) || !leadsOutside(path) {
-            let copy = URL(filePath: "\(target)/\(path)")
-            try files.createDirectory(at: copy.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try Task.checkCancellation()
+            let copy = "\(target)/\(path)"
+            if let slash = path.lastIndex(of: "/"), folders.insert(path[..<slash]).inserted {
+                try files.createDirectory(
+                    atPath: "\(target)/\(path[..<slash])", withIntermediateDirectories: true)
+            }
             if isEncrypted(path) {
-                try Data("{}\n".utf8).write(to: copy)
+                try Data("{}\n".utf8).write(to: URL(filePath: copy))
             } else {
-                try files.copyItem(atPath: "\(folder)/\(path)", toPath: copy.path)
-                if !addresses.isEmpty, !isLink(path) { try Self.replace(addresses, in: copy) }
+                try files.copyItem(atPath: "\(folder)/\(path)", toPath: copy)
+                if !addresses.isEmpty, !isLink(path) { try Self.replace(addresses, in: URL(filePath: copy)) }
             }
         }
     }
@@ -107,7 +112,14 @@ package struct WorkingTree: Sendable {
     }
 
     private static func type(of path: String) -> FileAttributeType? {
-        (try? FileManager.default.attributesOfItem(atPath: path))?[.type] as? FileAttributeType
+        // FileManager would also look up the owner and the group, which takes most of the time in a large tree.
+        var status = stat()
+        guard lstat(path, &status) == 0 else { return nil }
+        switch status.st_mode & S_IFMT {
+        case S_IFREG: return .typeRegular
+        case S_IFLNK: return .typeSymbolicLink
+        default: return .typeUnknown
+        }
     }
 
     private static func list(_ options: [String], in folder: String) throws -> [String] {

@@ -77,10 +77,10 @@ struct IsolatedAnsible {
             or: "Ansible cannot read \(path) without a network and without your home folder")
     }
 
-    /// What playbooks would do; `arguments` are those of `ansible-playbook`.
-    func plays(_ arguments: [String]) async throws -> PlayReading {
+    /// What playbooks would do on a release of Debian; `arguments` are those of `ansible-playbook`.
+    func plays(_ arguments: [String], on release: String) async throws -> PlayReading {
         let json = try await output(
-            of: [Self.python, "../read_plays.py"] + arguments,
+            of: [Self.python, "../read_plays.py", "--debian", release] + arguments,
             or: "the tasks of the plays could not be listed")
         return try JSONDecoder().decode(PlayReading.self, from: Data(json.utf8))
     }

@@ -1,5 +1,6 @@
 import Boundary
 import DrillComponents
+import DrillEngine
 import DrillManifest
 import Foundation
 import Runbooks
@@ -45,16 +46,14 @@ package struct NewProject: Sendable {
         -> Result
     {
         try refuseToOverwrite()
+        if tree.paths.count > 2000 { Reporter.shared.tell("reading \(tree.paths.count) files …") }
         let lab = try await SurveyedLab(
             in: tree, from: place, inventory: inventory.map(relative), playbooks: playbooks.map(relative))
-        let runbooks =
-            try runbook.map { [try relative($0)] }
-            ?? lab.project.runbooks.filter { (try? sections(of: $0).isEmpty) == false }
-        // One in the profile's folder is an earlier draft's, and is written again.
-        let found = runbooks.first { !$0.isInside(folder) }
-        let page = found ?? "\(folder)/RECOVERY.md"
-        let titles = try sections(of: found)
-        guard !titles.isEmpty else { throw DrillError("\(page) has no section with a command") }
+        try Task.checkCancellation()
+        let runbooks = try runbooks(named: runbook, among: lab.project.runbooks)
+        let found = runbooks.first
+        let page = found?.path ?? "\(folder)/RECOVERY.md"
+        let titles = found?.titles ?? [ProjectDraft.emptySection]
         let draft = ProjectDraft(name: name, lab: lab, runbook: page, sections: titles)
         let hosts = lab.inventory.production.hosts
         let copy = try lab.inventory.rewritten(
@@ -66,13 +65,17 @@ package struct NewProject: Sendable {
             ("\(folder)/profile.yml", draft.manifest), (draft.inventoryFile, copy.text),
             ("\(folder)/parity.yml", draft.parity),
         ]
+        if !lab.secrets.isEmpty {
+            files.append((draft.standInsFile, draft.standIns))
+            result.notes.append("\(draft.standInsFile) has made-up values for \(lab.secrets.inWords)")
+        }
         if found == nil {
             files.append((page, ProjectDraft.emptyRunbook))
             result.notes.append("no runbook was found; write yours in \(page), or name it with --runbook")
         } else {
             result.choices.append("runbook: \(page)")
             if runbooks.count > 1 {
-                result.choices.append("  or, with --runbook: \(Array(runbooks[1...]).inWords)")
+                result.choices.append("  or, with --runbook: \(runbooks[1...].map(\.path).inWords)")
             }
         }
         let map = draft.map(waivedUntil: Day(Date(timeIntervalSinceNow: 90 * 86_400)))
@@ -139,19 +142,19 @@ package struct NewProject: Sendable {
         return Result(written: [copy], notes: notes)
     }
 
-    /// The titles of a runbook's sections that would need a row in the map; first those that have steps.
-    private func sections(of path: String?) throws -> [String] {
-        var settings = RunbookSettings()
-        settings.reading = .wide
-        let runbook =
-            try path.map { try Runbook(contentsOf: "\(tree.folder)/\($0)", settings: settings) }
-            ?? Runbook(text: ProjectDraft.emptyRunbook, name: "", settings: settings)
-        let map = try RecoveryMap(text: ProjectDraft.map(rows: []), name: "")
-        let lines = MapCheck(map: map, runbooks: [name: runbook], drills: [:], today: Day(Date())).uncovered()
-            .map(\.line)
-        let open = runbook.sections.filter { lines.contains($0.line) }
-        guard open.contains(where: { !$0.steps.isEmpty }) else { return [] }
-        return (open.filter { !$0.steps.isEmpty } + open.filter(\.steps.isEmpty)).map(\.title).distinct
+    /// The runbook that the user has named, or else the pages that may be one, the likeliest first.
+    private func runbooks(named: String?, among pages: [String]) throws -> [RunbookChoice] {
+        if let path = try named.map(relative) {
+            guard let choice = try RunbookChoice(path, in: tree.folder) else {
+                throw DrillError("\(path) has no section with a command")
+            }
+            // One in the profile's folder is an earlier draft's, and is written again.
+            return path.isInside(folder) ? [] : [choice]
+        }
+        let all = pages.filter { !$0.isInside(folder) }.prefix(50).compactMap {
+            try? RunbookChoice($0, in: tree.folder)
+        }
+        return all.filter(\.isNamedSo) + all.filter { !$0.isNamedSo && $0.isTitledSo }
     }
 
     private func relative(_ path: String) throws -> String {

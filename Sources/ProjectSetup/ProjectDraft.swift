@@ -13,6 +13,7 @@ struct ProjectDraft {
 
     var folder: String { "drills/\(name)" }
     var inventoryFile: String { "\(folder)/inventory.yml" }
+    var standInsFile: String { "\(folder)/stand-ins.yml" }
     /// The addresses that are known to be production's.
     var networks: [String] { hosts.compactMap(\.address) + lab.neighbours }
 
@@ -21,9 +22,12 @@ struct ProjectDraft {
 
     private static let firstCase = "first case"
 
+    private var drill: String { Self.drill(titled: sections[0]) }
+
     /// A title as the name of a drill: "Redis is down" becomes `RedisIsDown`.
-    var drill: String {
-        let words = sections[0].split { !($0.isASCII && ($0.isLetter || $0.isNumber)) }.drop {
+    static func drill(titled title: String) -> String {
+        let plain = title.folding(options: .diacriticInsensitive, locale: nil)
+        let words = plain.split { !($0.isASCII && ($0.isLetter || $0.isNumber)) }.drop {
             $0.first?.isLetter != true
         }
         return words.isEmpty
@@ -35,7 +39,7 @@ struct ProjectDraft {
         return """
             # yaml-language-server: $schema=profile.schema.json
             # A sandbox of this repository's lab. `drillctl validate` lists each TODO that is left, and any mistake.
-            schema: 2
+            schema: 3
             root: ../..  # Paths start at the top of the repository. A sandbox sees all of it that git does not ignore.
 
             \(production)
@@ -122,32 +126,36 @@ struct ProjectDraft {
 
     private var image: String {
         let packages = InstalledPackages(by: lab.tasks)
-        var lines = ["user: \(lab.users.count == 1 ? lab.users[0] : Self.list(lab.users))"]
+        var lines = [
+            "debian: \(lab.system.release)  # If you change it, change parity.yml too.",
+            "user: \(lab.users.count == 1 ? lab.users[0] : Self.list(lab.users))",
+        ]
         if needsVMs { lines.append("disk: 16GiB") }
         lines.append(
             "# Debian packages that apt finds in the sandbox. They are installed where and when a play does so."
         )
         lines.append("offers: \(Self.list(packages.names))")
         lines += packages.unresolved.map { "# Add what this stands for, at \($0)" }
-        if !packages.presumed.isEmpty {
-            lines.append(
-                "packages: \(Self.list(packages.presumed))  # Your modules need these, and no play installs them."
-            )
+        let stock = Set(packages.presumed + (lab.system.derivative?.stock ?? [])).sorted()
+        if !stock.isEmpty {
+            let system = lab.system.derivative.map { ", or \($0.name) comes with them" } ?? ""
+            lines += [
+                "# Installed before the plays. Your modules need them\(system).",
+                "packages: \(Self.list(stock))",
+            ]
         }
-        lines += packages.otherSources.map {
-            "# Remove those that come from the source at \($0), and list it under `downloads`."
-        }
+        lines += packages.otherSources.map { "# The source at \($0) must be listed under `downloads`." }
         return Self.mapping("image", lines)
     }
 
     private var downloads: String {
-        let found = DownloadedHosts(by: lab.tasks, installsK3s: lab.installs.k3s)
+        let found = DownloadedHosts(by: lab.tasks, images: lab.images, installsK3s: lab.installs.k3s)
         let others = found.others.filter { !hosts.flatMap(\.aliases).contains($0) }
         var lines = ["# Plays reach nothing outside the sandbox, unless you list it here."]
         lines +=
-            found.sets.isEmpty
+            found.wellKnown.isEmpty
             ? ["# downloads:", "#   hosts: [apt, github, pypi.org, files.pythonhosted.org]"]
-            : ["downloads:", "  hosts: \(Self.list(found.sets.map(\.rawValue)))"]
+            : ["downloads:", "  hosts: \(Self.list(found.wellKnown))"]
         if !others.isEmpty {
             lines.append(
                 "# Your plays also name these. Add those that are not production's: \(Self.list(others))")
@@ -159,21 +167,25 @@ struct ProjectDraft {
         func key(_ name: String, _ value: String?, else example: String) -> String {
             value.map { "\(name): \(Self.quoted($0))" } ?? "# \(name): \(example)"
         }
-        let forKernels = lab.tasks.filter { $0.kernelWork != nil }.map { $0.names.first ?? $0.shortModule }
-            .distinct
+        let forKernels = lab.tasks.filter { $0.kernelWork != nil }.map(\.label).distinct
+        let lockouts = lab.tasks.filter { $0.locksOut(lab.users) }.map(\.label).distinct
         let pip = lab.ansible.pip
         var lines = [
             key("version", lab.ansible.version, else: "2.19.15")
                 + "  # Of ansible-core. Without it the host's is used.",
             "pip: \(Self.list(pip))  # Python packages that your plays need on the operator's side."
-                + (pip.isEmpty ? "" : " This one has the common collections."),
+                + (pip.first?.hasPrefix("ansible") == true ? " `ansible` has the common collections." : ""),
             key("config", lab.configuration, else: "ansible.cfg"),
             key("requirements", lab.project.requirements.first, else: "requirements.yml"),
         ]
+        if !lockouts.isEmpty {
+            lines.append(
+                "leaveOut: \(Self.list(lockouts))  # These tasks would remove the sandbox's SSH key.")
+        }
         if !forKernels.isEmpty, !needsVMs {
             lines.append(
                 "# These tasks need a kernel. Leave them out, or run on VMs with `needs: [own-kernel]`.")
-            lines.append("# leaveOut: \(Self.list(forKernels))")
+            lines.append("# leaveOut: \(Self.list(lockouts + forKernels))")
         }
         return Self.mapping("ansible", lines)
     }
@@ -185,7 +197,8 @@ struct ProjectDraft {
         var lines = ["playbook: \(chosen.isEmpty ? Self.quoted(todo) : Self.list(chosen))"]
         if !chosen.isEmpty, !others.isEmpty { lines.append("# Also found: \(others.inWords)") }
         lines.append(
-            "# vars: \(folder)/stand-ins.yml  # Values in place of the secrets that Ansible Vault holds.")
+            "\(lab.secrets.isEmpty ? "# " : "")vars: \(standInsFile)  # Values in place of the secrets that Ansible Vault holds."
+        )
         return lines.map { "      \($0)" }.joined(separator: "\n")
     }
 
@@ -193,29 +206,39 @@ struct ProjectDraft {
         (["\(key):"] + lines).joined(separator: "\n  ")
     }
 
-    var parity: String {
-        """
-        # How the sandbox differs from production. Every verdict repeats this.
-        components:
-          - component: machines
-            prod: \(Self.quoted("the hosts of \(lab.inventory.path)"))
-            kind: substitution
-            here: {name: Debian machines in a sandbox, version: bookworm, observe: '. /etc/os-release; echo "$VERSION_CODENAME"'}
-            reason: a drill must not touch the real ones
-            cannotShow: [faults of hardware, how long things take in production]
+    var standIns: String {
+        "# Made-up values in place of your secrets. Change one if a play needs it in a certain form.\n"
+            + lab.secrets.map { "\($0): stand-in-for-\($0)\n" }.joined()
+    }
 
-        """
+    static let printsRelease = #". /etc/os-release; echo "$VERSION_CODENAME""#
+
+    var parity: String {
+        let system = lab.system.derivative?.name
+        return """
+            # How the sandbox differs from production. Every verdict repeats this.
+            components:
+              - component: machines
+                prod: \(Self.quoted("the hosts of \(lab.inventory.path)" + (system.map { ", with \($0)" } ?? "")))
+                kind: substitution
+                here: {name: Debian machines in a sandbox, version: \(lab.system.release), observe: '\(Self.printsRelease)'}
+                reason: a drill must not touch the real ones
+                cannotShow: [faults of hardware, how long things take in production\(system.map { ", what only \($0) has" } ?? "")]
+
+            """
     }
 
     /// The map, with a waiver until `day` for each section that has no drill yet.
     func map(waivedUntil day: Day) -> String {
-        func cell(_ text: String) -> String { text.replacing("|", with: #"\|"#) }
         let row =
-            "| \(name) | \(cell(sections[0])) | \(drill) | \(Self.firstCase) | ansible, recovery | 15 min | 0 writes | - | - | - | - |"
+            "| \(name) | \(Self.cell(sections[0])) | \(drill) | \(Self.firstCase) | ansible, recovery | 15 min | 0 writes | - | - | - | - |"
         return Self.map(
             rows: [row],
-            waivers: sections.dropFirst().map { "| \(name) | \(cell($0)) | no drill yet | \(day) |" })
+            waivers: sections.dropFirst().map { "| \(name) | \(Self.cell($0)) | no drill yet | \(day) |" })
     }
+
+    /// A text for a cell of a Markdown table, from which it is read back as it is.
+    static func cell(_ text: String) -> String { text.replacing(/[\\|*_`<&\[]/) { "\\\($0.0)" } }
 
     static func map(rows: [String], waivers: [String] = []) -> String {
         """
@@ -235,10 +258,11 @@ struct ProjectDraft {
         """
     }
 
+    static let emptySection = "The service is down"
     static let emptyRunbook = """
         # Recovery
 
-        ## The service is down
+        ## \(emptySection)
 
         1. Write here what brings it back.
 

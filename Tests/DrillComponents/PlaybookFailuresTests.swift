@@ -42,6 +42,18 @@ struct PlaybookFailuresTests {
         #expect(AnsiblePlaybook.remedy(for: failures.details).contains("`image.offers`"))
     }
 
+    @Test(arguments: [
+        ("Unable to encrypt nor hash, passlib must be installed", "`ansible.pip`"),
+        ("Failed to import the required Python library (requests)", "`image.packages`"),
+        ("Could not find the requested service systemd-resolved: host", "`image.packages`"),
+        ("'vault_password' is undefined", "`vars`"), ("Permission denied (publickey).", "`ansible.leaveOut`"),
+        ("Could not resolve host: example.org", "`downloads`"),
+        ("Destination /a does not exist", "fix the play"),
+    ])
+    func blamesThePlayOnlyIfTheSandboxIsNotTheCause(error: String, remedy: String) {
+        #expect(AnsiblePlaybook.remedy(for: error).contains(remedy))
+    }
+
     @Test func tellsAnErrorOfAnsibleItself() {
         let failures = PlaybookFailures(
             in:

@@ -136,22 +136,14 @@ struct ChoiceTests {
         #expect(manifest.ansible.configuration == (project == "shop" ? "shop/ansible.cfg" : nil))
     }
 
-    @Test func ansibleIsTheNewestThatPythonRunsAndThePlaysAllow() {
-        func choice(python: Int, host: String, module: String = "apt", declared: String = "") -> AnsibleChoice
-        {
-            let task = PlayTask(
-                file: "", line: 1, names: [], module: module, isAtHand: !module.contains("."),
-                isInstalled: true, runs: true,
-                arguments: [:])
-            return AnsibleChoice(
-                for: [task], readBy: PlayReading(python: [3, python], ansible: host, playbooks: []),
-                declared: declared)
-        }
-        #expect(choice(python: 11, host: "2.14.18").version == "2.19.15")
-        #expect(choice(python: 11, host: "2.19.4").version == nil)
-        #expect(choice(python: 11, host: "2.14.18", module: "include").version == "2.15.13")
-        let ufw = "community.general.ufw"
-        #expect(choice(python: 11, host: "2.14.18", module: ufw).pip == ["ansible~=12.0"])
-        #expect(choice(python: 11, host: "2.14.18", module: ufw, declared: "- community.general").pip == [])
+    @Test(arguments: [
+        (10, "apt", "2.17.14"), (11, "apt", "2.19.15"), (13, "apt", "2.19.15"), (11, "include", "2.15.13"),
+    ])
+    func ansibleIsTheNewestThatAllHostsRunAndThePlaysAllow(python: Int, module: String, version: String) {
+        let task = PlayTask(
+            file: "", line: 1, names: [], module: module, collection: "", isInstalled: true, runs: true,
+            arguments: [:])
+        let needs = OperatorNeeds(of: [task], filters: [], declared: "")
+        #expect(AnsibleChoice(for: [task], needs: needs, python: python).version == version)
     }
 }

@@ -34,6 +34,12 @@ final class UsersRepository {
         try self.init(["hosts.ini": Self.hosts, "site.yml": Self.play].merging(files) { $1 })
     }
 
+    /// One whose only play has these tasks, from line 3 on.
+    convenience init(tasks: String..., and files: [String: String] = [:]) throws {
+        let play = "- hosts: all\n  tasks:\n" + tasks.map { "    - \($0)\n" }.joined()
+        try self.init(with: files.merging(["site.yml": play]) { $1 })
+    }
+
     deinit { try? FileManager.default.removeItem(atPath: path) }
 
     func write(_ text: String, to file: String) throws {

@@ -88,6 +88,30 @@ struct AnsiblePlaybook: Provisioner {
             return "a container has no kernel of its own: add the task to `ansible.leaveOut`, "
                 + "or use VMs with `needs: [own-kernel]`"
         }
+        if error.contains(
+            /must be installed|You need to install|Unable to encrypt nor hash|resolve module\/action/)
+        {
+            return
+                "the sandbox's Ansible has only what `ansible.pip` and `ansible.requirements` name: add it there"
+        }
+        if error.contains("Failed to import the required Python library") {
+            return "add the library to `image.packages`, or to `ansible.pip` if the task runs on localhost"
+        }
+        if error.contains(
+            /Could not find the requested service|Failed to find required executable|command not found/)
+        {
+            return "if production has this before the plays run, add its Debian package to `image.packages`"
+        }
+        if error.contains(/' is undefined|no vault secrets|Decryption failed|undecryptable/) {
+            return
+                "a sandbox gets no encrypted or ignored variables: if this is one, give it a stand-in under `vars`"
+        }
+        if error.contains("Permission denied (publickey") {
+            return "if a task has removed the sandbox's SSH key, add that task to `ansible.leaveOut`"
+        }
+        if error.contains(/in name resolution|Could not resolve|Name or service not known|no such host/) {
+            return "a sandbox reaches only its machines and the hosts under `downloads`: add the host there"
+        }
         return "fix the play and run again"
     }
 

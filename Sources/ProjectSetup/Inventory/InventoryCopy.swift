@@ -1,6 +1,7 @@
 import DrillComponents
 import DrillManifest
 import Foundation
+import Runbooks
 
 /// Production's inventory, read in isolation, and the file that a sandbox gets in its place.
 struct InventoryCopy {
@@ -8,6 +9,8 @@ struct InventoryCopy {
     let production: ProductionInventory
     /// Its files, which git may ignore.
     let files: [String]
+    /// The repository's files that Ansible Vault or SOPS has encrypted.
+    let encrypted: [String]
     private let tree: WorkingTree
 
     /// Has Ansible read it.
@@ -22,6 +25,8 @@ struct InventoryCopy {
             try await $0.inventory(path)
         }
         (self.path, self.files, self.tree) = (path, files, tree)
+        encrypted =
+            ((files + tree.paths).filter(tree.isEncrypted) + files.filter { $0.contains(".sops.") }).distinct
         production = try ProductionInventory(yaml: yaml, defaultUser: settings["remote_user"])
         guard !production.hosts.isEmpty else {
             throw DrillError("\(path) has no host that is reached by SSH")
@@ -34,14 +39,13 @@ struct InventoryCopy {
     func rewritten(machines: [String], users: [String], networks: [String], spares: [String: String]) throws
         -> (text: String, notes: [String])
     {
-        let groupVariables = tree.paths.filter { "/\($0)".contains("/group_vars/") && !tree.isLink($0) }
+        let groupVariables = tree.paths.filter { "/\($0)".has("/group_vars/") && !tree.isLink($0) }
             .compactMap { try? String(contentsOfFile: "\(tree.folder)/\($0)", encoding: .utf8) }
         let inventory = try SandboxInventory(
             production, machines: machines, users: users, networks: networks, spares: spares,
             groupVariables: groupVariables)
-        let ofSOPS = files.filter { $0.contains(".sops.") }
-        var notes = ((files + tree.paths).filter(tree.isEncrypted) + ofSOPS).distinct.map {
-            "\($0) is encrypted, so a sandbox has none of its variables: give stand-ins under `vars`"
+        var notes = encrypted.map {
+            "\($0) is encrypted, so a sandbox has none of its variables; `vars` gives them stand-ins"
         }
         if tree.paths(following: path).isEmpty {
             notes.append(
@@ -53,6 +57,10 @@ struct InventoryCopy {
             (
                 "hosts are logged in to as \(users[0]), since `image.user` lacks their own user",
                 Set(production.users).subtracting(users)
+            ),
+            (
+                "replaced by \(users[0]), since a machine's user has only small letters, digits, `_` and `-`",
+                production.unusableUsers
             ),
             (
                 "these addresses stay, and lead nowhere; to replace one, add it to `production.networks` and run `drillctl init --refresh`",

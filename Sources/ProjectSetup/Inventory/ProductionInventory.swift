@@ -1,4 +1,5 @@
 import Foundation
+import Runbooks
 import Yams
 
 /// The computers of an inventory, and the machines that could stand for them.
@@ -19,6 +20,10 @@ struct ProductionInventory {
     private(set) var userOfHost: [String: String] = [:]
     /// The machine that stands for each of these hosts, by the host's name in the inventory.
     private(set) var machineOfHost: [String: String] = [:]
+    /// Whether it has only local hosts, so that the plays are run on the server itself; one machine stands for that.
+    private(set) var isLocal = false
+    /// The users whose names no machine can have.
+    private(set) var unusableUsers: Set<String> = []
     let document: Node
 
     /// Reads what `ansible-inventory --list --yaml --export` has printed.
@@ -47,7 +52,18 @@ struct ProductionInventory {
             }
             return other ?? written
         }
+        if remote.isEmpty, let first = variables.keys.min() {
+            let address = value("host", of: first).flatMap {
+                Self.isAddress($0) && !$0.hasPrefix("127.") ? $0 : nil
+            }
+            (isLocal, hosts) = (true, [Host(machine: "server", aliases: [], address: address)])
+            machineOfHost = variables.mapValues { _ in "server" }
+        }
         for name in remote {
+            if let user = value("user", of: name) ?? defaultUser, !Self.isUserName(user), !user.contains("{")
+            {
+                unusableUsers.insert(user)
+            }
             userOfHost[name] = [value("user", of: name), defaultUser].compactMap(\.self).first(
                 where: Self.isUserName)
             let target = value("host", of: name)
@@ -71,8 +87,10 @@ struct ProductionInventory {
         let own = hosts.compactMap(\.address)
         let networks = Set(own.compactMap { $0.wholeMatch(of: /([0-9.]+\.)[0-9]+/).map { String($0.1) } })
         return networks.sorted().flatMap { network in
-            let words = texts.flatMap { $0.split(separator: "\n") }.filter { $0.contains(network) }
-                .flatMap { $0.matches(of: /[0-9]+(?:\.[0-9]+)+/) }.map(\.output)
+            let words = texts.filter { $0.has(network) }.flatMap { $0.split(separator: "\n") }.filter {
+                $0.contains(network)
+            }
+            .flatMap { $0.matches(of: /[0-9]+(?:\.[0-9]+)+/) }.map(\.output)
             return Set(words.filter { $0.hasPrefix(network) }.compactMap { Int($0.dropFirst(network.count)) })
                 .filter((1...254).contains).sorted().map { "\(network)\($0)" }
         }.filter { !own.contains($0) }

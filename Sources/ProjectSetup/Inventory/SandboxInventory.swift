@@ -41,7 +41,10 @@ struct SandboxInventory {
         _ source: ProductionInventory, machines: [String], users: [String], networks: [String] = [],
         spares: [String: String] = [:], groupVariables: [String] = []
     ) throws {
-        let overrides = Self.overrides(of: groupVariables)
+        // A host's variable also outranks a play's `connection: local`.
+        let overrides =
+            Self.overrides(of: groupVariables)
+            + (source.isLocal ? [(Node("ansible_connection"), Node("ssh"))] : [])
         login = { host in
             let user = users.first { $0 == source.userOfHost[host] } ?? users[0]
             return [(Node("ansible_user"), Node(user))] + overrides
@@ -94,7 +97,8 @@ struct SandboxInventory {
                 connection = [(Node("ansible_host"), Node(address))] + login(name)
             }
         }
-        return (value(key, of: name), Node(connection + variables(own)))
+        let others = variables(own).filter { pair in !connection.contains { $0.0.string == pair.0.string } }
+        return (value(key, of: name), Node(connection + others))
     }
 
     private mutating func variables(_ node: Node) -> [(Node, Node)] {

@@ -2,33 +2,48 @@ import DrillManifest
 
 /// The hosts outside from which tasks download.
 struct DownloadedHosts {
-    /// The well-known ones.
-    let sets: [HostSet]
+    /// The sets and hosts that are known to be public.
+    let wellKnown: [String]
     /// The others, sorted; any of them may be production's.
     let others: [String]
 
+    /// Public hosts that are in no set, each with those that it sends downloads on to.
+    private static let publicHosts = [
+        "pypi.org": ["files.pythonhosted.org"], "files.pythonhosted.org": [], "download.docker.com": [],
+        "get.docker.com": ["download.docker.com"], "lscr.io": ["ghcr.io"],
+    ]
     /// Modules that take what they need from a host which no argument names.
-    private static let implied = ["pip": ["pypi.org", "files.pythonhosted.org"]]
+    private static let implied = ["pip": ["pypi.org"]]
     /// The arguments that name an image.
     private static let images = [
         "docker_container": "image", "docker_image": "name", "podman_container": "image",
+        "docker_image_pull": "name", "podman_image": "name",
     ]
     /// Modules whose text is no place to download from.
     private static let writing: Set = [
         "copy", "lineinfile", "blockinfile", "replace", "debug", "fail", "assert",
     ]
 
-    init(by all: [PlayTask], installsK3s: Bool) {
+    init(by all: [PlayTask], images: [String], installsK3s: Bool) {
         let tasks = all.filter { $0.runs && !Self.writing.contains($0.shortModule) }
-        let hosts = Set(tasks.flatMap(Self.hosts(of:)))
+        var named = tasks.flatMap(Self.hosts(of:)) + images.compactMap(Self.registry)
+        // A Compose file that could not be read most likely has images of Docker Hub.
+        if images.compactMap(Self.registry).isEmpty, tasks.contains(where: Self.runsCompose) {
+            named.append("docker.io")
+        }
+        let hosts = Set(named + named.flatMap { Self.publicHosts[$0] ?? [] })
         var sets = Set(hosts.compactMap(HostSet.init(having:)))
         // A package from another repository may need any of Debian's.
-        if !InstalledPackages(by: tasks).otherSources.isEmpty { sets.insert(.apt) }
+        if all.contains(where: { $0.runs && $0.addsPackageSource }) || hosts.contains("get.docker.com") {
+            sets.insert(.apt)
+        }
         if installsK3s || sets.contains(.k3s) {
             sets = sets.subtracting([.github, .dockerHub]).union([.k3s])
         }
-        self.sets = HostSet.allCases.filter(sets.contains)
-        others = hosts.filter {
+        wellKnown =
+            HostSet.allCases.filter(sets.contains).map(\.rawValue)
+            + hosts.intersection(Self.publicHosts.keys).sorted()
+        others = hosts.subtracting(Self.publicHosts.keys).filter {
             HostSet(having: $0) == nil && $0 != ProfileManifest.DownloadsEntry.hostLoopback
         }.sorted()
     }
@@ -43,10 +58,20 @@ struct DownloadedHosts {
         let registries = ["ghcr.io", "quay.io", "registry.k8s.io", "docker.io"].filter { registry in
             texts.contains { $0.contains("\(registry)/") }
         }
-        let fromDockerHub = (images[task.shortModule].map { task[$0] } ?? []).contains { image in
-            !image.contains("{")
-                && !(image.contains("/") && image.prefix { $0 != "/" }.contains { ".:".contains($0) })
-        }
-        return named + registries + (fromDockerHub ? ["docker.io"] : []) + (implied[task.shortModule] ?? [])
+        let ofImages = (images[task.shortModule].map { task[$0] } ?? []).compactMap(registry)
+        return named + registries + ofImages + (implied[task.shortModule] ?? [])
+    }
+
+    /// The host that an image comes from; nil if only a run can tell.
+    private static func registry(of image: String) -> String? {
+        let first = image.prefix { !"/:".contains($0) }
+        guard first != "localhost", !first.contains(where: "{$".contains) else { return nil }
+        return image.contains("/") && image.prefix { $0 != "/" }.contains(where: ".:".contains)
+            ? first.lowercased() : "docker.io"
+    }
+
+    private static func runsCompose(_ task: PlayTask) -> Bool {
+        task.shortModule.hasPrefix("docker_compose")
+            || task["_", "cmd"].contains { $0.contains(/docker.compose .*up/) }
     }
 }

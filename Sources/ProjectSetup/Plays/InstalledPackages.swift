@@ -15,7 +15,8 @@ struct InstalledPackages {
     private static let libraries = [
         "openssl_": "python3-cryptography", "x509_": "python3-cryptography",
         "postgresql_": "python3-psycopg2",
-        "mysql_": "python3-pymysql",
+        "mysql_": "python3-pymysql", "docker_": "python3-requests", "htpasswd": "python3-passlib",
+        "deb822_repository": "python3-debian", "expect": "python3-pexpect", "xml": "python3-lxml",
     ]
 
     init(by all: [PlayTask]) {
@@ -38,9 +39,7 @@ struct InstalledPackages {
             tasks.contains { $0.shortModule.hasPrefix(prefix) }
         }
         presumed = Set(imported.values).subtracting(names).sorted()
-        otherSources =
-            tasks.filter { ["apt_repository", "deb822_repository"].contains($0.shortModule) }
-            .map(\.place).distinct
+        otherSources = tasks.filter(\.addsPackageSource).map(\.place).distinct
     }
 
     private static func written(in task: PlayTask) -> [String] {
@@ -65,5 +64,14 @@ struct InstalledPackages {
         default:
             return []
         }
+    }
+}
+
+extension PlayTask {
+    /// Whether it tells apt of a source of packages.
+    var addsPackageSource: Bool {
+        !self["state"].contains("absent")
+            && (["apt_repository", "deb822_repository"].contains(shortModule)
+                || self["dest", "_", "cmd"].contains { $0.contains("sources.list.d/") })
     }
 }

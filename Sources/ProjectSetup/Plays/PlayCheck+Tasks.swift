@@ -11,6 +11,7 @@ extension PlayCheck {
         let tasks = all.filter { !manifest.ansible.leaveOut.contains(where: $0.isMeant) }
         let lacking = (onVMs ? [] : tasks.compactMap(Self.kernelChoice)) + missingUsers(of: playbooks)
         if manifest.schema.refusesWhatMachinesLack { problems += lacking } else { notes += lacking }
+        checkNeeds(of: tasks, in: playbooks, onVMs: onVMs)
         if areAll { problems += try unmatchedEntries(among: all) }
 
         let idle = playbooks.filter { !$0.plays.isEmpty && !$0.plays.contains(where: \.hasHosts) }.map {
@@ -30,7 +31,7 @@ extension PlayCheck {
     private static func kernelChoice(for task: PlayTask) -> String? {
         task.kernelWork.map {
             "\(task.place): only a kernel can \($0); run on VMs with `needs: [own-kernel]`, "
-                + "or add \(ProjectDraft.quoted(task.names.first ?? task.shortModule)) to `ansible.leaveOut`"
+                + "or add \(ProjectDraft.quoted(task.label)) to `ansible.leaveOut`"
         }
     }
 

@@ -27,6 +27,7 @@ package struct PlayCheck {
         lacks = ansible.isComplete ? (false, false) : (!manifest.ansible.packages.isEmpty, hasRequirements)
         do { try profile.checkInventoriesAreCurrent() } catch { problems.append("\(error)") }
         try checkFiles()
+        checkRelease()
         guard !profile.inventories.isEmpty else { return }
         try await IsolatedAnsible.with(
             mounts: ansible.mounts, collections: collections, environment: ansible.environment
@@ -73,7 +74,7 @@ package struct PlayCheck {
             }
         }
         do {
-            let playbooks = try await ansible.plays(arguments).playbooks
+            let playbooks = try await ansible.plays(arguments, on: manifest.image.debian).playbooks
             // Of a broken playbook, Ansible has named the obstacle already.
             for obstacle in playbooks.flatMap(\.obstacles) where !noteIfIgnored(obstacle) && !isBroken {
                 note(obstacle)
@@ -146,6 +147,16 @@ package struct PlayCheck {
         }
     }
 
+    /// Names a `parity.yml` that expects another Debian than the machines have, so that every case would be unproven.
+    private mutating func checkRelease() {
+        let (file, release) = ("\(manifest.folder)/parity.yml", manifest.image.debian)
+        for here in (try? ParityManifest(contentsOf: file))?.components.compactMap(\.here) ?? []
+        where here.observe == ProjectDraft.printsRelease && here.version != release {
+            problems.append(
+                "\(file): it expects \(here.version), but `image.debian` is \(release); make them equal")
+        }
+    }
+
     /// Names steps without a playbook, and links and variables that no sandbox gets.
     private mutating func checkFiles() throws {
         for step in manifest.provision {
@@ -183,7 +194,8 @@ package struct PlayCheck {
             return ["\(path): \(found.token) is an address of prod (\(found.address))"]
         }
         let machines = profile.plan.hosts
-        return try ProductionInventory(yaml: yaml).hosts.filter { host in
+        let inventory = try ProductionInventory(yaml: yaml)
+        return (inventory.isLocal ? [] : inventory.hosts).filter { host in
             host.address.map { !machines.values.contains($0) }
                 ?? ([host.machine] + host.aliases).allSatisfy { machines[$0] == nil }
         }.map { "\(path): \($0.address ?? $0.machine) is none of the manifest's machines" }

@@ -4,8 +4,6 @@
 struct PlayReading: Decodable {
     /// The major and minor version of the Python that has read them.
     let python: [Int]
-    /// The version of ansible-core, likewise.
-    let ansible: String
     let playbooks: [Playbook]
 
     /// One playbook, with all that it imports and includes.
@@ -17,6 +15,20 @@ struct PlayReading: Decodable {
         let users: [String]
         let tasks: [PlayTask]
         let obstacles: [Obstacle]
+        /// The short names of the filters in its templates.
+        let filters: [String]
+        /// The container images in the files that it copies or fills in.
+        let images: [String]
+        let missingVariables: [MissingVariable]
+    }
+
+    /// A variable that has no value in a sandbox, at the first task that needs it.
+    struct MissingVariable: Decodable {
+        let file: String
+        let line: Int
+        let name: String
+        /// Whether it is defined, with a value of Ansible Vault.
+        let isEncrypted: Bool
     }
 
     struct Play: Decodable {
@@ -57,9 +69,10 @@ struct PlayTask: Decodable {
     let line: Int
     /// Its name: filled in, as it is written, and after its role's; empty if it has none.
     let names: [String]
-    /// Its module as it is written, and whether ansible-core or the repository has that.
+    /// Its module as it is written.
     let module: String
-    let isAtHand: Bool
+    /// The collection with that module; empty if ansible-core or the repository has it.
+    let collection: String
     /// Whether the Ansible that has read it has that module from anywhere.
     let isInstalled: Bool
     /// Whether it may run on a machine with Debian.
@@ -69,6 +82,16 @@ struct PlayTask: Decodable {
 
     var place: String { "\(file):\(line)" }
     var shortModule: String { Self.short(module) }
+
+    /// How `ansible.leaveOut` can name it.
+    var label: String { names.first ?? shortModule }
+
+    /// Whether it removes all other SSH keys of one of these users, and so the operator's.
+    func locksOut(_ users: [String]) -> Bool {
+        shortModule == "authorized_key"
+            && self["exclusive"].contains { ["true", "yes"].contains($0.lowercased()) }
+            && self["user"].contains { users.contains($0) || $0.contains("{") }
+    }
 
     /// The values of an argument that has several spellings.
     subscript(keys: String...) -> [String] { keys.flatMap { arguments[$0] ?? [] } }

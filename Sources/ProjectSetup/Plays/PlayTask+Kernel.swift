@@ -30,6 +30,20 @@ extension PlayTask {
         }
     }
 
+    /// Whether it downloads, installs or starts a program; a firewall rule or a message that names it does not.
+    func installs(_ program: String) -> Bool {
+        let installers = [
+            "command", "shell", "raw", "script", "get_url", "unarchive", "helm", "k8s", "service", "systemd",
+            "systemd_service",
+        ]
+        // The arguments of a task on localhost are not known, and charts are often installed from there.
+        let texts =
+            installers.contains(shortModule)
+            ? arguments.values.joined() + (["helm", "k8s"].contains(shortModule) ? names : [])
+            : self["dest"].filter { $0.contains("/rancher/") }
+        return texts.contains { $0.lowercased().contains(program) }
+    }
+
     private static func kernelWork(of command: Substring) -> String? {
         let words = command.split(whereSeparator: \.isWhitespace).drop {
             ["sudo", "then", "do"].contains($0)

@@ -1,6 +1,8 @@
-"""read_plays.py [OPTION...] PLAYBOOK...: prints as JSON which tasks playbooks would run on Debian 12, and runs none.
+"""read_plays.py [OPTION...] PLAYBOOK...: prints as JSON which tasks playbooks would run on Debian, and runs none.
 
-The options are ansible-playbook's. Ansible resolves the inventory and the host patterns. The tasks are walked here,
+`--debian` names the release, and the other options are ansible-playbook's.
+
+Ansible resolves the inventory and the host patterns. The tasks are walked here,
 because Ansible loads no playbook while one of its collections is missing, and no `include_tasks` before it runs.
 `PlayReading.swift` describes the output.
 """
@@ -11,6 +13,7 @@ because Ansible loads no playbook while one of its collections is missing, and n
 import argparse
 import functools
 import json
+import re
 import sys
 from collections import ChainMap
 from collections.abc import Iterable, Iterator, Mapping
@@ -27,18 +30,10 @@ import ansible.release
 import ansible.vars.manager
 import jinja2
 import jinja2.meta
+import jinja2.nodes
 import yaml
 
-FACTS = {
-    "system": "Linux",
-    "os_family": "Debian",
-    "distribution": "Debian",
-    "distribution_major_version": "12",
-    "distribution_version": "12",
-    "distribution_release": "bookworm",
-    "pkg_mgr": "apt",
-    "service_mgr": "systemd",
-}
+VERSIONS = {"bullseye": "11", "bookworm": "12", "trixie": "13", "forky": "14"}
 # Every key of a task that is not its module, besides those that begin with `with_`.
 KEYWORDS = """
     action any_errors_fatal args async become become_exe become_flags become_method become_user changed_when check_mode
@@ -50,10 +45,31 @@ KEYWORDS = """
 SOURCES = {"template": "templates", "copy": "files", "unarchive": "files"}
 LOCAL = ("localhost", "127.0.0.1")
 TOP = Path.cwd()
+# The variables that Ansible or Jinja set during a run.
+MAGIC = re.compile(r"(ansible|inventory|role|template|getent|discovered)_\w+|play_hosts|hostvars|vars|omit|loop|item")
+IMAGE = re.compile(r"""^[ \t-]*image:[ \t]*["']?(.+?)["']?[ \t]*(?:\s#.*)?$""", re.MULTILINE)
+LARGEST_SOURCE = 256 << 10
+
+
+def facts_of(release: str) -> dict[str, Any]:
+    version = VERSIONS.get(release, "n/a")
+    facts = {"system": "Linux", "os_family": "Debian", "pkg_mgr": "apt", "service_mgr": "systemd"}
+    facts |= {"distribution": "Debian", "distribution_release": release}
+    facts |= {"distribution_version": version, "distribution_major_version": version}
+    return {"ansible_facts": facts} | {f"ansible_{name}": value for name, value in facts.items()}
 
 
 class Unknown(Exception):
     """A value that only a run can tell. As the value of a variable, it marks that one."""
+
+
+class Encrypted(Unknown):
+    """A value of Ansible Vault."""
+
+
+def is_encrypted(value: Any) -> bool:
+    # Ansible's own class for it has had several names.
+    return "Encrypted" in type(value).__name__
 
 
 class Located(dict[str, Any]):
@@ -83,7 +99,8 @@ def load(path: Path) -> Any:
         return located
 
     Loader.add_constructor("tag:yaml.org,2002:map", mapping)
-    for tag in ("!vault", "!unsafe", "tag:yaml.org,2002:value"):
+    Loader.add_constructor("!vault", lambda *_: Encrypted())
+    for tag in ("!unsafe", "tag:yaml.org,2002:value"):
         Loader.add_constructor(tag, lambda *_: Unknown())
     with path.open("rb") as file:
         return yaml.load(file, Loader)
@@ -125,8 +142,7 @@ def compiled(text: str) -> tuple[Any, set[str]]:
 
 def render(value: Any, variables: Mapping[str, Any], depth: int = 0) -> Any:
     """A value with its templates filled in. Raises Unknown, but leaves unknown parts of a list or mapping unfilled."""
-    # Ansible's class for an encrypted value has had several names.
-    if isinstance(value, Unknown) or "Encrypted" in type(value).__name__ or depth > 20:
+    if isinstance(value, Unknown) or is_encrypted(value) or depth > 20:
         raise Unknown
     if isinstance(value, list):
         return [attempt(item, variables, depth) for item in value]
@@ -158,6 +174,54 @@ def is_unfilled(value: Any) -> bool:
     return "{{" in str(value) or "{%" in str(value)
 
 
+@functools.cache
+def names_in(text: str) -> tuple[set[str], set[str], set[str]]:
+    """The variables that a template reads, those of them that it can do without, and its filters."""
+    nodes = jinja2.nodes
+    try:
+        tree = JINJA.parse(text)
+    except jinja2.TemplateSyntaxError:
+        return set(), set(), set()
+    own = {name.name for name in tree.find_all(nodes.Name) if name.ctx != "load"}
+    own |= {call.node.name for call in tree.find_all(nodes.Call) if isinstance(call.node, nodes.Name)}
+    guards = (one for one in tree.find_all((nodes.Filter, nodes.Test)) if one.name in ("default", "d", "defined"))
+    optional = {name.name for guard in guards for name in guard.find_all(nodes.Name)}
+    filters = {one.name.rpartition(".")[2] for one in tree.find_all(nodes.Filter)}
+    return {name.name for name in tree.find_all(nodes.Name)} - own, optional, filters
+
+
+@dataclass
+class Needs:
+    """What templates need, also by way of the variables that they read."""
+
+    variables: Mapping[str, Any]
+    undefined: set[str] = field(default_factory=set)
+    encrypted: set[str] = field(default_factory=set)
+    filters: set[str] = field(default_factory=set)
+    followed: set[str] = field(default_factory=set)
+
+    def add(self, value: Any) -> None:
+        if isinstance(value, (list, Mapping)):
+            for part in value.values() if isinstance(value, Mapping) else value:
+                self.add(part)
+        elif isinstance(value, str) and is_unfilled(value):
+            names, optional, filters = names_in(str(value))
+            self.filters |= filters
+            for name in names:
+                if name not in self.variables:
+                    if name not in optional and not MAGIC.fullmatch(name):
+                        self.undefined.add(name)
+                elif is_encrypted(self.variables[name]):
+                    self.encrypted.add(name)
+                elif name not in self.followed:
+                    self.followed.add(name)
+                    self.add(self.variables[name])
+
+
+def text_of(path: Path) -> str:
+    return path.read_text(errors="replace") if path.is_file() and path.stat().st_size <= LARGEST_SOURCE else ""
+
+
 def action(task: Located) -> tuple[str, Any]:
     """A task's module and its arguments, in whichever of Ansible's spellings. Free text is under the key `_`."""
     module = next((key for key in task if key not in KEYWORDS and not key.startswith("with_")), "")
@@ -180,6 +244,22 @@ def collection_folder(name: str, beside: Path) -> Path | None:
     roots = [beside / "collections", *map(Path, ansible.constants.COLLECTIONS_PATHS + sys.path)]
     folders = (root / "ansible_collections" / name.replace(".", "/") for root in roots)
     return next((folder for folder in folders if folder.is_dir()), None)
+
+
+@functools.cache
+def moved_modules() -> dict[str, str]:
+    """The full names of the modules that have moved from ansible-core to a collection, by their short ones."""
+    text = (Path(ansible.release.__file__).parent / "config/ansible_builtin_runtime.yml").read_text()
+    routes = yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))["plugin_routing"]["modules"]
+    return {name: route["redirect"] for name, route in routes.items() if "redirect" in route}
+
+
+def collection_of(module: str) -> str:
+    """The collection that a module needs; empty if it is at hand, or if nobody knows its short name."""
+    if is_at_hand(module):
+        return ""
+    name = module.removeprefix("ansible.builtin.").removeprefix("ansible.legacy.")
+    return ".".join((name if "." in name else moved_modules().get(name, "")).split(".")[:2])
 
 
 @functools.cache
@@ -263,7 +343,26 @@ class Reader:
     users: set[str] = field(default_factory=set)
     tasks: dict[tuple[str, int], dict[str, Any]] = field(default_factory=dict)
     obstacles: list[dict[str, Any]] = field(default_factory=list)
+    filters: set[str] = field(default_factory=set)
+    images: set[str] = field(default_factory=set)
+    # The first task that needs each variable. One that a later task or role defines is not missing.
+    undefined: dict[str, dict[str, Any]] = field(default_factory=dict)
+    encrypted: dict[str, dict[str, Any]] = field(default_factory=dict)
+    defined: set[str] = field(default_factory=set)
     has_made_groups: bool = False
+
+    @functools.cached_property
+    def runs_on_the_server(self) -> bool:
+        """Whether the inventory has only local hosts, for which a machine then stands."""
+        hosts = self.inventory.get_hosts("all")
+        return bool(hosts) and all(map(self.is_local, hosts))
+
+    def is_local(self, host: Any) -> bool:
+        connection = self.variables.get_vars(host=host, include_hostvars=False).get("ansible_connection")
+        return bool(host.name in LOCAL or connection == "local")
+
+    def is_on_a_machine(self, scope: Scope) -> bool:
+        return not scope.is_local or self.runs_on_the_server
 
     def note(self, place: dict[str, Any], kind: str, name: Any, paths: Iterable[Path], is_certain: bool = True) -> None:
         candidates = [] if is_unfilled(name) else [shown(path) for path in paths]
@@ -314,13 +413,13 @@ class Reader:
         reaches_machines = False
         for host in hosts:
             of_host = dict(self.variables.get_vars(host=host, include_hostvars=False))
-            is_local = host.name in LOCAL or of_host.get("ansible_connection") == "local"
-            facts = {"ansible_facts": FACTS} | {f"ansible_{name}": value for name, value in FACTS.items()}
+            is_local, facts = self.is_local(host), facts_of(self.options.debian)
             scope = Scope(path, play, {}, of_host | facts | mapped(play.get("vars")), {}, {}, extra, is_local, runs)
             for entry in (*around, play):
                 scope = scope.entering(entry)
             self.play_on(scope)
-            reaches_machines |= runs is not False and not scope.is_local
+            self.defined |= scope.variables.keys()
+            reaches_machines |= runs is not False and self.is_on_a_machine(scope)
         self.plays.append(play.place | {"hosts": pattern, "hasHosts": runs is not False, "isRemote": reaches_machines})
 
     def play_on(self, scope: Scope) -> None:
@@ -432,6 +531,9 @@ class Reader:
         module, written = action(task)
         short, arguments = module.rpartition(".")[2], attempt(written, scope.variables)
         self.record(task, module, arguments, scope)
+        loops = [value for key, value in task.items() if key == "loop" or key.startswith("with_")]
+        self.note_needs([written, loops], task, scope)
+        self.note_images(str(written.get("content", "")), scope)
         file = str(arguments.get("file", arguments.get("_", "")))
         if short in ("include", "include_tasks", "import_tasks"):
             found = self.find(scope.candidates(file, "tasks", task), "tasks", file, task, scope)
@@ -451,23 +553,47 @@ class Reader:
         elif short in SOURCES and "src" in arguments and not is_true(arguments.get("remote_src")):
             source = str(arguments["src"])
             paths = scope.candidates(source, SOURCES[short], task)
-            if not any(path.is_dir() for path in paths):
-                self.find(paths, "source", source, task, scope)
+            if folder := next((path for path in paths if path.is_dir()), None):
+                for compose in folder.rglob("*compose*.y*ml") if folder.is_relative_to(TOP) else []:
+                    self.note_images(text_of(compose), scope)
+            elif found := self.find(paths, "source", source, task, scope):
+                self.note_images(text_of(found), scope)
+                if short == "template":
+                    self.note_needs(text_of(found), task, scope)
         self.has_made_groups |= short in ("group_by", "add_host")
+
+    def is_wanted(self, scope: Scope) -> bool:
+        wanted, skipped = (set(",".join(tags).split(",")) for tags in (self.options.tags, self.options.skip_tags))
+        is_tagged = scope.tags & (wanted | {"always"}) if self.options.tags else "never" not in scope.tags
+        return scope.runs is not False and bool(is_tagged) and not scope.tags & skipped
+
+    def note_needs(self, value: Any, task: Located, scope: Scope) -> None:
+        if self.is_wanted(scope):
+            needs = Needs(scope.variables)
+            needs.add(value)
+            self.filters |= needs.filters
+            self.undefined = dict.fromkeys(needs.undefined, task.place) | self.undefined
+            self.encrypted = dict.fromkeys(needs.encrypted, task.place) | self.encrypted
+
+    def note_images(self, text: str, scope: Scope) -> None:
+        if self.is_wanted(scope):
+            self.images |= {str(attempt(image, scope.variables)) for image in IMAGE.findall(text)}
+
+    def missing_variables(self) -> list[dict[str, Any]]:
+        places = {name: place for name, place in self.undefined.items() if name not in self.defined} | self.encrypted
+        return [places[name] | {"name": name, "isEncrypted": name in self.encrypted} for name in sorted(places)]
 
     def record(self, task: Located, module: str, arguments: Mapping[str, Any], scope: Scope) -> None:
         """Merges what a task does for one host and item with what it does for the others."""
         place = task.place
-        blank = {"module": module, "isAtHand": is_at_hand(module), "names": [], "runs": False, "arguments": {}}
+        blank = {"module": module, "collection": collection_of(module), "names": [], "runs": False, "arguments": {}}
         blank["isInstalled"] = "collections" in scope.play or is_installed(module, scope.playbook.parent)
         record = self.tasks.setdefault((place["file"], place["line"]), place | blank)
         if name := task.get("name"):
             names = [str(attempt(name, scope.variables)), str(name)]
             names += [f"{role.name} : {name}" for role in scope.roles[-1:] for name in names]
             record["names"] = list(dict.fromkeys(record["names"] + names))
-        wanted, skipped = (set(",".join(tags).split(",")) for tags in (self.options.tags, self.options.skip_tags))
-        is_wanted = scope.tags & (wanted | {"always"}) if self.options.tags else "never" not in scope.tags
-        if scope.runs is False or scope.is_local or scope.tags & skipped or not is_wanted:
+        if not self.is_wanted(scope) or not self.is_on_a_machine(scope):
             return
         record["runs"] = True
         for key, value in arguments.items():
@@ -478,6 +604,7 @@ class Reader:
 def main() -> None:
     parser = argparse.ArgumentParser(allow_abbrev=False)
     parser.add_argument("--inventory", required=True)
+    parser.add_argument("--debian", required=True)
     for option in ("--extra-vars", "--tags", "--skip-tags"):
         parser.add_argument(option, action="append", default=[])
     parser.add_argument("playbooks", nargs="*")
@@ -500,10 +627,12 @@ def main() -> None:
                 "users": sorted(reader.users),
                 "tasks": list(reader.tasks.values()),
                 "obstacles": reader.obstacles,
+                "filters": sorted(reader.filters),
+                "images": sorted(reader.images),
+                "missingVariables": reader.missing_variables(),
             }
         )
-    versions = {"python": list(sys.version_info[:2]), "ansible": ansible.release.__version__}
-    json.dump(versions | {"playbooks": playbooks}, sys.stdout)
+    json.dump({"python": list(sys.version_info[:2]), "playbooks": playbooks}, sys.stdout)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 import DrillComponents
 import DrillManifest
 import Foundation
+import Runbooks
 
 /// A file or folder that may be production's inventory.
 ///
@@ -42,6 +43,11 @@ struct InventoryCandidate: Comparable {
 
     /// Nil unless a file has the name of an inventory, or the text of one.
     init?(_ path: String, from place: String, text read: (String) -> String) {
+        // Most files of a large repository end here, before the slow patterns.
+        guard
+            path.has(anyOf: ["hosts", "inventor"])
+                || read(path).has(anyOf: ["ansible_", "all:", ":children]", ":vars]"])
+        else { return nil }
         let name = path.fileName
         let hasItsName =
             name.contains(/(^|[._-])(hosts|inventory)($|[._-])/) || "/\(path)".contains(/\/inventor(y|ies)\//)

@@ -1,5 +1,6 @@
 import DrillManifest
 import Foundation
+import Runbooks
 
 /// What a repository holds, seen from one of its folders, as far as names and texts tell; nothing in it is run.
 struct Survey {
@@ -34,24 +35,28 @@ struct Survey {
         func relevant(_ paths: [String]) -> [String] {
             paths.filter { path in
                 let folders = path.relative(to: place).split(separator: "/").dropLast()
-                let own = path.contains(/(^|\/)roles\/requirements\.ya?ml$/) ? folders.dropLast() : folders
+                let own = folders.last == "roles" && Self.isRequirements(path) ? folders.dropLast() : folders
                 return !own.contains { Self.aside.contains($0) || $0.hasPrefix(".") } && !tree.isLink(path)
                     && !tree.ofSubmodules.contains(path)
-            }.sorted { ($0.depth, $0) < ($1.depth, $1) }
+            }.map { ($0.depth, $0) }.sorted(by: <).map(\.1)
         }
         (self.tree, self.place, paths) = (tree, place, relevant(tree.paths))
-        let all = relevant(paths + (try tree.ignored(matching: ["*ansible.cfg", "*hosts*", "*inventor*"])))
-        configurations = all.filter { $0.fileName == "ansible.cfg" }
-        playbooks = paths.filter {
-            ($0.hasSuffix(".yml") || $0.hasSuffix(".yaml")) && Self.isPlaybook(text($0))
+        let all = paths + relevant(try tree.ignored(matching: ["*ansible.cfg", "*hosts*", "*inventor*"]))
+        configurations = relevant(all.filter { "/\($0)".hasSuffix("/ansible.cfg") })
+        playbooks = try paths.filter {
+            try Task.checkCancellation()
+            return ($0.hasSuffix(".yml") || $0.hasSuffix(".yaml")) && Self.isPlaybook(text($0))
         }
 
         let configured = configurations.flatMap { file in
             InventoryCandidate.named(by: file, in: tree, from: place)
         }
-        let found = all.filter { path in
+        let found = try all.filter { path in
             !playbooks.contains(path) && !configured.contains { $0.path == path || path.isInside($0.path) }
-        }.compactMap { InventoryCandidate($0, from: place, text: text) }
+        }.compactMap {
+            try Task.checkCancellation()
+            return InventoryCandidate($0, from: place, text: text)
+        }
         let sorted = (configured + found).sorted()
         inventories = sorted.map(\.path).distinct.compactMap { path in sorted.first { $0.path == path } }
     }
@@ -75,13 +80,13 @@ struct Survey {
         }
         let otherProjects = Set(playbooks.map(\.parent)).subtracting(folder.upwards)
         let pages = paths.filter { $0.lowercased().hasSuffix(".md") && $0 != "RECOVERY_MAP.md" }
-        let runbooks = [/recover|disaster/, /runbook|restore/]
-            .flatMap { word in pages.filter { $0.lowercased().contains(word) } }.filter {
-                text($0).contains("```")
+        let runbooks = [["recover", "disaster"], ["runbook", "restore"], ["backup", "readme"]]
+            .flatMap { words in pages.filter { $0.lowercased().has(anyOf: words) } }.filter {
+                text($0).has("```")
             }
         return Project(
             folder: folder, playbooks: own, configuration: namedBy ?? nearest(configurations).first,
-            requirements: nearest(paths.filter { $0.fileName.wholeMatch(of: /requirements\.ya?ml/) != nil }),
+            requirements: nearest(paths.filter(Self.isRequirements)),
             runbooks: (nearest(runbooks) + runbooks.filter { !otherProjects.contains(where: $0.isInside) })
                 .distinct)
     }
@@ -89,12 +94,18 @@ struct Survey {
     /// A file's text; empty for one that is no text, or too large to have been written by hand.
     func text(_ path: String) -> String {
         let file = "\(tree.folder)/\(path)"
-        let size = (try? FileManager.default.attributesOfItem(atPath: file))?[.size] as? Int ?? .max
-        return size > 256 << 10 || tree.isLink(path)
-            ? "" : (try? String(contentsOfFile: file, encoding: .utf8)) ?? ""
+        var status = stat()
+        guard lstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_size <= 256 << 10
+        else { return "" }
+        return (try? String(contentsOfFile: file, encoding: .utf8)) ?? ""
+    }
+
+    private static func isRequirements(_ path: String) -> Bool {
+        path.has("requirements.y") && ["requirements.yml", "requirements.yaml"].contains(path.fileName)
     }
 
     private static func isPlaybook(_ text: String) -> Bool {
+        guard text.has(anyOf: ["hosts:", "import_playbook:"]) else { return false }
         let lines = text.split(whereSeparator: \.isNewline)
         return !lines.contains { $0.first?.isLetter == true }
             && lines.contains {

@@ -1,6 +1,7 @@
 import DrillComponents
 import DrillManifest
 import Foundation
+import Runbooks
 
 /// What `drillctl init` takes a repository's lab to be, and what else it could have taken.
 struct SurveyedLab {
@@ -13,6 +14,11 @@ struct SurveyedLab {
     private(set) var playbooks: PlaybookChoice
     /// The tasks of the chosen playbooks.
     private(set) var tasks: [PlayTask] = []
+    /// The container images in their files.
+    private(set) var images: [String] = []
+    /// The variables that they need, and that only Ansible Vault has.
+    private(set) var secrets: [String] = []
+    private(set) var system = TargetSystem()
     private(set) var ansible = AnsibleChoice()
     /// All who log in, the operator's default first.
     private(set) var users: [String] = []
@@ -49,6 +55,7 @@ struct SurveyedLab {
         } catch let error as DrillError {
             notes.append("\(error)")
         }
+        try Task.checkCancellation()
         users = logins.filter(ProductionInventory.isUserName).distinct
         if users.isEmpty { users = ["admin"] }
         let files = tree.paths.filter {
@@ -62,14 +69,18 @@ struct SurveyedLab {
         -> (inventory: InventoryCopy, failures: [DrillError])
     {
         var failures: [DrillError] = []
+        var local: InventoryCopy?
         for path in paths.prefix(5) {
             do {
                 let configuration = survey.project(of: path).configuration
-                return (try await InventoryCopy(of: path, configuration: configuration, in: tree), failures)
+                let inventory = try await InventoryCopy(of: path, configuration: configuration, in: tree)
+                guard inventory.production.isLocal else { return (inventory, failures) }
+                local = local ?? inventory
             } catch let error as DrillError {
                 failures.append(error)
             }
         }
+        if let local { return (local, failures) }
         guard let first = failures.first else {
             throw DrillError(
                 "no Ansible inventory was found in \(tree.folder)", next: "name it with --inventory")
@@ -93,26 +104,51 @@ struct SurveyedLab {
             collections: collections, environment: settings.environment(lab: AnsibleSetup.lab)
         ) { [inventory] in
             try tree.copy(to: $0, and: inventory.files)
-        } _: {
-            try await $0.plays(arguments)
+        } _: { ansible in
+            let usual = system.release
+            let first = try await ansible.plays(arguments, on: usual)
+            if given.isEmpty { playbooks = PlaybookChoice(among: first.playbooks) }
+            let chosen = first.playbooks.filter { playbooks.chosen.contains($0.path) }
+            system = TargetSystem(
+                of: chosen.flatMap(\.tasks), users: inventory.production.users + chosen.flatMap(\.users))
+            return system.release == usual ? first : try await ansible.plays(arguments, on: system.release)
         }
-        if given.isEmpty { playbooks = PlaybookChoice(among: reading.playbooks) }
         let chosen = reading.playbooks.filter { playbooks.chosen.contains($0.path) }
         tasks = chosen.flatMap(\.tasks)
+        images = chosen.flatMap(\.images)
+        secrets = secrets(among: chosen.flatMap(\.missingVariables), survey, tree)
 
-        let dependencies = collections.flatMap(\.dependencies.keys).map { "collections: \($0)" }
-        ansible = AnsibleChoice(
-            for: chosen.isEmpty ? reading.playbooks.flatMap(\.tasks) : tasks, readBy: reading,
-            declared: (project.requirements.prefix(1).map(survey.text) + dependencies).joined(separator: "\n")
-        )
+        let declared =
+            project.requirements.prefix(1).map(survey.text) + collections.flatMap(\.dependencies.keys)
+        let likely = chosen.isEmpty ? reading.playbooks : chosen
+        let needs = OperatorNeeds(
+            of: likely.flatMap(\.tasks), filters: likely.flatMap(\.filters),
+            declared: declared.joined(separator: "\n"))
+        ansible = AnsibleChoice(for: likely.flatMap(\.tasks), needs: needs, python: reading.python[1])
         choices += collections.map { "collection: \($0.name) (galaxy.yml; the plays get the working tree)" }
 
-        // A role that is not downloaded yet tells by its name what it installs.
-        let words =
-            (tasks.flatMap { [$0.file] + $0.names + $0.arguments.values.joined() }
-            + chosen.flatMap(\.obstacles).map(\.name)).map { $0.lowercased() }
-        installs = (words.contains { $0.contains("k3s") }, words.contains { $0.contains("longhorn") })
+        // A role says by its name what it installs, also one that is not downloaded yet.
+        let roles =
+            tasks.map(\.file.parent.parent.fileName)
+            + chosen.flatMap(\.obstacles).filter(\.hidesTasks).map(\.name)
+        let found = ["k3s", "longhorn"].map { program in
+            roles.contains { $0.lowercased().has(program) } || tasks.contains { $0.installs(program) }
+        }
+        installs = (found[0], found[1])
         return chosen.flatMap(\.users)
+    }
+
+    /// The variables that get a stand-in; since that outranks all else, none that a plain file may define.
+    private func secrets(among missing: [PlayReading.MissingVariable], _ survey: Survey, _ tree: WorkingTree)
+        -> [String]
+    {
+        let plain = tree.paths.filter {
+            $0.has(anyOf: ["vars/", "defaults/"]) && !$0.has(anyOf: ["example", "sample", ".sops."])
+        }.map { "\n" + survey.text($0) }.joined()
+        return missing.filter {
+            $0.isEncrypted || !inventory.encrypted.isEmpty && !plain.has("\n\($0.name):")
+        }
+        .map(\.name).distinct
     }
 
     private mutating func explainInventory(among candidates: [InventoryCandidate], isNamed: Bool) {
@@ -138,6 +174,11 @@ struct SurveyedLab {
             choices.append("requirements: \(first)")
             let others = Array(project.requirements.dropFirst())
             if !others.isEmpty { choices.append("  or, in `ansible.requirements`: \(others.inWords)") }
+        }
+        let standIn = system.derivative.map { ", as a stand-in for \($0.name) (\(system.sign))" }
+        choices.append("system: Debian \(system.release)\(standIn ?? "")")
+        if inventory.production.isLocal {
+            choices.append("machines: `server` stands for the computer that the plays run on")
         }
         if installs.k3s || installs.longhorn {
             choices.append("machines: VMs (the plays install \(installs.longhorn ? "Longhorn" : "k3s"))")

@@ -47,7 +47,10 @@ struct Validate: AsyncParsableCommand {
             unread += found.unread
             gaps += found.gaps.map { "\(name): \($0)" }
         }
-        do { problems += try MapCommand.check().problems().map(\.description) } catch {
+        do {
+            problems +=
+                try MapCommand.check().problems().map(\.description) + TestPackage(of: checkout).problems()
+        } catch {
             problems.append("\(error)")
         }
         if FileManager.default.fileExists(atPath: "\(checkout.path)/.gate") {
@@ -86,6 +89,9 @@ struct Validate: AsyncParsableCommand {
                     path: "\(profile.folder)/inventory/sandbox", prod: profile.production())
             }
             found += described.manifest.unfinished.map(\.description)
+            if !found.isEmpty {
+                gaps.append("after `drillctl up`, `drillctl init` fills in probes, stores and drills")
+            }
             let plays = try await PlayCheck(of: described, cache: .standard())
             found += plays.problems
             gaps += plays.unread + plays.notes

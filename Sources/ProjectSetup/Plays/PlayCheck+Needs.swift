@@ -1,0 +1,62 @@
+import Boundary
+import DrillComponents
+import DrillManifest
+
+extension ProfileManifest.Schema {
+    /// Whether `validate` counts k3s on containers, a removed SSH key or a source for Ubuntu as a mistake.
+    fileprivate var refusesWhatMustFail: Bool { self == .three }
+}
+
+extension PlayCheck {
+    /// Names all at once what builds would find one after the other.
+    mutating func checkNeeds(of tasks: [PlayTask], in playbooks: [PlayReading.Playbook], onVMs: Bool) {
+        var failures = tasks.compactMap { TargetSystem.objection(to: $0, on: manifest.image.debian) }
+        if !onVMs, let task = tasks.first(where: { $0.installs("get.k3s.io") || $0.installs("k3s-io/k3s") }) {
+            failures.append(
+                "\(task.place): k3s needs a kernel of its own; run on VMs with `needs: [own-kernel]`")
+        }
+        failures += tasks.filter { $0.locksOut(manifest.image.users) }.map {
+            "\($0.place): this removes the sandbox's SSH key, so nobody could log in; "
+                + "add \(ProjectDraft.quoted($0.label)) to `ansible.leaveOut`"
+        }
+        if manifest.schema.refusesWhatMustFail { problems += failures } else { notes += failures }
+
+        // These are only notes, because a role, a package or a mirror may bring what seems to be missing.
+        guard manifest.files.tree != nil else { return }
+        notes += playbooks.flatMap(\.missingVariables).map {
+            "\($0.file):\($0.line): \($0.name) \($0.isEncrypted ? "is encrypted" : "has no value"); give it a stand-in under `vars`"
+        }
+        let needs = OperatorNeeds(
+            of: tasks, filters: playbooks.flatMap(\.filters), declared: declaredCollections)
+        let pip = manifest.ansible.packages.map { String($0.prefix { !"=~<>[ ".contains($0) }) }
+        let lacking: [(what: String, key: String, names: [String])] = [
+            ("collections", "ansible.requirements", pip.contains("ansible") ? [] : needs.collections),
+            ("libraries", "ansible.pip", needs.libraries.filter { !pip.contains($0) }),
+            (
+                "libraries", "image.packages",
+                InstalledPackages(by: tasks).presumed.filter { !manifest.image.packages.contains($0) }
+            ),
+            ("hosts", "downloads", unlistedHosts(of: tasks, images: playbooks.flatMap(\.images))),
+        ]
+        notes += lacking.filter { !$0.names.isEmpty }.map {
+            "the plays use \($0.what) that `\($0.key)` lacks: \($0.names.joined(separator: ", "))"
+        }
+    }
+
+    private var declaredCollections: String {
+        let file = manifest.ansible.requirements.flatMap { HostFiles.text("\(manifest.files.folder)/\($0)") }
+        return ([file ?? ""] + OwnCollection.all(of: manifest).flatMap(\.dependencies.keys)).joined(
+            separator: "\n")
+    }
+
+    private func unlistedHosts(of tasks: [PlayTask], images: [String]) -> [String] {
+        let found = DownloadedHosts(by: tasks, images: images, installsK3s: false)
+        let sources = manifest.downloads.map { $0.hosts + $0.mirrors } ?? []
+        let known = sources.map(\.host) + manifest.machines.flatMap(\.aliases)
+        return (found.wellKnown + found.others).filter { name in
+            (HostSet(rawValue: name)?.hosts ?? [name]).prefix(1).contains { host in
+                !known.contains { ProfileManifest.DownloadsEntry.matches($0, host) }
+            }
+        }
+    }
+}

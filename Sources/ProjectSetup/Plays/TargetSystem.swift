@@ -1,0 +1,55 @@
+/// The operating system that plays were written for, and the Debian that stands in for it.
+struct TargetSystem {
+    /// A system that is made from Debian.
+    struct Derivative {
+        let name: String
+        /// Its default user.
+        fileprivate let user: String
+        /// Texts in a task that make sense only there.
+        fileprivate let signs: [String]
+        /// What a server with it has, and one with Debian does not.
+        let stock: [String]
+    }
+
+    /// Nil for Debian itself.
+    private(set) var derivative: Derivative?
+    /// What shows the derivative: a task's place, or a user.
+    private(set) var sign = ""
+    private(set) var release = "bookworm"
+
+    private static let derivatives = [
+        Derivative(
+            name: "Ubuntu", user: "ubuntu",
+            signs: ["/ubuntu ", "/ubuntu/gpg", "ppa:", "/etc/netplan", "systemd-resolved"],
+            stock: ["git", "python3-requests", "python3-yaml", "rsyslog", "systemd-resolved", "ufw"]),
+        Derivative(
+            name: "Raspberry Pi OS", user: "pi", signs: ["raspi-config", "/raspbian", "dphys-swapfile"],
+            stock: ["avahi-daemon", "python-is-python3", "python3-venv"]),
+    ]
+
+    init(of tasks: [PlayTask] = [], users: [String] = []) {
+        let texts = tasks.flatMap { task in
+            task.arguments.values.joined().map { (place: task.place, text: $0 + " ") }
+        }
+        let byTask = Self.derivatives.compactMap { system in
+            texts.first { one in system.signs.contains { one.text.contains($0) } }.map { (system, $0.place) }
+        }
+        let byUser = Self.derivatives.filter { users.contains($0.user) }.map { ($0, "the user \($0.user)") }
+        if let first = (byTask + byUser).first { (derivative, sign) = (first.0, first.1) }
+        // Ubuntu 24.04, noble, was made from what became trixie. A list of releases asks for none of them.
+        let (newer, older) = (/\b(trixie|noble)\b|major_version[^=<]*[>=]= *['"]?13\b/, /bookworm|jammy/)
+        if texts.contains(where: { $0.text.contains(newer) && !$0.text.contains(older) }) {
+            release = "trixie"
+        }
+    }
+
+    /// Why a task cannot work on a release of Debian, if it adds a source of packages that only Ubuntu can use.
+    static func objection(to task: PlayTask, on release: String) -> String? {
+        let text = task.arguments.values.joined().joined(separator: " ") + " "
+        let isForUbuntu = text.contains("ppa:") || text.contains("/ubuntu ") && text.contains(release)
+        guard task.addsPackageSource, isForUbuntu else { return nil }
+        return
+            "\(task.place): this source is for Ubuntu, and has no packages for the machines' Debian \(release); "
+            + "add \(ProjectDraft.quoted(task.label)) to `ansible.leaveOut`, and Debian's source in a `run` step"
+    }
+}
