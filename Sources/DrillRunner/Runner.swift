@@ -45,6 +45,10 @@ package struct Runner: Sendable {
     /// Throws for what would else show only after the lab was built: a section or a row that is missing or wrong, or a
     /// provider that can represent no case.
     package func check() async throws {
+        guard !environment.profile.drills.isEmpty || !chosen.gates.isEmpty else {
+            throw DrillError(
+                "profile \(environment.profile.name) has no drills", next: "add `drills` to its profile.yml")
+        }
         let runnable = chosen.cases.filter { environment.skipping($0) == nil }
         guard !runnable.isEmpty || !chosen.gates.isEmpty else {
             throw DrillError(

@@ -38,6 +38,8 @@ package struct NewProject: Sendable {
 
     /// Describes the lab that the repository's own inventory and playbooks build.
     ///
+    /// If that lab is up and nothing is named, it fills in the TODOs of the earlier draft instead.
+    ///
     /// - Parameters:
     ///   - inventory: The host's path of the inventory, if it is not to be searched for.
     ///   - runbook: That of the runbook, likewise.
@@ -45,6 +47,11 @@ package struct NewProject: Sendable {
     package func describe(inventory: String?, runbook: String?, playbooks: [String] = []) async throws
         -> Result
     {
+        if inventory == nil, runbook == nil, playbooks.isEmpty,
+            var completion = try DraftCompletion(of: name, in: tree.folder)
+        {
+            return try await completion.write()
+        }
         try refuseToOverwrite()
         if tree.paths.count > 2000 { Reporter.shared.tell("reading \(tree.paths.count) files …") }
         let lab = try await SurveyedLab(
@@ -78,9 +85,10 @@ package struct NewProject: Sendable {
                 result.choices.append("  or, with --runbook: \(runbooks[1...].map(\.path).inWords)")
             }
         }
-        let map = draft.map(waivedUntil: Day(Date(timeIntervalSinceNow: 90 * 86_400)))
+        result.notes.append(
+            "after `drillctl up`, run `drillctl init` again: it fills in probes, stores and drills")
         try removeDraft()
-        return try write(files, map: map, runbook: page, adding: result)
+        return try write(files, map: draft.map, runbook: page, adding: result)
     }
 
     /// Copies a built-in profile, with its rows of the map, to be changed into the user's own.
@@ -173,7 +181,8 @@ package struct NewProject: Sendable {
         guard !own.isEmpty else { return }
         throw DrillError(
             "\(folder) is there already, with your own \(own.inWords), and stays as it is",
-            next: "remove that folder to begin again, or name another profile with --profile")
+            next: "to have its TODOs filled in, run `drillctl up` first; "
+                + "or remove that folder to begin again, or name another profile with --profile")
     }
 
     /// Removes what an earlier `init` has written for this profile, and nobody has edited.

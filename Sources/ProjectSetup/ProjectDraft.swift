@@ -1,7 +1,6 @@
 import DrillManifest
 import Evidence
 import Foundation
-import Runbooks
 
 /// The texts of the files that `drillctl init` writes for a repository.
 struct ProjectDraft {
@@ -20,7 +19,31 @@ struct ProjectDraft {
     private var hosts: [ProductionInventory.Host] { lab.inventory.production.hosts }
     private var needsVMs: Bool { lab.installs.k3s || lab.installs.longhorn }
 
-    private static let firstCase = "first case"
+    static let firstCase = "first case"
+
+    // The parts that `DraftCompletion` replaces.
+    static let openProbe =
+        "  service: {run: \"TODO: a command that succeeds only while the lab does its job\"}\n"
+
+    static func openStore(on machine: String) -> String {
+        """
+          data:
+            write: {on: \(machine), run: "TODO: a command that stores its input under the key $1"}
+            readAll: {on: \(machine), run: "TODO: a command that prints each key, a tab and its value"}
+
+        """
+    }
+
+    static func openDrill(_ name: String, on machine: String) -> String {
+        """
+          \(name):
+            cases:
+              - name: \(firstCase)
+                inject: {on: \(machine), run: "TODO: a command that breaks what the section recovers"}
+                confirm: {run: "TODO: a command that succeeds only once that is broken"}
+
+        """
+    }
 
     private var drill: String { Self.drill(titled: sections[0]) }
 
@@ -63,25 +86,14 @@ struct ProjectDraft {
 
             # The lab is healthy when all of these exit with 0. They run on the operator's side, or with `on:` on a machine.
             probes:
-              service: {run: "TODO: a command that succeeds only while the lab does its job"}
-
-            # Clients write numbered records throughout a drill, and read them back at its end. Write to the service that
-            # keeps your data, since a verdict says what was lost of these records only. For example, for Redis:
-            #   write: {on: \(first), run: 'redis-cli -e hset ledger "$1" "$(cat)"'}
-            #   readAll: {on: \(first), run: redis-cli -e hgetall ledger | paste - -}
+            \(Self.openProbe)
+            # Clients write numbered records to each store throughout a drill, and read them back at its end. For example:
+            #   uploads: {use: folder, on: \(first), path: /srv/uploads}
             stores:
-              data:
-                write: {on: \(first), run: "TODO: a command that stores its input under the key $1"}
-                readAll: {on: \(first), run: "TODO: a command that prints each key, a tab and its value"}
-
+            \(Self.openStore(on: first))
             # RECOVERY_MAP.md says which section each drill follows, and repeats the names of its cases.
             drills:
-              \(drill):
-                cases:
-                  - name: \(Self.firstCase)
-                    inject: {on: \(first), run: "TODO: a command that breaks what the section recovers"}
-                    confirm: {run: "TODO: a command that succeeds only once that is broken"}
-
+            \(Self.openDrill(drill, on: first))
             """
     }
 
@@ -228,17 +240,12 @@ struct ProjectDraft {
             """
     }
 
-    /// The map, with a waiver until `day` for each section that has no drill yet.
-    func map(waivedUntil day: Day) -> String {
-        let row =
-            "| \(name) | \(Self.cell(sections[0])) | \(drill) | \(Self.firstCase) | ansible, recovery | 15 min | 0 writes | - | - | - | - |"
-        return Self.map(
-            rows: [row],
-            waivers: sections.dropFirst().map { "| \(name) | \(Self.cell($0)) | no drill yet | \(day) |" })
+    /// The map, with a waiver for each section that has no drill yet.
+    var map: String {
+        Self.map(
+            rows: [MapDraft.row(name, sections[0], drill: drill)],
+            waivers: sections.dropFirst().map { MapDraft.waiver(name, $0) })
     }
-
-    /// A text for a cell of a Markdown table, from which it is read back as it is.
-    static func cell(_ text: String) -> String { text.replacing(/[\\|*_`<&\[]/) { "\\\($0.0)" } }
 
     static func map(rows: [String], waivers: [String] = []) -> String {
         """
@@ -252,8 +259,7 @@ struct ProjectDraft {
         \(rows.map { $0 + "\n" }.joined())
         A section that no drill follows is waived here, with the reason and the last day on which that holds.
 
-        | profile | section | reason | waived until |
-        |---|---|---|---|
+        \(MapDraft.waiversHead)
         \(waivers.map { $0 + "\n" }.joined())
         """
     }

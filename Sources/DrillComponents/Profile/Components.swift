@@ -30,6 +30,7 @@ struct Components {
             "machine.hang": HangAction.self,
             "machine.destroy": DestroyAction.self,
             "file.damage": FileDamage.self,
+            "data.delete": DataDeletion.self,
             "disk.fill": DiskFill.self,
             "disk.read-only": DiskReadOnly.self,
             "network.partition": NetworkPartition.self,

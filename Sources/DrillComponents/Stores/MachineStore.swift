@@ -46,7 +46,7 @@ package struct MachineStore: Sendable, Equatable {
         switch kind {
         case .postgres: return "\(client) <<<\((table + Self.handOver).asShellWord)"
         case .mariadb, .sqlite: return "\(client) <<<\(table.asShellWord)"
-        case .redis: return "\(client) ping"
+        case .redis: return "\(client) set drill_ledger_ready 1"
         case .folder: return "touch \(file); chown --reference=\(word("path")) \(file); sync \(word("path"))"
         }
     }
@@ -56,7 +56,7 @@ package struct MachineStore: Sendable, Equatable {
         switch kind {
         case .postgres, .mariadb, .sqlite:
             #"\#(client) <<<"INSERT INTO drill_ledger VALUES ($1, '$(sed "s/'/''/g")');""#
-        case .redis: #"\#(client) hset drill_ledger "$1" "$(cat)""#
+        case .redis: #"\#(client) eval \#(Self.writeIfPrepared.asShellWord) 0 "$1" "$(cat)""#
         case .folder:
             #"printf '%s\t%s\n' "$1" "$(cat)" | dd of=\#(file) oflag=append conv=nocreat,notrunc,fsync status=none"#
         }
@@ -70,6 +70,27 @@ package struct MachineStore: Sendable, Equatable {
         case .folder: "[ ! -e \(file) ] || cat \(file)"
         }
     }
+
+    /// Deletes all data of the database or folder, and not only the records.
+    var deletion: String {
+        switch kind {
+        case .postgres: "\(client) <<<\(Self.dropTables.asShellWord)"
+        case .mariadb:
+            "\(client) <<<\("DROP DATABASE `\(settings["database", default: ""])`".asShellWord)"
+        case .redis: "\(client) flushall"
+        case .sqlite: "rm \(word("path")); rm -f \(word("path"))-{wal,shm,journal}"
+        case .folder: "find \(word("path"))/ -xdev -mindepth 1 -delete"
+        }
+    }
+
+    /// An emptied Redis must take no record, as a database without its table does.
+    private static let writeIfPrepared =
+        #"assert(redis.call("get", "drill_ledger_ready"), "emptied") redis.call("hset", "drill_ledger", ARGV[1], ARGV[2])"#
+
+    private static let dropTables = #"""
+        SELECT format('DROP TABLE IF EXISTS %I.%I CASCADE', schemaname, tablename) FROM pg_tables
+            WHERE schemaname !~ '^(pg_|information_schema)' \gexec
+        """#
 
     /// Gives the table the owner of most others, so that whoever dumps and restores those can do the same with it.
     private static let handOver = #"""

@@ -11,6 +11,11 @@ extension PlayCheck {
         let tasks = all.filter { !manifest.ansible.leaveOut.contains(where: $0.isMeant) }
         let lacking = (onVMs ? [] : tasks.compactMap(Self.kernelChoice)) + missingUsers(of: playbooks)
         if manifest.schema.refusesWhatMachinesLack { problems += lacking } else { notes += lacking }
+        for task in tasks {
+            startedUnits = (startedUnits + task.units(made: "started")).distinct.filter {
+                !task.units(made: "stopped").contains($0)
+            }
+        }
         checkNeeds(of: tasks, in: playbooks, onVMs: onVMs)
         if areAll { problems += try unmatchedEntries(among: all) }
 

@@ -13,6 +13,8 @@ package struct PlayCheck {
     package internal(set) var unread: [String] = []
     /// What may be meant as it is.
     package internal(set) var notes: [String] = []
+    /// The units that the plays leave running, without `.service`.
+    var startedUnits: [String] = []
 
     let manifest: ProfileManifest
     /// Whether the first run has yet to install the manifest's Ansible, and its roles and collections.

@@ -86,6 +86,14 @@ struct PlayTask: Decodable {
     /// How `ansible.leaveOut` can name it.
     var label: String { names.first ?? shortModule }
 
+    /// The units that it brings into a state, without `.service`; `started` includes `restarted`.
+    func units(made state: String) -> [String] {
+        guard ["service", "systemd", "systemd_service"].contains(shortModule),
+            self["state"].contains(where: { $0.hasSuffix(state) })
+        else { return [] }
+        return self["name", "unit", "service"].map { $0.replacing(/\.service$/, with: "") }
+    }
+
     /// Whether it removes all other SSH keys of one of these users, and so the operator's.
     func locksOut(_ users: [String]) -> Bool {
         shortModule == "authorized_key"

@@ -16,12 +16,10 @@ extension PlayTask {
             let kinds = self["fstype"].filter { !["none", "tmpfs"].contains($0) }
             return mounts ? kinds.first.map { "mount \($0)" } : nil
         case "service", "systemd", "systemd_service":
-            guard self["state"].contains(where: { $0.hasSuffix("started") }) else { return nil }
-            return self["name", "unit", "service"]
-                .first {
-                    $0.wholeMatch(of: /(chronyd?|ntpd?|ntpsec|openntpd|systemd-timesyncd)(\.service)?/) != nil
-                }
-                .map { "set the clock, as \($0) does" }
+            return units(made: "started").first {
+                $0.wholeMatch(of: /chronyd?|ntpd?|ntpsec|openntpd|systemd-timesyncd/) != nil
+            }
+            .map { "set the clock, as \($0) does" }
         case "command", "shell", "raw":
             let lines = self["_", "cmd"] + [self["argv"].joined(separator: " ")]
             return lines.flatMap { $0.split { ";|&\n".contains($0) } }.lazy.compactMap(Self.kernelWork).first

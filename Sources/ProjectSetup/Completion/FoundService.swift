@@ -1,0 +1,90 @@
+import DrillComponents
+import Surveys
+
+/// A unit or a container that the plays have brought, with the commands that check, kill and start it.
+struct FoundService: Sendable, Hashable {
+    let name: String
+    let machine: String
+    /// `systemctl`, `docker` or `podman`.
+    let manager: String
+
+    /// Every server has these, or they only carry the others.
+    static let stock = [
+        "ssh", "sshd", "cron", "dbus", "rsyslog", "polkit", "qemu-guest-agent", "avahi-daemon", "containerd",
+        "docker",
+        "unattended-upgrades",
+    ]
+
+    /// Those that run, containers first; of the stock units only those that the plays start.
+    static func all(in survey: LabSurvey, started: [String]) -> [FoundService] {
+        let containers = survey.items(.container).map { item in
+            let hasDocker = survey.items(.unit).contains {
+                $0.place == item.place && $0.name.hasPrefix("docker.")
+            }
+            return FoundService(
+                name: item.name, machine: item.place, manager: hasDocker ? "docker" : "podman")
+        }
+        let units = survey.items(.unit).filter {
+            $0.states.contains("runs") && $0.about["pid", default: "0"] != "0"
+        }
+        .map { FoundService(unit: $0.name, on: $0.place) }.sorted {
+            ($0.machine, $0.name) < ($1.machine, $1.name)
+        }
+        return containers + units.filter { !$0.isStock }
+            + units.filter { $0.isStock && started.contains($0.name) }
+    }
+
+    var isUnit: Bool { manager == "systemctl" }
+    var isStock: Bool { isUnit && (Self.stock.contains(name) || name.hasPrefix("systemd-")) }
+    var label: String { "\(name) on \(machine)" }
+    /// Its name without the instance: `postgresql` for `postgresql@15-main`.
+    var stem: String { String(name.prefix { $0 != "@" }) }
+
+    var probe: LabCommand {
+        command(
+            isUnit
+                ? "systemctl is-active \(word)"
+                : inspect("{{.State.Status}} {{with .State.Health}}{{.Status}}{{end}}")
+                    + #" | grep -Ex "running (healthy)?""#)
+    }
+
+    var start: LabCommand { command("\(manager) start \(word)") }
+    var stop: LabCommand { command("\(manager) stop \(word)") }
+
+    /// Kills it so that it stays down, whatever its restart policy is.
+    var kill: LabCommand {
+        command(isUnit ? "systemctl kill --signal=KILL \(word); \(stop.script)" : "\(manager) kill \(word)")
+    }
+
+    /// The component that kills it as a crash does.
+    var crash: String {
+        let kind = isUnit ? "unit" : "container"
+        return "{use: \(kind).kill, target: \(machine), \(kind): \(ProjectDraft.quoted(name))}"
+    }
+
+    /// Succeeds if its manager starts it again after a crash.
+    var restartsItself: LabCommand {
+        command(
+            property("Restart", "HostConfig.RestartPolicy.Name") + #" | grep -E "always|unless|on-(fail|ab)""#
+        )
+    }
+
+    /// Succeeds once that has happened.
+    var hasRestarted: LabCommand { command(property("NRestarts", "RestartCount") + " | grep -vx 0") }
+
+    private var word: String { name.asShellWord }
+
+    private func command(_ script: String) -> LabCommand { LabCommand(script, on: machine) }
+
+    private func inspect(_ format: String) -> String { "\(manager) inspect --format \"\(format)\" \(word)" }
+
+    private func property(_ ofUnit: String, _ ofContainer: String) -> String {
+        isUnit ? "systemctl show --value --property=\(ofUnit) \(word)" : inspect("{{.\(ofContainer)}}")
+    }
+}
+
+extension FoundService {
+    init(unit: String, on machine: String) {
+        self.init(name: unit.replacing(/\.service$/, with: ""), machine: machine, manager: "systemctl")
+    }
+}
