@@ -32,7 +32,7 @@ def mirror(tmp_path):
         yield f"http://127.0.0.1:{server.server_port}/debian"
 
 
-def begin_image(folder, address):
+def begin_image(folder, address, suite="bookworm"):
     """Runs image.sh with the real apt and this one source, up to an mmdebstrap that only keeps the sources it gets."""
     write(
         folder,
@@ -49,7 +49,7 @@ def begin_image(folder, address):
     run = functools.partial(subprocess.run, cwd=folder, env=environment, text=True, timeout=DEADLINE)
     run(["apt-get", "update", "--error-on=any"], check=True)
     script = REPOSITORY / "Sources/ContainerProvider/Scripts/image.sh"
-    return run(["bash", script, "tree", "bookworm", "deploy"], capture_output=True).stderr
+    return run(["bash", script, "tree", suite, "deploy"], capture_output=True).stderr
 
 
 def test_a_list_of_mirrors_becomes_its_first_url(tmp_path, mirror):
@@ -69,3 +69,13 @@ def test_a_list_without_a_url_is_named(tmp_path):
     errors = begin_image(tmp_path, f"mirror+file://{tmp_path}/debian.list")
     assert f"{tmp_path}/debian.list names no mirror that a machine can reach" in errors
     assert not (tmp_path / "sources").exists()
+
+
+def test_another_release_comes_from_the_same_mirror(tmp_path, mirror):
+    write(tmp_path / "debian/dists/trixie", {"Release": ""})
+    begin_image(tmp_path, mirror, "trixie")
+    assert (tmp_path / "sources").read_text() == f"deb {mirror}/ trixie main\n"
+
+
+def test_a_mirror_without_that_release_is_not_used(tmp_path, mirror):
+    assert "no mirror of this host has Debian trixie" in begin_image(tmp_path, mirror, "trixie")
