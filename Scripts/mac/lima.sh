@@ -40,3 +40,8 @@ vm_pipe() {
     shift 2
     vm_run "$@" <"$in" >"$out"
 }
+
+vm_allow_ssh() {
+    local file
+    file=$(limactl --log-level error list --format '{{.SSHConfigFile}}' "$vm_name") && vm_ssh=(-F "$file" "lima-$vm_name")
+}

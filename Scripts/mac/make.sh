@@ -4,7 +4,7 @@
 # shellcheck disable=SC2154 # session.sh sets these variables.
 set -eo pipefail
 
-program='make'
+program='make' subcommand=''
 scripts=$(CDPATH='' cd "$(dirname "$0")" && pwd -P)
 # shellcheck source=Scripts/mac/session.sh
 . "$scripts/session.sh"
@@ -13,15 +13,22 @@ scripts=$(CDPATH='' cd "$(dirname "$0")" && pwd -P)
 variables=$1
 shift
 
+# A program that is built in the VM cannot run on the Mac.
+link_checkout() {
+    local prefix=${PREFIX:-/usr/local}
+    prefix=${DESTDIR-}${prefix/#\~/$HOME}
+    {
+        mkdir -p "$prefix/bin" "$prefix/share/recovery-drills" &&
+            ln -sf "$scripts/drillctl" "$prefix/bin/drillctl" && ln -sf "$scripts/drillctl" "$prefix/bin/drill-gate" &&
+            ln -sf "$checkout/Ansible" "$checkout/Examples" "$checkout/docs" "$prefix/share/recovery-drills"
+    } || die "cannot write to $prefix: name a folder of your own, as in make install PREFIX=~/.local"
+    say "linked $prefix/bin/drillctl to this checkout, which must stay where it is"
+}
+
 goals=()
 for goal in "$@"; do
     if [ "$goal" = install ]; then
-        # A program that is built in the VM cannot run on the Mac.
-        prefix=${PREFIX:-/usr/local}
-        bin=${DESTDIR-}${prefix/#\~/$HOME}/bin
-        { mkdir -p "$bin" && ln -sf "$scripts/drillctl" "$bin/drillctl"; } ||
-            die "cannot write to $bin: name a folder of your own, as in make install PREFIX=~/.local"
-        say "linked $bin/drillctl to this checkout, which must stay where it is"
+        link_checkout
     else
         goals+=("$goal")
     fi

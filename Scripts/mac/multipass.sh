@@ -43,3 +43,14 @@ vm_pipe() {
     vm_run rm -f "$pipe.out" </dev/null >&2 || true
     return $status
 }
+
+# Only root can read multipass's own ssh key, so the VM is given the public half of another one.
+vm_allow_ssh() {
+    local address user host_key
+    address=$(multipass list --format csv | awk -F , -v name="$vm_name" '$1 == name { print $3 }') || return
+    [ -f "$caches/multipass.key" ] || ssh-keygen -q -t ed25519 -N '' -C '' -f "$caches/multipass.key" || return
+    ask admit "$caches/multipass.key.pub" "$scratch/reply"
+    read -r user host_key <"$scratch/reply" || return
+    echo "$address $host_key" >"$caches/multipass.hosts"
+    vm_ssh=(-F /dev/null -i multipass.key -o IdentitiesOnly=yes -o UserKnownHostsFile=multipass.hosts -l "$user" "$address")
+}

@@ -1,6 +1,6 @@
-# shellcheck shell=bash
-# One command's way through the VM: start the VM, send the repository, run the command, fetch what it wrote.
-# The caller sets `program`, the name for messages, and `scripts`, this folder.
+# shellcheck shell=bash disable=SC2154
+# One command's way through the VM: start the VM, send the repositories, run the command, fetch what it wrote.
+# The caller sets `program`, the name for messages, `scripts`, this folder, and `subcommand`, that of drillctl.
 #
 # All that runs on the Mac is written for bash 3.2 and BSD tools. That bash takes an empty array for an unset variable,
 # so there is no `set -u`.
@@ -12,7 +12,9 @@ vm_name=recovery-drills
 # Relative to the home of the VM's user, where every command starts.
 vm_folder=.recovery-drills
 agent=(python3 -B "$vm_folder/guest/agent.py")
-lock=$HOME/Library/Caches/recovery-drills/vm.lock
+caches=$HOME/Library/Caches/recovery-drills
+lock=$caches/vm.lock
+project='' holds_tunnel=''
 # Otherwise tar adds a `._` file for each file that has extended attributes.
 export COPYFILE_DISABLE=1
 unset CDPATH GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE
@@ -21,11 +23,13 @@ say() { printf '%s: %s\n' "$program" "$*" >&2 || true; }
 die() { say "error: $*"; exit 2; }
 # The current folder as git spells it. bash's own pwd keeps the upper and lower case in which the user typed it.
 here() { /bin/pwd -P; }
+# any_exists PATTERN: whether the shell found a file for it.
+any_exists() { [ -e "$1" ]; }
 
-# shellcheck source=Scripts/mac/tree.sh
-. "$scripts/tree.sh"
-# shellcheck source=Scripts/mac/backups.sh
-. "$scripts/backups.sh"
+for part in tree history repositories key backups tunnel watch forward; do
+    # shellcheck source=/dev/null
+    . "$scripts/$part.sh"
+done
 
 # Loads lima.sh or multipass.sh. Each defines `vm_stop_command`, for messages, and:
 #   vm_state                   prints `Running`, another state, or nothing if there is no VM
@@ -34,6 +38,7 @@ here() { /bin/pwd -P; }
 #   vm_resize cpus|memory N    changes that, while the VM is stopped
 #   vm_run COMMAND...          runs a command with this process's input, output and terminal
 #   vm_pipe IN OUT COMMAND...  runs a command whose input and output are these files of the Mac
+#   vm_allow_ssh               sets `vm_ssh` to the arguments with which ssh, started in `caches`, reaches the VM
 choose_vm_manager() {
     case ${DRILL_VM-} in
         lima) command -v limactl >/dev/null || die "DRILL_VM=lima, but there is no limactl on PATH: brew install lima" ;;
@@ -60,29 +65,19 @@ read_settings() {
     done
     vm_cpus=${DRILL_VM_CPUS:-4} vm_memory=${DRILL_VM_MEMORY:-8} vm_disk=60 vm_dns=${DRILL_VM_DNS:-9.9.9.9}
     [[ $vm_dns =~ $ipv4 ]] || die "DRILL_VM_DNS='$vm_dns' is not an IPv4 address"
-    name=${XDG_CONFIG_HOME:-$HOME/.config}/recovery-drills/key
-    [ -n "${DRILL_KEY-}" ] || [ ! -f "$name" ] || DRILL_KEY=$name
-    [ -z "${DRILL_KEY-}" ] || { [ -f "$DRILL_KEY" ] && [ -r "$DRILL_KEY" ]; } ||
+    [ -z "${DRILL_KEY-}" ] || [ "$subcommand" = init ] || { [ -f "$DRILL_KEY" ] && [ -r "$DRILL_KEY" ]; } ||
         die "DRILL_KEY=$DRILL_KEY is not a file that you can read"
-
-    evidence=${DRILL_EVIDENCE:-evidence}
-    case $evidence in /*) ;; *) [ -z "${DRILL_EVIDENCE-}" ] || evidence=$(here)/${evidence#./} ;; esac
-    evidence=${evidence#"$project"/}
-    evidence=${evidence%/}
-    case /$evidence/ in
-        //* | */./* | */../*)
-            die "DRILL_EVIDENCE=$DRILL_EVIDENCE is not a folder below $project, so its evidence would stay in the VM"
-            ;;
-    esac
 }
 
 # Commands run side by side, but only one at a time may start the VM or copy files.
 take_lock() {
     local holder told=''
-    mkdir -p "${lock%/*}"
+    mkdir -p "$caches"
     until ln -s $$ "$lock" 2>/dev/null; do
-        [ -w "${lock%/*}" ] || die "cannot write to ${lock%/*}"
+        [ -w "$caches" ] || die "cannot write to $caches"
         holder=$(readlink "$lock") || continue
+        # Ctrl-C may have cut release_lock short.
+        [ "$holder" != $$ ] || return 0
         if kill -0 "$holder" 2>/dev/null; then
             [ "$told" = "$holder" ] || say "waiting for process $holder to start the VM or copy files (it holds $lock)"
             told=$holder
@@ -112,24 +107,6 @@ ask() {
 # pack FOLDER: writes FOLDER.tar.
 pack() { tar -cf "$1.tar" --no-xattrs -C "$1" . || die "cannot write $1.tar: is the disk full?"; }
 
-# find_project FOLDER: sets `project` to the top of the git repository that holds FOLDER.
-find_project() {
-    local below
-    project=$(git -C "$1" rev-parse --show-toplevel) ||
-        die "$1 is not in a git repository, and git decides what the VM may see"
-    case $(cd && here)/ in
-        "${project%/}"/*) die "the git repository $project holds your home folder, which the VM must not see" ;;
-    esac
-    # Evidence and production's networks are looked for at the top only.
-    below=$(git -C "$1" rev-parse --show-prefix)
-    while [ -n "$below" ]; do
-        [ ! -f "$project/${below}RECOVERY_MAP.md" ] ||
-            die "$project/${below}RECOVERY_MAP.md is not at the top of its git repository, where a Mac needs it"
-        below=${below%/}
-        below=${below%"${below##*/}"}
-    done
-}
-
 # fit_vm STATE SETTING VARIABLE: gives the VM the cpus or the memory that the variable asks for, if it is set.
 fit_vm() {
     local state=$1 setting=$2 name=$3 size
@@ -144,14 +121,18 @@ fit_vm() {
     vm_resize "$setting" "${!name}" </dev/null >&2 || die "$DRILL_VM could not resize the VM $vm_name, as told above"
 }
 
-# open_session FOLDER: starts the VM and sends it the repository that holds FOLDER.
+# open_session FOLDER: starts the VM and sends it the repository that holds FOLDER, with all that it names.
 open_session() {
-    local state
-    find_project "$1"
+    local state top
+    top=$(top_of "$1") || exit 2
+    refuse_inner_project "$top" "$1"
+    # The project of a clone is known only when the VM has read that file.
+    if [ -n "${DRILL_ROOT-}" ] || [ ! -f "$top/.gate/project.yml" ]; then set_project "$top"; fi
     read_settings
 
-    scratch=$(mktemp -d "${TMPDIR:-/tmp}/drill-vm.XXXXXX")
-    trap 'release_lock; rm -rf "$scratch"' EXIT
+    scratch=${TMPDIR:-/tmp}
+    scratch=$(mktemp -d "${scratch%/}/drill-vm.XXXXXX")
+    trap 'close_ports; release_lock; rm -rf "$scratch"' EXIT
     exit_on_signals
     # The reader of this output may end first, and the evidence must still come back.
     trap : PIPE
@@ -176,9 +157,9 @@ open_session() {
     vm_pipe "$scratch/guest.tar" "$scratch/reply" \
         sh -c 'mkdir -p -m 700 "$1" && tar -xmf - -C "$1" && shift && exec "$@"' sh "$vm_folder" \
         "${agent[@]}" prepare "$vm_dns" "$(date +%s)" || die "the VM $vm_name could not be set up, as told above"
-    # A command whose connection was lost may have left evidence there.
-    fetch_changes "$project"
-    send_tree "$project" "$project" "$evidence" .drill-profile
+    [ ! -s "$scratch/reply" ] || rescue_key "$scratch/reply"
+    send_repository "$top"
+    [ -n "$project" ] || set_project "$top"
 }
 
 # write_job FOLDER KIND ARGUMENT...: describes a command for the agent. Of the environment, only the drills' settings go.
@@ -187,7 +168,7 @@ write_job() {
     shift
     mkdir "$job"
     folder=$(here)
-    case $folder/ in "$project"/*) ;; *) folder=$project ;; esac
+    is_sent "$(git rev-parse --show-toplevel 2>/dev/null)" || folder=$project
     printf '%s\0' "$project" "$folder" "$@" >"$job/command"
     for name in FILTER CASES STALE KEEP STEP RUNS KILLS SEED TRACE NEW CLUSTER_RECOVERY NO_COLOR ${!DRILL_*}; do
         case $name in
@@ -197,20 +178,37 @@ write_job() {
             *) [ -z "${!name}" ] || printf '%s\0' "$name=${!name}" ;;
         esac
     done >"$job/environment"
-    [ -z "${DRILL_KEY-}" ] || (umask 077 && cat "$DRILL_KEY" >"$job/key")
+    [ ! -f "$key_file" ] || (umask 077 && cat "$key_file" >"$job/key")
+    [ "$subcommand" != forward ] || busy_ports >"$job/busy-ports" || die "netstat cannot list the ports of this Mac"
     pack "$job"
 }
 
-# pass_signal STATUS: interrupts the job as Ctrl-C would. ssh passes on no signals, so this takes a second connection.
+# Does what Ctrl-C does. ssh passes on no signals, so this takes a second connection.
+interrupt_job() {
+    vm_run "${agent[@]}" interrupt "$job_id" </dev/null >&2 || say "the command in the VM could not be interrupted"
+}
+
+# pass_signal STATUS
 pass_signal() {
     signalled=$1
-    vm_run "${agent[@]}" interrupt "$job_id" </dev/null >&2 || say "the command in the VM could not be interrupted"
+    interrupt_job
+}
+
+run_job() {
+    if [ "$subcommand" = forward ]; then
+        vm_run "${agent[@]}" run "$job_id" | relay_forward
+    else
+        vm_run "${agent[@]}" run "$job_id"
+    fi
 }
 
 # run_in_vm KIND ARGUMENT...: runs a command, fetches what it wrote, and exits with its status.
 run_in_vm() {
-    local connection status=0
+    local connection top status=0
     job_id=${scratch##*.} signalled='' conflicts=0
+    case $subcommand in watch | forward) hold_tunnel ;; esac
+    # These download nothing, and must work even if ssh does not.
+    case $subcommand in down | list | reap | release | doctor) ;; *) offer_mirrors ;; esac
     write_job "$scratch/job" "$@"
     ask stage "$scratch/job.tar" "$scratch/reply" "$job_id"
     release_lock
@@ -220,25 +218,29 @@ run_in_vm() {
     trap 'pass_signal 130' INT
     trap 'pass_signal 143' TERM
     # The connection runs in the background, because bash runs no trap while it waits for a command in the foreground.
-    if [ -t 0 ] && [ -t 1 ]; then
+    if [ -t 0 ] && [ -t 1 ] && [ "$subcommand" != forward ]; then
         # The VM gets a terminal, and Ctrl-C reaches it as a key.
-        vm_run "${agent[@]}" run "$job_id" <&0 &
+        run_job <&0 &
     else
         # In a process group of its own it survives Ctrl-C and shows the teardown, but it may not read the terminal.
         [ ! -t 0 ] || exec </dev/null
         set -m
-        vm_run "${agent[@]}" run "$job_id" <&0 &
+        run_job <&0 &
         set +m
     fi
     connection=$!
+    [ "$subcommand" != watch ] || follow_saves $connection
     wait $connection || status=$?
     # A trap ends `wait` early.
     while [ -n "$signalled" ] && kill -0 $connection 2>/dev/null; do wait $connection || true; done
     exit_on_signals
 
+    close_ports
     ask finish /dev/null "$scratch/reply" "$job_id"
     take_lock
-    fetch_changes "$project"
+    for top in "${repositories[@]}"; do fetch_changes "$top"; done
+    release_lock
+    [ "$subcommand" != gate ] || prepare_push || die "the evidence is committed, but \`git push\` may not send it"
     [ "$status" = 0 ] || [ -n "$signalled" ] || name_unseen_files "$@" "${CLUSTER_RECOVERY-}"
     [ "$status" != 0 ] || [ "$conflicts" = 0 ] || status=2
     exit "${signalled:-$status}"
@@ -251,7 +253,7 @@ name_unseen_files() {
         word=${word#*=}
         [ -f "$word" ] || continue
         file=$(cd "$(dirname -- "$word")" && here)/${word##*/}
-        tr '\0' '\n' <"$scratch/sent" | grep -Fx -- "${file#"$project"/}" >/dev/null ||
-            say "the VM does not see $word: it gets only the files of $project that git does not ignore"
+        grep -Fx -- "$file" "$scratch/sent" >/dev/null ||
+            say "the VM does not see $word: it gets only the files of $project and its clones that git does not ignore"
     done
 }

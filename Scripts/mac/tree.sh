@@ -28,7 +28,7 @@ write_offer() {
     done >>"$offer.list"
     while IFS= read -r -d '' path; do
         path=${path#./}
-        printf '%s\0' "$path"
+        printf '%s\n' "$PWD/$path"
         if [ -L "$path" ]; then
             printf '%s\0' "$path" "$(readlink "./$path")" >&4
         else
@@ -39,29 +39,18 @@ write_offer() {
     [ ! -s "$offer/files" ] || xargs -0 shasum -a 256 <"$offer/files" >"$offer/digests"
 }
 
-# write_history FOLDER KNOWN: writes branches, tags and the commits that the VM lacks, given the tips that it has.
-# The stash, the configuration and the hooks stay on the Mac: they may hold ignored files and credentials.
-write_history() {
-    local shallow
-    git for-each-ref --format='%(objectname) %(refname)' refs/heads refs/remotes refs/tags >"$1/refs" || return
-    git rev-parse --quiet --verify HEAD >"$1/commit" || true
-    git symbolic-ref --quiet HEAD >"$1/branch" || true
-    shallow=$(git rev-parse --git-path shallow)
-    [ ! -f "$shallow" ] || cp "$shallow" "$1/shallow"
-    {
-        cut -d ' ' -f 1 "$1/refs" "$1/commit"
-        printf %s "$2" | git cat-file --batch-check | awk '$2 != "missing" { print "^" $1 }'
-    } | git pack-objects --quiet --revs --stdout >"$1/history.pack"
-}
-
 # send_tree FOLDER VM_FOLDER [PATH...]: brings the VM's copy of a repository up to date. Only what differs is sent.
+# The reply lists what the repository names outside itself.
 send_tree() {
     local root=$1 copy=$2 offer=$scratch/offer update=$scratch/update known
     shift 2
     rm -rf "$offer" "$update"
     mkdir "$offer" "$update"
     (cd "$root" && write_offer "$@") || die "cannot read the files of the git repository $root, as told above"
-    [ "$root" != "$project" ] || cp "$offer.paths" "$scratch/sent"
+    if [ "$root" = "$copy" ]; then
+        cat "$offer.paths" >>"$scratch/sent"
+        list_worktrees "$root" >"$offer/worktrees"
+    fi
     pack "$offer"
     ask compare "$offer.tar" "$scratch/reply" "$copy"
 
@@ -84,9 +73,19 @@ fingerprint() {
     fi
 }
 
+# name_beside FILE: prints an unused name for the VM's version of a file.
+name_beside() {
+    local name=$1.from-vm number=1
+    while [ -e "$name" ] || [ -L "$name" ]; do
+        number=$((number + 1))
+        name=$1.from-vm-$number
+    done
+    printf '%s\n' "$name"
+}
+
 # apply_change ROOT PATH BEFORE AFTER: takes over one file from `incoming`, unless the Mac's is no longer as BEFORE.
 apply_change() {
-    local file=$1/$2 before=$3 after=$4 now number=1
+    local file=$1/$2 before=$3 after=$4 now
     case /$2/ in //* | */../* | */.[Gg][Ii][Tt]/*) die "the VM sent '$2', which is no file of the working tree" ;; esac
     now=$(fingerprint "$file")
     [ "$now" != "$after" ] || return 0
@@ -95,11 +94,7 @@ apply_change() {
         return
     fi
     if [ -n "$now" ] && [ "$now" != "$before" ]; then
-        file=$1/$2.from-vm
-        while [ -e "$file" ] || [ -L "$file" ]; do
-            number=$((number + 1))
-            file=$1/$2.from-vm-$number
-        done
+        file=$(name_beside "$file")
         say "the command wrote $2, but yours is not the one that it saw. Yours is kept; its version is $file"
         conflicts=$((conflicts + 1))
     fi
@@ -121,8 +116,7 @@ fetch_changes() {
     while IFS= read -r -d '' path && IFS= read -r -d '' before && IFS= read -r -d '' after; do
         apply_change "$1" "$path" "$before" "$after" || die "cannot write $1/$path; the next command tries again"
     done <"$incoming/changes"
-    [ ! -f "$incoming/evidence.bundle" ] ||
-        git -C "$1" fetch --quiet "$incoming/evidence.bundle" +refs/heads/drill-evidence:refs/heads/drill-evidence ||
+    [ ! -f "$incoming/evidence.bundle" ] || take_evidence "$1" "$incoming/evidence.bundle" ||
         die "cannot update the branch drill-evidence, as told above; the next command tries again"
     ask confirm /dev/null "$scratch/reply" "$1"
     exit_on_signals

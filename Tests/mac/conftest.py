@@ -1,12 +1,22 @@
 import pytest
-from simulated_mac import Mac
+from simulated_mac import Mac, own_network
+
+
+def pytest_addoption(parser):
+    parser.addoption("--installed", metavar="PREFIX", help="also run labs, with the drillctl that is installed there")
 
 
 @pytest.fixture
-def mac(tmp_path):
-    return Mac(tmp_path, "limactl")
+def network():
+    with own_network() as enter:
+        yield enter
+
+
+@pytest.fixture
+def mac(tmp_path, network):
+    return Mac(tmp_path, "limactl", vm_network=network)
 
 
 @pytest.fixture(params=["limactl", "multipass"])
-def any_mac(tmp_path, request):
-    return Mac(tmp_path, request.param)
+def any_mac(tmp_path, network, request):
+    return Mac(tmp_path, request.param, vm_network=network)

@@ -5,6 +5,8 @@ import os
 import shutil
 import signal
 import subprocess
+import sys
+import tempfile
 import time
 from pathlib import Path
 
@@ -25,6 +27,20 @@ install:
 endif
 """
 
+# As Lima writes it.
+SSH_CONFIG = """
+Host lima-recovery-drills
+  IdentityFile "{folder}/user"
+  StrictHostKeyChecking no
+  UserKnownHostsFile /dev/null
+  IdentitiesOnly yes
+  ControlMaster auto
+  ControlPath "{folder}/ssh.sock"
+  ControlPersist yes
+  Hostname 127.0.0.1
+  Port 60022
+"""
+
 
 def write(folder, files):
     for name, text in files.items():
@@ -32,29 +48,57 @@ def write(folder, files):
         (folder / name).write_text(text)
 
 
-def wait_for(file):
-    deadline = time.monotonic() + DEADLINE
-    while not file.exists():
-        assert time.monotonic() < deadline, f"{file} did not appear"
+def wait_until(condition, describe, seconds=DEADLINE):
+    deadline = time.monotonic() + seconds
+    while not condition():
+        assert time.monotonic() < deadline, describe()
         time.sleep(0.01)
 
 
+def wait_for(file, text="", seconds=DEADLINE):
+    """Waits until a file is there and contains a text."""
+    wait_until(
+        lambda: file.exists() and text in file.read_text(),
+        lambda: f"{file} lacks {text!r}:\n{file.read_text()}" if file.exists() else f"{file} did not appear",
+        seconds,
+    )
+
+
+@contextlib.contextmanager
+def own_network():
+    """Makes a network with nothing but a loopback, and gives the command that enters it."""
+    is_root = os.getuid() == 0
+    unshare = ["unshare", "--net", *([] if is_root else ["--map-root-user"])]
+    script = "PATH=$PATH:/usr/sbin; ip link set lo up && echo up && exec cat"
+    with subprocess.Popen([*unshare, "sh", "-c", script], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
+        assert holder.stdout.readline() == b"up\n"
+        yield ["nsenter", f"--target={holder.pid}", "--net", *([] if is_root else ["--user", "--preserve-credentials"])]
+
+
 class Mac:
-    def __init__(self, world, manager):
-        self.world, self.manager = world, manager
+    def __init__(self, world, manager, vm_network, network=()):
+        self.world, self.manager, self.network = world, manager, network
         self.home = world / "Users/Ann Lee"
-        for folder in "bin", "tmp", "vm/bin", "vm/home", "vm/Users", self.home:
+        for folder in "bin", "tmp", "lima", "vm/ssh", "vm/bin", "vm/home", "vm/Users", self.home:
             (world / folder).mkdir(parents=True)
-        for name in manager, "uname", "caffeinate", "sysctl", "sw_vers":
+        for name in manager, "uname", "caffeinate", "sysctl", "sw_vers", "netstat", "ssh", "vm-port":
             (world / "bin" / name).symlink_to(STAND_INS / "mac")
         for name in "sudo", "findmnt", "stand-in":
             (world / "vm/bin" / name).symlink_to(STAND_INS / "vm")
+        for key in "lima/user", "vm/ssh/ssh_host_ed25519_key":
+            subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", world / key], check=True)
+        write(world, {"lima/ssh.config": SSH_CONFIG.format(folder=world / "lima")})
+        write(world, {"vm/home/.ssh/authorized_keys": (world / "lima/user.pub").read_text()})
+        # Foundation takes `~` from this file, and not from HOME.
+        write(world, {"vm/passwd": Path("/etc/passwd").read_text().replace(":/root:", f":{world}/vm/home:")})
         tools = os.environ.get("MAC_TOOLS")
         self.environment = {
             "WORLD": str(world),
             "HOME": str(self.home),
             "TMPDIR": f"{world}/tmp/",
             "PATH": ":".join(filter(None, [f"{world}/bin", tools, "/usr/bin", "/bin"])),
+            "VM_NETWORK": " ".join(vm_network),
+            "VM_SSHD": f"{sys.executable} {STAND_INS}/sshd.py",
             "CHIP": "Apple M4 Pro",
             "MACOS": "15.5",
             "DRILL_VM": "lima" if manager == "limactl" else manager,
@@ -64,6 +108,7 @@ class Mac:
         self.checkout = self.home / "my code/recovery drills"
         scripts = self.checkout / "Scripts/mac"
         shutil.copytree(REPOSITORY / "Scripts/mac", scripts)
+        shutil.copytree(REPOSITORY / "Scripts/git", self.checkout / "Scripts/git")
         if tools and Path(tools, "bash").exists():
             for script in scripts / "make.sh", scripts / "drillctl":
                 script.write_text(script.read_text().replace("#!/bin/bash", f"#!{tools}/bash", 1))
@@ -94,6 +139,19 @@ class Mac:
             self.git(folder, *command)
         return folder
 
+    def project(self, manifest="", name="infra"):
+        """A repository of the user's with one profile, and without a map."""
+        files = {"drills/home/profile.yml": f"root: ../..\n{manifest}\n", ".gitignore": ".env\n*.tar\n/evidence/\n"}
+        return self.repository(self.home / "my code" / name, files)
+
+    def publish(self, repository):
+        """Gives a repository a remote that has its current branch, and returns that."""
+        server = self.home / f"server/{repository.name}.git"
+        self.git(self.home, "init", "--bare", server)
+        self.git(repository, "remote", "add", "origin", server)
+        self.git(repository, "push", "--set-upstream", "origin", "HEAD")
+        return server
+
     def in_vm(self, script):
         """Sets what the next drill, or the next drillctl, does."""
         (self.world / "next").write_text(script)
@@ -108,7 +166,7 @@ class Mac:
         streams = streams or {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
         environment = self.environment | variables
         with subprocess.Popen(
-            command,
+            [*self.network, *command],
             cwd=cwd or self.checkout,
             env=environment,
             text=True,
@@ -122,9 +180,22 @@ class Mac:
             finally:
                 process.kill()
 
-    def run(self, *command, status=0, given="", **options):
+    @contextlib.contextmanager
+    def until_ctrl_c(self, *arguments, cwd):
+        """Runs drillctl while the block lasts, and gives the file of its output."""
+        with tempfile.NamedTemporaryFile("w", dir=self.world, suffix=".log", delete=False) as log:
+            streams = {"stdin": subprocess.DEVNULL, "stdout": log, "stderr": log}
+            with self.start(self.drillctl, *arguments, cwd=cwd, streams=streams) as drillctl:
+                try:
+                    yield Path(log.name)
+                finally:
+                    os.killpg(drillctl.pid, signal.SIGINT)
+                    drillctl.wait(DEADLINE)
+        assert drillctl.returncode == 130, Path(log.name).read_text()
+
+    def run(self, *command, status=0, given="", seconds=DEADLINE, **options):
         with self.start(*command, **options) as process:
-            out, err = process.communicate(given, timeout=DEADLINE)
+            out, err = process.communicate(given, timeout=seconds)
         assert process.returncode == status, out + err
         return subprocess.CompletedProcess(command, status, out, err)
 

@@ -60,7 +60,7 @@ def test_the_first_run_makes_the_vm_and_later_ones_use_it(any_mac):
     assert [file.name for file in (evidence / "one").iterdir()] == ["verdict.json"]
     assert mac.git(mac.checkout, "status", "--porcelain") == ""
     assert not list((mac.world / "tmp").iterdir())
-    assert [file.name for file in (mac.world / "vm/home").iterdir()] == [".recovery-drills"]
+    assert {file.name for file in (mac.world / "vm/home").iterdir()} == {".recovery-drills", ".ssh"}
 
 
 def test_a_failing_drill_in_a_stopped_vm_keeps_its_status_and_its_evidence(any_mac):
@@ -205,9 +205,9 @@ def test_a_repository_of_the_whole_home_folder_is_refused(mac):
 
 
 def test_a_project_below_the_top_of_its_repository_is_refused(mac):
-    write(mac.checkout, {"a/RECOVERY_MAP.md": "", "a/drills/home/profile.yml": ""})
+    write(mac.checkout, {"a/drills/home/profile.yml": ""})
     errors = mac.run(mac.drillctl, "run", cwd=mac.checkout / "a/drills/home", status=2).stderr
-    assert "a/RECOVERY_MAP.md is not at the top" in errors
+    assert f"the project {mac.checkout}/a is not at the top" in errors
 
 
 @pytest.mark.parametrize(

@@ -43,7 +43,7 @@ def test_a_users_repository_arrives_with_its_history_and_without_its_secrets(mac
     assert (copy / "-dash").stat().st_mode & 0o100
     assert mac.git(copy, "log", "--decorate") == mac.git(infra, "log", "--decorate")
     assert stashed not in mac.git(copy, "cat-file", "--batch-all-objects", "--batch-check")
-    assert "hunter2" not in (copy / ".git/config").read_text()
+    assert "hunter2" not in mac.git(copy, "config", "--list")
     assert mac.calls("make") == ["make install"]
 
 

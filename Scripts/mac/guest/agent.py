@@ -1,9 +1,10 @@
 """The VM's side of the Mac's scripts: `agent.py STEP ARGUMENT...`, which reads stdin and answers on stdout.
 
-../session.sh calls the steps in this order: prepare; collect and confirm; compare and receive; stage; run, and perhaps
-interrupt; finish; collect and confirm.
+../session.sh calls the steps in this order: prepare; for each repository collect, confirm, compare and receive; stage;
+run, and meanwhile perhaps save and interrupt; finish; for each repository collect and confirm.
 """
 
+import getpass
 import hashlib
 import os
 import subprocess
@@ -13,10 +14,14 @@ from collections.abc import Callable
 from pathlib import Path
 
 from job import Job
-from tree import Tree
+from manifests import needs
+from tree import Tree, alias, forget
+from wire import encode_list, read_list, read_text, unpack
 
 GUEST = Path(__file__).resolve().parent
 STATE = GUEST.parent
+# Where `init` of version 1.2 made the signing key.
+OLD_KEY = Path.home() / ".config/recovery-drills/key"
 
 
 class Refusal(Exception):
@@ -24,7 +29,7 @@ class Refusal(Exception):
 
 
 def prepare(dns: str, mac_time: str) -> None:
-    """Checks that nothing of the Mac is shared with the VM, and installs what is missing."""
+    """Checks that nothing of the Mac is shared with the VM, and installs what is missing. Prints the old key."""
     shared = subprocess.run(
         ["findmnt", "--noheadings", "--list", "--types", "virtiofs,9p,fuse.sshfs", "--output", "TARGET"],
         stdout=subprocess.PIPE,
@@ -45,6 +50,41 @@ def prepare(dns: str, mac_time: str) -> None:
     if not done.exists() or done.read_text() != wanted:
         subprocess.run(["sudo", "bash", GUEST / "provision.sh", dns], stdout=sys.stderr, check=True)
         done.write_text(wanted)
+    print(read_text(OLD_KEY), end="")
+
+
+def forget_key() -> None:
+    for file in OLD_KEY, OLD_KEY.with_suffix(".pub"):
+        file.unlink(missing_ok=True)
+
+
+def admit() -> None:
+    """Lets the public key on stdin log in by ssh. Prints the user's name and the VM's own public key."""
+    line = f"restrict,port-forwarding {sys.stdin.read().strip()}"
+    keys = Path.home() / ".ssh/authorized_keys"
+    if line not in read_text(keys).splitlines():
+        with keys.open("a") as file:
+            file.write(f"\n{line}\n")
+    print(getpass.getuser(), Path("/etc/ssh/ssh_host_ed25519_key.pub").read_text().strip())
+
+
+def receive(root: str) -> None:
+    tree = Tree(root)
+    tree.receive()
+    sys.stdout.buffer.write(encode_list(dict.fromkeys(needs(tree.root))))
+
+
+def save() -> None:
+    """Reads what ../watch.sh sends, and gives each file to the innermost repository that holds it."""
+    folder = STATE / "save"
+    unpack(folder)
+    if (folder / "files.tar").exists():
+        unpack(folder / "files", folder / "files.tar")
+    left = {Path("/", path) for name in ("written", "removed") for path in read_list(folder / name)}
+    for root in sorted(read_list(folder / "repositories"), reverse=True):
+        if own := {path for path in left if path.is_relative_to(root)}:
+            Tree(root).take_saves([str(path.relative_to(root)) for path in own], folder / f"files{root}")
+            left -= own
 
 
 def stage(name: str) -> None:
@@ -66,7 +106,13 @@ STEPS: dict[str, Callable[..., int | None]] = {
     "collect": lambda root: Tree(root).collect(),
     "confirm": lambda root: Tree(root).confirm(),
     "compare": lambda root: Tree(root).compare(),
-    "receive": lambda root: Tree(root).receive(),
+    "receive": receive,
+    "decision": lambda root: Tree(root).take_decision(),
+    "alias": alias,
+    "forget": forget,
+    "forget-key": forget_key,
+    "admit": admit,
+    "save": save,
     "stage": stage,
     "run": lambda name: Job(STATE / "jobs" / name).run(),
     "interrupt": lambda name: Job(STATE / "jobs" / name).interrupt(),

@@ -4,25 +4,20 @@ backups.py patterns PROJECT    prints the patterns under `realBackups` in the pr
 backups.py receive JOB OUTPUT  gives a job the files of the archive on stdin, and git's settings for them
 """
 
-import contextlib
 import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-import yaml
+from manifests import manifests, values
 from wire import encode_list
 
 JOBS = Path(__file__).resolve().parents[1] / "jobs"
 
 
 def patterns(project: Path) -> Iterator[str]:
-    for file in [*project.glob("Fixtures/*/profile.yml"), *project.glob("drills/*/profile.yml")]:
-        # drillctl says what is wrong with a manifest.
-        with contextlib.suppress(yaml.YAMLError, AttributeError, KeyError, TypeError):
-            for drill in yaml.safe_load(file.read_bytes())["drills"].values():
-                for case in drill["cases"]:
-                    yield from (str(backup["newest"]) for backup in case.get("realBackups", {}).values())
+    for _, manifest in manifests(project):
+        yield from values(manifest, "drills", "*", "cases", "realBackups", "*", "newest")
 
 
 def receive(job: Path, output: str) -> None:

@@ -33,4 +33,6 @@ if [ ! -x "$drillctl" ] || [ "$built" != "$digest" ]; then
     } </dev/null >&2 || exit 2
     echo "$digest" >"$stamp"
 fi
-exec "$drillctl" "$@"
+# It suggests commands under the name by which it was called, and its path here means nothing on the Mac.
+PATH=${drillctl%/*}:$PATH
+exec drillctl "$@"

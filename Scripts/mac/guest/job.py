@@ -5,7 +5,9 @@ import fcntl
 import os
 import shutil
 import signal
+import socket
 import subprocess
+import sys
 import time
 from pathlib import Path
 
@@ -20,8 +22,17 @@ PROGRAMS: dict[str, list[str]] = {
 TEARDOWN_SECONDS = 240
 
 
+def reserve(ports: list[str]) -> list[socket.socket]:
+    """Takes the ports that are busy on the Mac, so that `forward` chooses ones that are free on both sides."""
+    sockets = []
+    for port in set(ports):
+        with contextlib.suppress(OSError):
+            sockets.append(socket.create_server(("127.0.0.1", int(port))))
+    return sockets
+
+
 class Job:
-    """A folder with the files `command`, `environment` and perhaps `key`, as ../session.sh writes them."""
+    """A folder from ../session.sh, with the files `command`, `environment`, and perhaps `key` and `busy-ports`."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -52,12 +63,19 @@ class Job:
             try:
                 # Only the terminal's own process group may read from it.
                 group = None if os.isatty(0) else 0
+                reserved = reserve(read_text(self.folder / "busy-ports").split())
+                output = subprocess.PIPE if reserved else None
                 child = subprocess.Popen(
-                    PROGRAMS[kind] + arguments, cwd=directory, env=environment, process_group=group
+                    PROGRAMS[kind] + arguments, cwd=directory, env=environment, process_group=group, stdout=output
                 )
                 print(os.getpgid(child.pid), file=running, flush=True)
                 if (self.folder / "interrupted").exists():
                     self.interrupt()
+                for line in child.stdout or []:
+                    # `forward` prints nothing before it has chosen its ports.
+                    while reserved:
+                        reserved.pop().close()
+                    os.write(sys.stdout.fileno(), line)
                 status = child.wait()
             finally:
                 key.unlink(missing_ok=True)

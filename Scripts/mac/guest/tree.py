@@ -5,7 +5,6 @@ changed the file. So a second command can update the copy while a drill writes e
 """
 
 import hashlib
-import json
 import os
 import shutil
 import subprocess
@@ -13,14 +12,13 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-from wire import encode_list, read_list, read_text, unpack
+from history import History
+from wire import encode_list, load_table, read_list, read_text, save_table, unpack
 
 # What builds and tests leave in a tree is of no use on the Mac.
 BUILD_PRODUCTS = {".git", ".build", ".swiftpm", "Package.resolved", "__pycache__", ".mypy_cache", ".ruff_cache"}
 # The only file whose removal is repeated on the Mac, for `drillctl use --forget`. Any other one is sent again.
 CHOSEN_PROFILE = ".drill-profile"
-# The only branch whose new commits go back to the Mac.
-EVIDENCE_BRANCH = "refs/heads/drill-evidence"
 
 
 def fingerprint(file: Path) -> str:
@@ -33,20 +31,55 @@ def fingerprint(file: Path) -> str:
         return hashlib.file_digest(contents, "sha256").hexdigest()
 
 
+def make_folder(folder: Path) -> None:
+    """A copy has the path that its repository has on the Mac, so the paths that commands print are right there."""
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+    except PermissionError:
+        subprocess.run(["sudo", "mkdir", "-p", folder], check=True)
+    if not os.access(folder, os.W_OK):
+        subprocess.run(["sudo", "chown", f"{os.getuid()}:{os.getgid()}", folder], check=True)
+
+
+def forget(written: str) -> None:
+    """Removes the copy or the alias at a path at which the Mac no longer has a repository."""
+    path = Path(written).expanduser()
+    if (path / ".git/mac").exists():
+        make_folder(path.parent)
+        if path.is_symlink():
+            path.unlink()
+        else:
+            shutil.rmtree(path)
+
+
+def alias(written: str, folder: str) -> None:
+    """Makes a path lead to the same folder as on the Mac, where it may have a `~`, a link or other capitals."""
+    path = Path(written).expanduser()
+    if path.resolve() != Path(folder):
+        forget(written)
+        make_folder(path.parent)
+        path.unlink(missing_ok=True)
+        path.symlink_to(folder)
+
+
 class Tree:
     """A working tree with git's history, and the state of its exchange with the Mac in `.git/mac`."""
 
     def __init__(self, root: str) -> None:
         self.root = Path(root).absolute()
+        if self.root.is_symlink():
+            self.root.unlink()  # An alias, in whose place the Mac now has a repository.
         self.state = self.root / ".git/mac"
-        self.agreed: dict[str, str] = json.loads(read_text(self.state / "agreed") or "{}")
+        self.agreed = load_table(self.state / "agreed")
+        self.history = History(self.root)
 
     def compare(self) -> None:
         """Reads the Mac's offer. Prints the tips of the history that is here, then the files that the Mac must send."""
         if not self.state.exists():
             self._create()
         unpack(self.state / "offer")
-        tips = self._git("for-each-ref", "--format=%(objectname)")
+        self.history.join_worktrees(read_text(self.state / "offer/worktrees").splitlines())
+        tips = self.history.git("for-each-ref", "--format=%(objectname)")
         wanted = [f"./{path}" for path, offered in self._offered_files().items() if self._lacks(path, offered)]
         sys.stdout.buffer.write(encode_list([tips, *wanted]))
 
@@ -73,9 +106,23 @@ class Tree:
                     self._place(update / "files" / path, path)
                 self._set_executable(path, path in programs)
         finally:
-            self._save("agreed", self.agreed)
-        self._receive_history(update)
+            save_table(self.state / "agreed", self.agreed)
+        self.history.receive(update, files)
         shutil.rmtree(update)
+
+    def take_saves(self, paths: list[str], folder: Path) -> None:
+        """Makes these paths as they are in a folder. A file that is saved unchanged still counts as a save."""
+        saved = {path: fingerprint(folder / path) for path in paths}
+        try:
+            for path in paths:
+                if not saved[path] and path in self.agreed:
+                    self._remove(path)
+            for path in filter(saved.get, paths):
+                # The Mac may only have fetched a file that a command here has written to since.
+                if saved[path] != self.agreed.get(path) or fingerprint(self.root / path) in ("", saved[path]):
+                    self._place(Path(shutil.move(folder / path, self.state / "saved")), path)
+        finally:
+            save_table(self.state / "agreed", self.agreed)
 
     def collect(self) -> None:
         """Prints an archive of what was written here, or nothing. Its list `changes` has path, before and after."""
@@ -98,8 +145,8 @@ class Tree:
             changed[path] = fingerprint(copy)
         if CHOSEN_PROFILE in self.agreed and not (self.root / CHOSEN_PROFILE).exists():
             changed[CHOSEN_PROFILE] = ""
-        self._save("collected", changed)
-        if self._bundle_evidence(outgoing / "evidence.bundle") or changed:
+        save_table(self.state / "collected", changed)
+        if self.history.bundle_evidence(outgoing / "evidence.bundle") or changed:
             changes = (word for path, after in changed.items() for word in (path, self.agreed.get(path, ""), after))
             (outgoing / "changes").write_bytes(encode_list(changes))
             subprocess.run(["tar", "--create", "--file", "-", "--directory", outgoing, "."], check=True)
@@ -107,33 +154,18 @@ class Tree:
 
     def confirm(self) -> None:
         """Notes that the Mac has what `collect` last sent."""
-        agreed = self.agreed | json.loads(read_text(self.state / "collected"))
-        self._save("agreed", {path: known for path, known in agreed.items() if known})
-        self._save("refs", json.loads(read_text(self.state / "refs") or "{}") | self._load_bundled())
+        agreed = self.agreed | load_table(self.state / "collected")
+        save_table(self.state / "agreed", {path: known for path, known in agreed.items() if known})
+        self.history.confirm()
 
-    def _load_bundled(self) -> dict[str, str]:
-        return dict(json.loads(read_text(self.state / "bundled") or "{}"))
-
-    def _bundle_evidence(self, bundle: Path) -> bool:
-        """Writes the commits of the evidence branch that the Mac lacks, if there are any."""
-        known = json.loads(read_text(self.state / "refs") or "{}")
-        tip = self._git("for-each-ref", "--format=%(objectname)", EVIDENCE_BRANCH).strip()
-        is_new = bool(tip) and tip not in known.values()
-        self._save("bundled", {EVIDENCE_BRANCH: tip} if is_new else {})
-        if is_new:
-            others = "".join(f"^{commit}\n" for commit in known.values())
-            self._git("bundle", "create", "--quiet", str(bundle), EVIDENCE_BRANCH, "--stdin", given=others)
-        return is_new
+    def take_decision(self) -> None:
+        """Prints the word that `drillctl gate` has left for Scripts/git/prepare-push.sh, if it has left one."""
+        print(read_text(self.state / "deliver"), end="")
+        (self.state / "deliver").unlink(missing_ok=True)
 
     def _create(self) -> None:
-        # The copy has the path that the repository has on the Mac, so the paths that commands print are right there.
-        try:
-            self.root.mkdir(parents=True, exist_ok=True)
-        except PermissionError:
-            subprocess.run(["sudo", "mkdir", "-p", self.root], check=True)
-        if not os.access(self.root, os.W_OK):
-            subprocess.run(["sudo", "chown", f"{os.getuid()}:{os.getgid()}", self.root], check=True)
-        self._git("init", "--quiet")
+        make_folder(self.root)
+        self.history.git("init", "--quiet")
         self.state.mkdir()
 
     def _offered_files(self) -> dict[str, str]:
@@ -179,40 +211,3 @@ class Tree:
                 yield str(entry.relative_to(self.root))
             elif not (entry / ".git/mac").exists():  # Another repository's copy has an exchange of its own.
                 yield from self._walk(entry)
-
-    def _receive_history(self, update: Path) -> None:
-        git = self.root / ".git"
-        (git / "shallow").unlink(missing_ok=True)
-        if (update / "shallow").exists():
-            (update / "shallow").replace(git / "shallow")
-        with (update / "history.pack").open("rb") as pack:
-            subprocess.run(
-                ["git", "index-pack", "--stdin"], cwd=self.root, stdin=pack, stdout=subprocess.DEVNULL, check=True
-            )
-
-        refs = {name: tip for tip, name in map(str.split, read_text(update / "refs").splitlines())}
-        gone = set(self._git("for-each-ref", "--format=%(refname)").splitlines()) - refs.keys()
-        # Two transactions, because a branch `a/b` cannot be created in the one that deletes `a`.
-        if gone:
-            self._git("update-ref", "--stdin", given="".join(f"delete {name}\n" for name in gone))
-        self._git("update-ref", "--stdin", given="".join(f"update {name} {tip}\n" for name, tip in refs.items()))
-        self._save("refs", refs)
-        branch, commit = read_text(update / "branch").strip(), read_text(update / "commit").strip()
-        if branch:
-            self._git("symbolic-ref", "HEAD", branch)
-        else:
-            self._git("update-ref", "--no-deref", "HEAD", commit)
-        self._git("read-tree", *(["--reset", commit] if commit else ["--empty"]))
-
-        # Missing from the index, an edited submodule makes the tree count as edited, as it does on the Mac.
-        if edited := read_list(self.state / "offer/edited-submodules"):
-            self._git("update-index", "--force-remove", "--", *edited)
-
-    def _git(self, *arguments: str, given: str = "") -> str:
-        command = ["git", *arguments]
-        return subprocess.run(command, cwd=self.root, input=given, stdout=subprocess.PIPE, text=True, check=True).stdout
-
-    def _save(self, name: str, fingerprints: dict[str, str]) -> None:
-        draft = self.state / f"{name}.new"
-        draft.write_text(json.dumps(fingerprints))
-        draft.replace(self.state / name)

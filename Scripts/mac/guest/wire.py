@@ -1,5 +1,6 @@
 """The forms in which the Mac's scripts send data: tar archives of lists, whose entries each end with a NUL."""
 
+import json
 import os
 import shutil
 import subprocess
@@ -26,3 +27,14 @@ def read_list(file: Path) -> list[str]:
 
 def encode_list(entries: Iterable[str]) -> bytes:
     return b"".join(os.fsencode(entry) + b"\0" for entry in entries)
+
+
+def load_table(file: Path) -> dict[str, str]:
+    return dict(json.loads(read_text(file) or "{}"))
+
+
+def save_table(file: Path, table: dict[str, str]) -> None:
+    """Keeps a part of the exchange's state. The file is never seen half written."""
+    draft = file.with_suffix(".new")
+    draft.write_text(json.dumps(table))
+    draft.replace(file)
