@@ -7,14 +7,19 @@ import StrictYAML
 /// A dead controller leaves its last status standing, so the probe asks for a refresh and waits until that is done. A
 /// refresh only has Argo CD compare now what it would compare within minutes.
 struct ApplicationsHealthy: Probe, Component {
-    static let keys = ["namespace", "applications"]
+    static let keys = ["namespace", "applications", "except"]
 
     struct Application: Decodable, Sendable {
         struct State: Decodable { let status: String? }
+        struct Operation: Decodable {
+            let phase: String?
+            let message: String?
+        }
         struct Status: Decodable {
             let sync: State?
             let health: State?
             let conditions: [Condition]?
+            let operationState: Operation?
         }
         let metadata: ObjectMeta
         let status: Status?
@@ -22,28 +27,37 @@ struct ApplicationsHealthy: Probe, Component {
         var state: String {
             "\(status?.sync?.status ?? "Unknown") and \(status?.health?.status ?? "Unknown")"
         }
+
+        /// Its state with Argo CD's error; a rejected object is only in the last sync, and not among the conditions.
+        var stateAndError: String {
+            let ofSync = status?.operationState.flatMap { $0.phase == "Succeeded" ? nil : $0.message }
+            let ofCondition = status?.conditions?.first { !$0.type.hasSuffix("Warning") }?.message
+            guard let error = ofCondition ?? ofSync ?? status?.conditions?.first?.message else {
+                return state
+            }
+            // Helm's error, with its file and line, comes after the whole command that Argo CD ran.
+            return "\(state) (\(error.count > 400 ? "\(error.prefix(100)) … \(error.suffix(300))" : error))"
+        }
     }
 
     /// The Applications that are not Synced and Healthy, by their state; one cause often hits all, so it is told once.
     static func problems(of applications: [Application]) -> [String] {
-        Dictionary(grouping: applications, by: \.state).filter { $0.key != "Synced and Healthy" }
+        Dictionary(grouping: applications.filter { $0.state != "Synced and Healthy" }, by: \.stateAndError)
             .sorted { $0.key > $1.key }.map { state, group in
-                // Helm's error, with its file and line, comes after the whole command that Argo CD ran.
-                let reason = group.compactMap { $0.status?.conditions?.first?.message }.first.map {
-                    " (\($0.count > 400 ? "\($0.prefix(100)) … \($0.suffix(300))" : $0))"
-                }
                 let names = group.map(\.metadata.name).joined(separator: ", ")
-                return "\(names) \(group.count == 1 ? "is" : "are") \(state)\(reason ?? "")"
+                return "\(names) \(group.count == 1 ? "is" : "are") \(state)"
             }
     }
 
     private static let refresh = "argocd.argoproj.io/refresh"
     private let namespace: String
     private let expected: [String]
+    private let excepted: [String]
 
     init(_ keys: YAMLMapping, _ components: Components) throws {
         namespace = try keys["namespace"]?.string() ?? "argocd"
         expected = try keys["applications"]?.strings() ?? []
+        excepted = try keys["except"]?.strings() ?? []
     }
 
     var summary: String { "Argo CD's Applications" }
@@ -58,7 +72,9 @@ struct ApplicationsHealthy: Probe, Component {
             "Argo CD has refreshed them", within: .seconds(10) * testbed.slowdown,
             every: .milliseconds(200) * testbed.slowdown
         ) {
-            let all = try await testbed.list(Application.self, at: path)
+            let all = try await testbed.list(Application.self, at: path).filter {
+                !excepted.contains($0.metadata.name)
+            }
             let waiting = all.filter { $0.metadata.annotations?[Self.refresh] != nil }.map(\.metadata.name)
             guard waiting.isEmpty else { throw NotYet("not yet \(waiting.joined(separator: ", "))") }
             return all
