@@ -1,0 +1,40 @@
+# The base `one-node`: the keys that it adds to a manifest. It has the image of profile `cluster`, and runs that profile's plays
+# for Kubernetes. A sandbox sees this folder as /base/one-node. docs/gitops.md is the guide.
+production: {networks: []}
+
+machines:
+  pi1: {aliases: [pi1.home], cpus: 2, memory: 4GiB}
+
+# A bare name stands for the entry in cluster's manifest.
+tools:
+  - kubernetes-server
+  - kubernetes-node
+  - kubernetes-client
+  - kubernetes-helm
+  - vault
+  - argocd-cli
+  - coredns
+  - traefik
+  - opentofu
+  - terraform-provider-vault
+  - conda: kustomize=5.8.1
+    arm64:
+      url: https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize/v{version}/kustomize_v{version}_linux_arm64.tar.gz
+      checksum: https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize/v{version}/checksums.txt
+
+provision:
+  - name: install Kubernetes, Traefik and Vault
+    run: cd /base/one-node/build && ANSIBLE_CONFIG=/base/cluster/ansible.cfg ansible-playbook --inventory hosts.yml site.yml
+afterBoot: {name: unseal Vault, run: bash /base/cluster/plays/scripts/unseal.sh}
+
+operator:
+  forward: ["pi1:443", "pi1:6443"]
+  env:
+    KUBECONFIG: /safe/kubeconfig
+    VAULT_ADDR: http://pi1:8200
+
+probes:
+  vault: {use: vault.unsealed}
+  applications: {name: the check of the Applications, run: /base/one-node/run check}
+settle: 3m
+logs: {name: the logs of failing pods, run: /base/one-node/run logs}

@@ -1,0 +1,107 @@
+"""The commands that drillctl runs.
+
+deploy                 reads the project's settings as JSON, and gives the lab the project as it is now
+follow GRACE SECONDS   follows the rollout, and prints the findings as JSON
+check                  the probe: fails unless all is healthy now, and changes nothing
+logs                   prints the last lines of the pods that are not ready
+"""
+
+import json
+import sys
+import time
+
+from . import images, ingress, status, sync, vault
+from .kube import Failure, Kube, Object, dig, eventually, path_of
+from .project import ARGO, Project, recall, remembered
+
+
+def look(kube: Kube, project: Project, items: list[Object], outdated: dict[str, str | None]) -> status.Findings:
+    """Judges the Applications, and once they are healthy, their pages and their access to Vault."""
+    findings, pods = status.Findings(), kube.all("v1", "Pod")
+    judged = [item for item in items if not project.skips(item)]
+    for item in judged:
+        name, namespace, uid = (item["metadata"][key] for key in ("name", "namespace", "uid"))
+        if namespace != project.namespace:
+            findings.rejected.append(f"{name} is in namespace {namespace}; set `gitops.namespace`")
+        else:
+            status.judge(item, status.last_operation(item, outdated.get(uid)), pods, findings)
+    present = {path_of(item) for item in items}
+    gone = [url for url in recall("roots") if "/application" in url and url not in present]
+    findings.failing += [f"{url.rpartition('/')[2]} does not exist" for url in gone]
+    if not findings.problems and not any(item["kind"] == "Application" for item in judged):
+        findings.failing.append("there is no Application that is not skipped")
+    if not findings.waiting and project.vault_folders:
+        findings.failing += vault.refusals(kube, pods)
+    if not findings.problems:
+        findings.failing, notes = ingress.check(kube)
+        findings.notes += notes
+    return findings
+
+
+def follow(kube: Kube, project: Project, grace: float, seconds: float) -> None:
+    """Ends when all is healthy, Git is rejected, an error has lasted for `grace`, or the time is over."""
+    began = last_good = time.monotonic()
+    while True:
+        items = sync.advance(kube, project)
+        findings = look(kube, project, items, {uid: last["outdated"] for uid, last in recall("refreshed").items()})
+        now = time.monotonic()
+        if not findings.failing:
+            last_good = now
+        has_failed = bool(findings.rejected and not findings.is_incomplete) or now - last_good > grace
+        if not findings.problems or has_failed or last_good - began >= seconds:
+            break
+        time.sleep(min(0.15 + (now - began) / 20, 0.5))
+    images.keep_pulled(kube)
+    json.dump({"problems": findings.problems, "hasFailed": has_failed, "notes": findings.notes}, sys.stdout)
+
+
+def check(kube: Kube, project: Project) -> None:
+    def applications() -> list[Object]:
+        return [item for item in kube.all(ARGO, "Application", project.namespace) if not project.skips(item)]
+
+    # A dead controller leaves its last status behind.
+    for item in applications():
+        kube.patch(item, {"metadata": {"annotations": {status.REFRESH["Application"]: "normal"}}})
+    eventually("Argo CD has refreshed them", lambda: not any(map(status.is_refreshing, applications())), 15)
+    items = kube.all(ARGO, "ApplicationSet") + kube.all(ARGO, "Application")
+    # A sync that has failed is history once the cluster matches Git.
+    history = [item for item in items if status.is_synced(item)]
+    findings = look(kube, project, items, {item["metadata"]["uid"]: status.attempt(item) for item in history})
+    if findings.problems:
+        raise Failure("; ".join(findings.problems))
+    print(f"{len(applications())} Applications are Synced and Healthy, and their hosts answer")
+
+
+def logs(kube: Kube) -> None:
+    warnings = kube.request("GET", "/api/v1/events?fieldSelector=type=Warning")["items"]
+    for pod in filter(status.is_starting, kube.all("v1", "Pod")):
+        name, state = pod["metadata"]["name"], pod["status"]
+        containers = state.get("initContainerStatuses", []) + state.get("containerStatuses", [])
+        lines = [one["message"] for one in warnings if dig(one, "involvedObject", "uid") == pod["metadata"]["uid"]][-1:]
+        for one in containers:
+            if one.get("containerID") and not one["ready"]:
+                lines += kube.request("GET", f"{path_of(pod)}/log?tailLines=4&container={one['name']}").splitlines()
+        for line in lines:
+            print(f"{name}: {line}")
+
+
+def main(command: str, *arguments: str) -> None:
+    if command == "deploy":
+        # PyYAML takes as long to import as the other commands take to run.
+        from .deploy import deploy
+
+        with remembered("project") as settings:
+            settings.update(json.load(sys.stdin))
+        deploy(Kube(), Project(settings))
+    elif command == "follow":
+        follow(Kube(), Project(recall("project")), *map(float, arguments))
+    elif command == "check":
+        check(Kube(), Project(recall("project")))
+    else:
+        logs(Kube())
+
+
+try:
+    main(*sys.argv[1:])
+except Failure as failure:
+    sys.exit(str(failure))

@@ -1,0 +1,37 @@
+"""Gives the lab the project as it is now. Each part is done only if what it depends on has changed."""
+
+from collections.abc import Callable
+from typing import Any
+
+from . import images, node, objects, repositories, sync, vault
+from .kube import Kube, eventually
+from .project import LAB, Project, digest, remembered
+
+
+def if_changed(name: str, inputs: Any, step: Callable[[], None]) -> None:
+    with remembered("steps") as done:
+        # A step that fails halfway must run again, also if its inputs go back to what they were.
+        if done.pop(name, None) != digest(inputs):
+            step()
+        done[name] = digest(inputs)
+
+
+def deploy(kube: Kube, project: Project) -> None:
+    roots = list(objects.roots(project))
+    if_changed("pulled images", None, images.restore)
+    loaded = images.load_own()
+    eventually("Kubernetes is ready", lambda: kube.request("GET", "/readyz"))
+    settings = [*objects.of_argo(project), *objects.stand_ins(project), *objects.of_vault(project)]
+    objects.apply_changed(kube, "settings", settings)
+    authorities = [(LAB / file).read_text() for file in project.authorities]
+    of_node = [project.repositories, project.namespace, authorities, project.stand_ins["middlewares"]]
+    if_changed("node", of_node, lambda: node.configure(project))
+    repositories.configure(project)
+    if_changed("vault", vault.inputs(project), lambda: vault.configure(kube, project))
+    if_changed("skip", project.skip, lambda: objects.enforce_skips(kube, project))
+    if_changed("servers", of_node, node.wait)
+    sync.retry_failed(kube)
+    images.restart_pods(kube, loaded)
+    repositories.push_all(project)
+    objects.apply_changed(kube, "roots", roots)
+    sync.advance(kube, project)

@@ -1,0 +1,71 @@
+"""Requests each Ingress host, because an Application can be Synced and Healthy while its page answers 404."""
+
+import http.client
+import json
+import re
+import socket
+import ssl
+from collections.abc import Iterator
+
+from .kube import NODE, Kube, dig
+
+
+def pages(kube: Kube) -> Iterator[tuple[str, str]]:
+    """The host and a path of each route."""
+    for ingress in kube.all("networking.k8s.io/v1", "Ingress"):
+        for rule in ingress["spec"].get("rules", []):
+            for route in dig(rule, "http", "paths") or []:
+                yield rule.get("host", "pi1").replace("*", "any"), route.get("path") or "/"
+    for item in kube.all("traefik.io/v1alpha1", "IngressRoute"):
+        for route in dig(item, "spec", "routes") or []:
+            rule = str(dig(route, "match"))
+            # No plain request would match a rule with other conditions.
+            if set(re.findall(r"(!?\w+)\(", rule)) <= {"Host", "Path", "PathPrefix"}:
+                path = re.search(r"Path(?:Prefix)?\(`([^`]+)`", rule)
+                for host in re.findall(r"Host\(`([^`]+)`", rule):
+                    yield host, path[1] if path else "/"
+
+
+def get(host: str, path: str, port: int) -> http.client.HTTPResponse:
+    connection = http.client.HTTPConnection(host)
+    connection.sock = socket.create_connection((NODE, port), timeout=5)
+    if port == 443:
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        connection.sock = context.wrap_socket(connection.sock, server_hostname=host)
+    connection.request("GET", path)
+    return connection.getresponse()
+
+
+def status(host: str, path: str) -> int | None:
+    """What the route answers by HTTPS, or else by HTTP; None if there is no route."""
+    for port in (443, 80):
+        response = get(host, path, port)
+        if response.status != 404 or response.getheader("X-Routed-By"):
+            return response.status
+    return None
+
+
+def why_no_route(host: str) -> str:
+    routers = json.load(get("pi1", "/api/http/routers?per_page=10000", 18080))
+    own = [router for router in routers if host in re.split('[`"]', router.get("rule", ""))]
+    errors = [error for router in own for error in router.get("error", [])]
+    if not errors:
+        return "Traefik has no route; check its class, Service and port"
+    return str(errors[0]) + ("; if production has it, add it to stand-ins.yml" if "@file" in errors[0] else "")
+
+
+def check(kube: Kube) -> tuple[list[str], list[str]]:
+    """The pages that fail, and those that the app itself does not know."""
+    failures, notes = [], []
+    for host, path in sorted(set(pages(kube))):
+        try:
+            if (code := status(host, path)) is None:
+                failures.append(f"{host}{path} answers 404: {why_no_route(host)}")
+            elif code >= 500:
+                failures.append(f"{host}{path} answers {code}")
+            elif code == 404:
+                notes.append(f"{host}{path} reaches its app, which answers 404")
+        except (OSError, http.client.HTTPException) as error:
+            failures.append(f"{host}{path} does not answer: {error}")
+    return failures, notes

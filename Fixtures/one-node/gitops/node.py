@@ -1,0 +1,79 @@
+"""Makes the node answer to the URLs of the project's repositories, and starts Argo CD."""
+
+import json
+import re
+import shlex
+from pathlib import Path
+
+from .kube import Object, eventually
+from .project import LAB, Project, Remote, run
+
+GIT_ADDRESS = "127.0.0.2"
+PORTS = {"https": 443, "http": 80, "ssh": 22}
+
+
+def is_address(host: str) -> bool:
+    return bool(re.fullmatch(r"[0-9.]+", host))
+
+
+def certificate(hosts: list[str]) -> str:
+    """A key and a certificate of the lab's authority, in one text."""
+    names = ",".join(f"{'IP' if is_address(host) else 'DNS'}:{host}" for host in hosts)
+    command = (
+        "openssl req -config /dev/null -x509 -CA /safe/pki/lab-ca.crt -CAkey /safe/pki/lab-ca.key -subj /CN=git "
+        "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout - -days 365 -addext"
+    )
+    return run(*command.split(), f"subjectAltName={names}")
+
+
+def routes(remotes: list[Remote], middlewares: list[str]) -> Object:
+    """Traefik's routes to the working trees. Argo CD's other requests to their hosts are downloads."""
+    routers, services = {}, {}
+    for index, remote in enumerate(remotes):
+        host, path = f"Host(`{remote.host}`)", rf"(?i)^/{re.escape(remote.path)}(\.git)?/(info/refs|git-upload-pack)$"
+        rule = f"{host} && PathRegexp(`{path}`)"
+        routers[f"git-{index}"] = {"rule": rule, "priority": 9001, "middlewares": ["git"], "service": "git"}
+        if not is_address(remote.host):
+            name = f"forge-{remote.host.replace('.', '-')}"
+            routers[name] = {"rule": f"{host} && ClientIP(`127.0.0.0/8`)", "priority": 9000, "service": name}
+            services[name] = {"loadBalancer": {"servers": [{"url": f"https://{remote.host}"}]}}
+    stand_ins = {name: {"headers": {"customRequestHeaders": {"X-Stand-In": name}}} for name in middlewares}
+    parts: Object = {"routers": routers, "services": services, "middlewares": stand_ins}
+    return {name: part for name, part in parts.items() if part}
+
+
+def files(project: Project) -> dict[str, str]:
+    """The project's files in /etc/gitops."""
+    remotes = [own.remote for own in project.repositories]
+    hosts = sorted({remote.host for remote in remotes})
+    pair = dict.fromkeys(["certFile", "keyFile"], certificate(hosts))
+    tls = {"certificates": [pair], "stores": {"default": {"defaultCertificate": pair}}}
+    host_key = " ".join(Path("/safe/ssh/known_hosts").read_text().split()[1:3])
+    ssh_hosts = hosts + [f"[{remote.host}]:{remote.port}" for remote in remotes if remote.port]
+    redirects = [
+        f"iptables -t nat -A OUTPUT -p tcp -d {remote.host if is_address(remote.host) else GIT_ADDRESS} "
+        f"--dport {remote.port or PORTS[remote.scheme]} -j REDIRECT --to-ports {PORTS[remote.scheme]}"
+        for remote in remotes
+        if remote.port or is_address(remote.host)
+    ]
+    return {
+        "argocd.env": f"NAMESPACE={project.namespace}",
+        "authorities.crt": "\n".join((LAB / file).read_text() for file in ["/safe/ca.pem", *project.authorities]),
+        "git-ports.sh": "\n".join(redirects),
+        "hosts": f"127.0.0.1 localhost\n{GIT_ADDRESS} {' '.join(hosts)}",
+        "repositories": "\n".join(f"{remote.user} {remote.path}" for remote in remotes),
+        "ssh_known_hosts": f"{','.join(ssh_hosts)} {host_key}",
+        "traefik/project.yml": json.dumps({"http": routes(remotes, project.stand_ins["middlewares"]), "tls": tls}),
+    }
+
+
+def configure(project: Project) -> None:
+    writing = [f"echo {shlex.quote(text)} >/etc/gitops/{name}" for name, text in files(project).items()]
+    script = "\n".join([*writing, Path(__file__).with_name("node.sh").read_text()])
+    run("ssh", "pi1", "sudo bash -eu", input=script)
+
+
+def wait() -> None:
+    """Waits for Traefik and the repository server. Argo CD would take three minutes to try them again."""
+    urls = "http://127.0.0.1:18084/healthz http://127.0.0.1:18080/api/http/routers/websecure-git-0@file"
+    eventually("Argo CD can reach Git", lambda: run("ssh", "pi1", f"curl -sSf --fail-early {urls}"), 120)

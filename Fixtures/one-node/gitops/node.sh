@@ -1,0 +1,13 @@
+#!/bin/bash
+# Runs on the node, after node.py has written the project's files to /etc/gitops.
+cd /etc/gitops || exit
+
+# Git reads only the bundle. update-ca-certificates would take seconds.
+awk 1 /usr/share/ca-certificates/mozilla/*.crt authorities.crt >/etc/ssl/certs/ca-certificates.crt
+sh git-ports.sh
+while read -r user path; do
+    id "$user" >/dev/null 2>&1 || useradd --non-unique --uid "$(id -u git)" --home-dir /srv/git --password '*' "$user"
+    git init --quiet --bare --initial-branch=main "/srv/git/$path.git"
+done <repositories
+chown -R git: /srv/git
+systemctl restart argocd-{repo-server,application-controller,applicationset-controller}

@@ -1,0 +1,171 @@
+"""The objects that the lab needs beside those in Git: Argo CD's settings, the stand-ins and the root Applications."""
+
+import base64
+import json
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from .kube import NODE, Failure, Kube, Object, dig, eventually, mappings, new, path, path_of, plural
+from .project import ARGO, LAB, Project, digest, remembered
+
+SKIPPED = "argocd.argoproj.io/skip-reconcile"
+ADMISSION = "admissionregistration.k8s.io/v1beta1"
+ARGO_KINDS = ("AppProject", "Application", "ApplicationSet")
+
+
+def apply_changed(kube: Kube, group: str, items: list[Object]) -> None:
+    """Applies what differs from the last call for this group, and deletes what is no longer in it."""
+    with remembered(group) as applied:
+        for url in applied.keys() - {path_of(item) for item in items}:
+            if "/namespaces/" in url:
+                kube.delete(url)
+            del applied[url]
+        for item in items:
+            if applied.get(path_of(item)) != digest(item):
+                if namespace := item["metadata"].get("namespace"):
+                    kube.apply(new("v1", "Namespace", namespace))
+                kube.apply(item)
+                applied[path_of(item)] = digest(item)
+
+
+def secret(name: str, values: dict[str, str], **metadata: Any) -> Object:
+    data = {key: base64.b64encode(value.encode()).decode() for key, value in values.items()}
+    return new("v1", "Secret", name, metadata=metadata, data=data)
+
+
+def of_argo(project: Project) -> Iterator[Object]:
+    labels = {"app.kubernetes.io/part-of": "argocd"}
+    noisy = {
+        "apiGroups": ["", "discovery.k8s.io", "coordination.k8s.io"],
+        "kinds": ["Endpoints", "EndpointSlice", "Lease"],
+    }
+    settings = {"kustomize.buildOptions": "--enable-helm", "resource.exclusions": json.dumps([noisy])}
+    # No operator writes the status of these.
+    for group, _, kind in (name.split("/") for name in project.stand_ins["kinds"]):
+        settings[f"resource.customizations.health.{group}_{kind}"] = 'return {status = "Healthy"}'
+    yield new("v1", "ConfigMap", f"{project.namespace}/argocd-cm", metadata={"labels": labels}, data=settings)
+    yield secret(f"{project.namespace}/argocd-secret", {"server.secretkey": "no web server runs"}, labels=labels)
+    anything = {
+        "sourceRepos": ["*"],
+        "destinations": [{"server": "*", "namespace": "*"}],
+        "clusterResourceWhitelist": [{"group": "*", "kind": "*"}],
+    }
+    for name in ["default", *project.stand_ins["projects"]]:
+        yield new(ARGO, "AppProject", f"{project.namespace}/{name}", spec=anything)
+    for own in project.repositories:
+        if own.remote.scheme == "ssh":
+            login = {"url": own.url, "sshPrivateKey": Path("/safe/ssh/id_ed25519").read_text()}
+            name = f"{project.namespace}/repository-{digest(own.url)[:8]}"
+            yield secret(name, login, labels={"argocd.argoproj.io/secret-type": "repository"})
+
+
+def stand_ins(project: Project) -> Iterator[Object]:
+    for name, values in project.stand_ins["secrets"].items():
+        yield secret(name, values)
+    versions: dict[tuple[str, str], list[str]] = {}
+    for group, version, kind in (name.split("/") for name in project.stand_ins["kinds"]):
+        versions.setdefault((group, kind), []).append(version)
+    for (group, kind), names in versions.items():
+        schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+        spec = {
+            "group": group,
+            "scope": "Cluster" if re.match(r"Cluster.|.+Class$", kind) else "Namespaced",
+            "names": {"kind": kind, "plural": plural(kind)},
+            "versions": [
+                {"name": name, "served": True, "storage": name == names[0], "schema": schema} for name in names
+            ],
+        }
+        metadata = {"annotations": {"api-approved.kubernetes.io": "unapproved, a stand-in"}}
+        name = f"{plural(kind)}.{group}"
+        yield new("apiextensions.k8s.io/v1", "CustomResourceDefinition", name, metadata=metadata, spec=spec)
+
+
+def of_vault(project: Project) -> Iterator[Object]:
+    if name := project.vault_service:
+        ports = [{"name": "http", "port": 8200}]
+        yield new("v1", "Service", name, spec={"ports": ports})
+        metadata = {"labels": {"kubernetes.io/service-name": name.split("/")[1]}}
+        target = {"addressType": "IPv4", "endpoints": [{"addresses": [NODE]}], "ports": ports}
+        yield new("discovery.k8s.io/v1", "EndpointSlice", name, metadata=metadata, **target)
+
+
+def enforce_skips(kube: Kube, project: Project) -> None:
+    """Has the API server mark skipped Applications as it stores them, so that Argo CD never begins with one."""
+    # The policy is in force a moment after it was stored. An Application of this name shows when.
+    trial = f"trial-{digest(project.skip)[:8]}"
+    pattern = "|".join(name.replace(".", "[.]").replace("*", ".*") for name in [*project.skip, trial])
+    marking = f"""
+        (has(object.metadata.annotations) ? [] : [JSONPatch{{op: "add", path: "/metadata/annotations", value: {{}}}}])
+        + [JSONPatch{{op: "add", path: "/metadata/annotations/{SKIPPED.replace("/", "~1")}", value: "true"}}]"""
+    rule = {"apiGroups": ["argoproj.io"], "apiVersions": ["*"], "resources": ["applications"]}
+    spec = {
+        "failurePolicy": "Fail",
+        "reinvocationPolicy": "Never",
+        "matchConstraints": {"resourceRules": [rule | {"operations": ["CREATE", "UPDATE"]}]},
+        "matchConditions": [{"name": "skipped", "expression": f"object.metadata.name.matches('^({pattern})$')"}],
+        "mutations": [{"patchType": "JSONPatch", "jsonPatch": {"expression": marking}}],
+    }
+    kube.apply(new(ADMISSION, "MutatingAdmissionPolicy", "one-node-skip", spec=spec))
+    kube.apply(new(ADMISSION, "MutatingAdmissionPolicyBinding", "one-node-skip", spec={"policyName": "one-node-skip"}))
+
+    def is_in_force() -> Any:
+        url = path(ARGO, "Application", project.namespace) + "?dryRun=All"
+        return dig(kube.request("POST", url, new(ARGO, "Application", trial)), "metadata", "annotations", SKIPPED)
+
+    eventually("skipped Applications are marked", is_in_force, 60)
+    for item in kube.all(ARGO, "Application"):
+        kube.patch(item, {"metadata": {"annotations": {SKIPPED: "true" if project.skips(item) else None}}})
+
+
+def documents(text: str) -> list[Object]:
+    return [item for item in yaml.load_all(text, yaml.CSafeLoader) if isinstance(item, dict)]
+
+
+def is_argo(item: Object) -> bool:
+    return item.get("apiVersion") == ARGO and item.get("kind") in ARGO_KINDS
+
+
+def argo_objects(items: list[Object]) -> Iterator[Object]:
+    """Argo CD's objects among some documents, also those in the values of its chart `argocd-apps`."""
+    for item in mappings(items):
+        if is_argo(item) and isinstance(item.get("spec"), dict) and dig(item, "metadata", "name"):
+            yield item
+        for kind, mark in (("Application", "destination"), ("ApplicationSet", "generators")):
+            named = item.get(plural(kind))
+            for name, spec in named.items() if isinstance(named, dict) else []:
+                if dig(spec, mark) and (dig(spec, "source") or dig(spec, "sources") or dig(spec, "template")):
+                    fields = {key: value for key, value in spec.items() if key not in ("namespace", "finalizers")}
+                    yield new(ARGO, kind, f"{spec.get('namespace', '')}/{name}", spec=fields)
+
+
+def roots(project: Project) -> Iterator[Object]:
+    """The objects in each root that is a file, and a new Application for each that is a folder."""
+    for root in project.roots:
+        place = LAB / root
+        try:
+            items = [application_for(place, project)] if place.is_dir() else documents(place.read_text())
+        except yaml.YAMLError as error:
+            raise Failure(f"{root} is not valid YAML: {' '.join(str(error).split())}") from None
+        if not (found := list(argo_objects(items))):
+            raise Failure(f"{root} is under `gitops.roots`, but has no Application, ApplicationSet or AppProject")
+        for item in found:
+            yield item | {"metadata": item["metadata"] | {"namespace": project.namespace}}
+
+
+def application_for(folder: Path, project: Project) -> Object:
+    around = [own for own in project.repositories if folder.is_relative_to(own.folder)]
+    if not around:
+        raise Failure(f"the root {folder.relative_to(LAB)} is in no folder of `gitops.repositories`")
+    own = max(around, key=lambda own: len(own.folder.parts))
+    spec = {
+        "project": "default",
+        "source": {"repoURL": own.url, "targetRevision": "HEAD", "path": str(folder.relative_to(own.folder))},
+        "destination": {"server": "https://kubernetes.default.svc", "namespace": project.namespace},
+        "syncPolicy": {"automated": {"prune": True, "selfHeal": True}},
+    }
+    name = re.sub(r"[^a-z0-9]+", "-", f"root-{folder.relative_to(LAB)}".lower())[:53].strip("-")
+    return new(ARGO, "Application", name, spec=spec)

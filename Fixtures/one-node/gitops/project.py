@@ -1,0 +1,105 @@
+"""What drillctl has read from the manifest, and what one command leaves for the next."""
+
+import hashlib
+import json
+import re
+import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from fnmatch import fnmatchcase
+from pathlib import Path
+from typing import Any
+
+from .kube import Failure, Object
+
+LAB = Path.home() / "lab"
+STATE = Path.home() / ".cache/gitops"
+ARGO = "argoproj.io/v1alpha1"
+
+
+def run(*command: str | Path, **options: Any) -> str:
+    """The output of a command that must succeed."""
+    result = subprocess.run(command, capture_output=True, text=True, **options)
+    if result.returncode:
+        raise Failure(f"{command[0]}: {' '.join(result.stderr.split())[:600]}")
+    return str(result.stdout.strip())
+
+
+def digest(value: Any) -> str:
+    return hashlib.sha256(json.dumps(value, sort_keys=True, default=str).encode()).hexdigest()
+
+
+def recall(name: str) -> Object:
+    file = STATE / f"{name}.json"
+    return dict(json.loads(file.read_text())) if file.exists() else {}
+
+
+@contextmanager
+def remembered(name: str) -> Iterator[Object]:
+    """A mapping that outlasts this command, which the next save may end at any moment."""
+    values = recall(name)
+    try:
+        yield values
+    finally:
+        STATE.mkdir(parents=True, exist_ok=True)
+        (STATE / f"{name}.new").write_text(json.dumps(values))
+        (STATE / f"{name}.new").replace(STATE / f"{name}.json")
+
+
+@dataclass(frozen=True)
+class Remote:
+    """The parts of a Git URL. The path is the same for all spellings of one repository."""
+
+    scheme: str
+    user: str
+    host: str
+    port: int | None
+    path: str
+
+    @staticmethod
+    def parse(url: Any) -> "Remote | None":
+        server = r"(?:(?P<user>[\w.-]+)(?::[^@/]*)?@)?(?P<host>[\w.-]+)"
+        path = r"/*(?P<path>[\w./~-]+?)(?:\.git)?/*"
+        for form in (rf"(?P<scheme>https?|ssh)://{server}(?::(?P<port>\d+))?/{path}", rf"{server}:(?!//){path}"):
+            if match := re.fullmatch(form, str(url).lower()):
+                parts = match.groupdict()
+                port = int(parts["port"]) if parts.get("port") else None
+                return Remote(parts.get("scheme", "ssh"), parts["user"] or "git", parts["host"], port, parts["path"])
+        return None
+
+    @property
+    def identity(self) -> str:
+        return f"{self.host}/{self.path}"
+
+
+@dataclass(frozen=True)
+class Repository:
+    url: str
+    remote: Remote
+    folder: Path
+
+
+class Project:
+    """The manifest's key `gitops` with stand-ins.yml, as GitOpsSettings.swift encodes them."""
+
+    def __init__(self, settings: Object) -> None:
+        self.namespace: str = settings["namespace"]
+        self.roots: list[str] = settings["roots"]
+        self.skip: dict[str, str] = settings["skip"]
+        self.authorities: list[str] = settings["authorities"]
+        self.vault_service: str = settings["vaultService"]
+        self.vault_folders: list[str] = settings["vaultFolders"]
+        self.stand_ins: Object = settings["standIns"]
+        self.repositories = []
+        for url, place in sorted(settings["repositories"].items()):
+            if not (remote := Remote.parse(url)):
+                raise Failure(f"gitops.repositories: {url} is not the URL of a Git repository")
+            self.repositories.append(Repository(url, remote, LAB / place))
+
+    def skips(self, item: Object) -> bool:
+        return any(fnmatchcase(item["metadata"]["name"], pattern) for pattern in self.skip)
+
+    def repository(self, url: Any) -> Repository | None:
+        remote = Remote.parse(url)
+        return next((own for own in self.repositories if remote and own.remote.identity == remote.identity), None)

@@ -1,0 +1,159 @@
+"""Reads what Argo CD and the kubelet say, and tells a rollout that takes its time from one that has failed."""
+
+import re
+from dataclasses import dataclass, field
+
+from .kube import Object, dig
+from .project import digest
+
+REFRESH = {
+    "Application": "argocd.argoproj.io/refresh",
+    "ApplicationSet": "argocd.argoproj.io/application-set-refresh",
+}
+
+
+@dataclass
+class Findings:
+    #: Argo CD or the API server has refused what is in Git.
+    rejected: list[str] = field(default_factory=list)
+    #: Errors that may also appear for a moment during a good rollout.
+    failing: list[str] = field(default_factory=list)
+    #: What is on its way, without an error.
+    waiting: list[str] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    #: Whether an Application has not been compared with Git yet.
+    is_incomplete: bool = False
+
+    @property
+    def problems(self) -> list[str]:
+        return self.rejected + self.failing or self.waiting
+
+
+def is_refreshing(item: Object) -> bool:
+    # An ApplicationSet keeps the annotation when it fails.
+    has_failed = item["kind"] == "ApplicationSet" and rejection(item, {})
+    return bool(dig(item, "metadata", "annotations", REFRESH[item["kind"]])) and not has_failed
+
+
+def attempt(item: Object) -> str:
+    """What tells an Application's last sync from the next one."""
+    state = dig(item, "status", "operationState")
+    return digest([dig(state, "startedAt"), dig(state, "operation")])
+
+
+def last_operation(item: Object, outdated: str | None) -> Object:
+    """The last sync, unless it began before the save."""
+    return {} if attempt(item) == outdated else dig(item, "status", "operationState") or {}
+
+
+def resources(item: Object) -> list[Object]:
+    return dig(item, "status", "resources") or []
+
+
+def is_synced(item: Object) -> bool:
+    """Whether the cluster has all that is in Git. What is left over counts only if Argo CD is to prune it."""
+    state = dig(item, "status", "sync", "status")
+    if state == "OutOfSync" and not dig(item, "spec", "syncPolicy", "automated", "prune"):
+        return all(one.get("requiresPruning") for one in resources(item) if one.get("status") == "OutOfSync")
+    return bool(state == "Synced")
+
+
+def label(resource: Object) -> str:
+    return f"{resource['kind']} {resource['name']}"
+
+
+def shortened(message: str) -> str:
+    """An error without the layers that have passed it on, and without the command or patch that it quotes."""
+    message = " ".join(message.split())
+    message = re.sub(r"^.*(?:failed exit status \d+:|rpc error: code = \w+ desc =) ", "", message)
+    message = re.sub(r'error when \w+ "/[^"]*": |"" is invalid: patch: Invalid value: ".*": ', "", message)
+    if re.search(r'"" not found$|Make sure the "\w+" CRD is installed', message):
+        return "the cluster has no such kind; if a skipped operator brings it, add it to `kinds` in stand-ins.yml"
+    message = message.removesuffix(" Use --debug flag to render out invalid YAML")
+    return message if len(message) <= 280 else f"{message[:100]} … {message[-175:]}"
+
+
+def rejection(item: Object, operation: Object) -> str | None:
+    conditions = {one["type"]: one for one in dig(item, "status", "conditions") or [] if one.get("status") != "False"}
+    for kind in ("InvalidSpecError", "ComparisonError", "UnknownError", "ErrorOccurred"):
+        if kind in conditions:
+            return shortened(conditions[kind]["message"])
+    is_retrying = operation.get("phase") == "Running" and operation.get("retryCount")
+    if is_retrying or operation.get("phase") in ("Failed", "Error"):
+        for one in dig(operation, "syncResult", "resources") or []:
+            if one.get("status") == "SyncFailed":
+                return f"{label(one)}: {shortened(one['message'])}"
+        return shortened(operation.get("message", "the sync has failed"))
+    if "wipe out" in (message := dig(conditions, "SyncError", "message") or ""):
+        return shortened(message)
+    return None
+
+
+def is_starting(pod: Object) -> bool:
+    """Whether it should be ready, and is not."""
+    status = pod["status"]
+    has_ended = pod["metadata"].get("deletionTimestamp") or status.get("phase") in ("Succeeded", "Failed")
+    return not has_ended and not all(one.get("ready") for one in status.get("containerStatuses") or [{}])
+
+
+def pod_error(pod: Object) -> str | None:
+    status = pod["status"]
+    for container in status.get("initContainerStatuses", []) + status.get("containerStatuses", []):
+        waiting = dig(container, "state", "waiting") or {}
+        ended = dig(container, "state", "terminated") or dig(container, "lastState", "terminated")
+        if ended and container["restartCount"] and not container["ready"]:
+            return f"{container['name']} exited with {ended['exitCode']}"
+        if waiting.get("reason") in ("ErrImagePull", "ImagePullBackOff"):
+            return f"{container['image']} cannot be pulled: {waiting.get('message', '').rpartition(': ')[2]}"
+        if waiting.get("reason") not in (None, "ContainerCreating", "PodInitializing"):
+            return shortened(waiting.get("message") or waiting["reason"])
+    return None
+
+
+def is_pod_of(resource: Object, pod: Object) -> bool:
+    metadata = pod["metadata"]
+    owners = [(one["kind"], one["name"]) for one in metadata.get("ownerReferences", [])]
+    owners += [("Deployment", name.rpartition("-")[0]) for kind, name in owners if kind == "ReplicaSet"]
+    is_named = (resource["kind"], resource["name"]) in [("Pod", metadata["name"]), *owners]
+    return is_named and resource.get("namespace") == metadata["namespace"]
+
+
+def judge(item: Object, operation: Object, pods: list[Object], findings: Findings) -> None:
+    """Adds what there is to say about one Application or ApplicationSet."""
+    name = item["metadata"]["name"]
+    if is_refreshing(item):
+        findings.is_incomplete = True
+        findings.waiting.append(f"{name}: Argo CD has not compared it with Git yet")
+    elif error := rejection(item, operation):
+        findings.rejected.append(f"{name}: {error}")
+    elif item["kind"] == "Application":
+        results = dig(operation, "syncResult", "resources") or []
+        if pruned := [label(one) for one in results if one.get("status") == "Pruned"]:
+            findings.notes.append(f"{name}: pruned {', '.join(pruned)}")
+        if left := [label(one) for one in resources(item) if one.get("requiresPruning") and not one.get("hook")]:
+            findings.notes.append(f"{name}: a sync with pruning would delete {', '.join(left)}")
+        judge_health(item, pods, findings)
+
+
+def judge_health(item: Object, pods: list[Object], findings: Findings) -> None:
+    name, health = item["metadata"]["name"], dig(item, "status", "health", "status")
+    unready = [pod for pod in pods if is_starting(pod)]
+    errors = [(pod, error) for pod in unready if (error := pod_error(pod))]
+    for one in resources(item):
+        reasons = [error for pod, error in errors if is_pod_of(one, pod)]
+        if reasons or dig(one, "health", "status") == "Degraded":
+            reason = reasons[0] if reasons else shortened(dig(one, "health", "message") or "Degraded")
+            findings.failing.append(f"{name}: {label(one)}: {reason}")
+            return
+    # Argo CD learns a moment later that a pod was replaced.
+    if starting := [one for one in resources(item) if any(is_pod_of(one, pod) for pod in unready)]:
+        findings.waiting.append(f"{name}: a pod of {label(starting[0])} is not ready")
+        return
+    if health in ("Healthy", "Suspended") and is_synced(item) and not item.get("operation"):
+        return
+    for one in resources(item):
+        state = "OutOfSync" if one.get("status") == "OutOfSync" else dig(one, "health", "status")
+        if state not in (None, "Healthy", "Suspended"):
+            findings.waiting.append(f"{name}: {label(one)} is {state}")
+            return
+    findings.waiting.append(f"{name}: {dig(item, 'status', 'operationState', 'message') or 'not synced yet'}")

@@ -1,0 +1,1 @@
+"""Reads a repository for `drillctl init`. It runs without a network, so charts of other hosts stay unread."""

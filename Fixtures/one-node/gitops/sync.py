@@ -1,0 +1,78 @@
+"""Brings Argo CD to the newest commit at once. Probes never use this: in a drill, only the runbook repairs."""
+
+import time
+
+from . import repositories
+from .kube import Kube, Object, dig, mappings
+from .project import ARGO, Project, digest, remembered
+from .status import REFRESH, attempt, is_refreshing, is_synced, last_operation
+
+
+def wanted(item: Object, project: Project) -> str:
+    """A digest of all that an Application or an ApplicationSet is rendered from."""
+    commits = [
+        repositories.commit_of(own, str(source.get("targetRevision") or source.get("revision") or "HEAD"))
+        for source in mappings(item.get("spec"))
+        if (own := project.repository(source.get("repoURL")))
+    ]
+    return digest([item.get("spec"), commits])
+
+
+def advance(kube: Kube, project: Project) -> list[Object]:
+    """Takes the next step for each Application and ApplicationSet, and returns them as they are after it."""
+    items = kube.all(ARGO, "ApplicationSet") + kube.all(ARGO, "Application")
+    with remembered("refreshed") as refreshed:
+        for item in items:
+            metadata = item["metadata"]
+            if project.skips(item):
+                # Argo CD does not touch it, so it could never be pruned.
+                if metadata.get("deletionTimestamp"):
+                    kube.patch(item, {"metadata": {"finalizers": None}})
+            elif not is_refreshing(item):
+                last, now = refreshed.get(metadata["uid"]), wanted(item, project)
+                if not last or last["wanted"] != now:
+                    refresh(kube, item, is_new=not last)
+                    refreshed[metadata["uid"]] = {"wanted": now, "outdated": attempt(item) if last else None}
+                elif item["kind"] == "Application" and needs_sync(item, last["outdated"]):
+                    start_sync(kube, item)
+    return items
+
+
+def refresh(kube: Kube, item: Object, is_new: bool) -> None:
+    key, value = REFRESH[item["kind"]], "normal"
+    if item["kind"] == "ApplicationSet":
+        # After an error, only another value wakes its controller, and only a cleared status shows its next answer.
+        value, item["status"] = str(time.time()), {}
+        kube.patch(item, {"status": {"conditions": None}}, "/status")
+    change: Object = {"metadata": {"annotations": {key: value}}}
+    # Argo CD would retry the old commit for minutes, and only then look at the new one.
+    if not is_new and dig(item, "status", "operationState", "phase") == "Running":
+        change["status"] = {"operationState": {"phase": "Terminating"}}
+    kube.patch(item, change)
+    item["metadata"].setdefault("annotations", {})[key] = value
+
+
+def needs_sync(item: Object, outdated: str | None) -> bool:
+    """Whether it waits for a person: it has no automatic sync, or Argo CD has given up on an earlier one."""
+    if item.get("operation") or last_operation(item, outdated) or is_synced(item):
+        return False
+    automated = dig(item, "spec", "syncPolicy", "automated")
+    is_manual = automated is None or automated.get("enabled") is False
+    has_failed = dig(item, "status", "operationState", "phase") in ("Failed", "Error")
+    return dig(item, "status", "sync", "status") == "OutOfSync" and (is_manual or has_failed)
+
+
+def start_sync(kube: Kube, item: Object) -> None:
+    policy = dig(item, "spec", "syncPolicy") or {}
+    request = {key: dig(item, "status", "sync", key) for key in ("revision", "revisions")}
+    request |= {"prune": bool(dig(policy, "automated", "prune")), "syncOptions": policy.get("syncOptions")}
+    item["operation"] = {"sync": request, "initiatedBy": {"username": "drillctl"}, "retry": {"limit": 5}}
+    kube.patch(item, {"operation": item["operation"], "status": {"operationState": None}})
+
+
+def retry_failed(kube: Kube) -> None:
+    """Has all that is not synced begin again: the save may have listed a host, or added a stand-in."""
+    with remembered("refreshed") as refreshed:
+        for item in kube.all(ARGO, "Application"):
+            if not is_synced(item) and item["metadata"]["uid"] in refreshed:
+                refreshed[item["metadata"]["uid"]]["wanted"] = None

@@ -1,0 +1,42 @@
+# How the base `one-node` differs from production. Every verdict repeats this.
+components:
+  - component: cluster
+    prod: your nodes, their Kubernetes distribution and their CNI
+    kind: substitution
+    here:
+      name: one Debian node with upstream Kubernetes
+      version: v1.34.3
+      observe: kubelet --version | grep -Eo 'v[0-9.]+'
+    reason: one node starts in seconds
+    cannotShow: [the loss of one node, node selectors, network policies, resource limits, a tag that has moved in its registry]
+  - component: storage
+    prod: your storage classes
+    kind: substitution
+    here: {name: a folder on the node for each claim, version: "1"}
+    reason: replicated storage needs several nodes and a kernel
+    cannotShow: [replicas, snapshots, a full volume]
+    changeClasses: [storage]
+  - component: ingress
+    prod: your ingress controller, load balancer and certificates
+    kind: substitution
+    here: {name: Traefik on the node's address, version: 3.7.1}
+    reason: a sandbox has no address in your network, and gets no public certificate
+    cannotShow: [certificates, annotations of other controllers, what the middlewares in stand-ins.yml do]
+    changeClasses: [pki]
+  - component: Argo CD
+    prod: your Argo CD and its settings
+    kind: substitution
+    here: {name: Argo CD's controllers, version: 3.4.3}
+    reason: the base deploys everything else with them
+    cannotShow: [plugins, your own health checks, misspelt fields of an Application]
+  - component: Vault
+    prod: your secret store and its values
+    kind: substitution
+    here: {name: Vault with made-up values, version: 1.21.4}
+    reason: no secret of production enters a sandbox
+    cannotShow: [whether production has the values, the operators of the kinds in stand-ins.yml]
+  - component: skipped Applications
+    prod: those under `gitops.skip` in profile.yml
+    kind: absence
+    reason: they replace a part of the base, or act on the world
+    cannotShow: [any change to them]
