@@ -33,14 +33,19 @@ package struct Rollout: Sendable {
     private let profile: ManifestProfile
     private let files: [String]
     private let stages: [Stage]
+    /// Whether the downloads are open already.
+    private let hasDownloads: Bool
 
     /// Finds the entry of `changes` for each file; one that has none, and that plays could read, needs all of `provision`.
     ///
     /// - Parameters:
     ///   - files: The edited, new and deleted files, relative to the profile's files.
     ///   - provisions: Whether `provision` is needed whatever the files are.
-    package init(of files: [String], in profile: ManifestProfile, provisions: Bool = false) {
-        (self.profile, self.files) = (profile, files)
+    ///   - isWatched: Whether it is for `watch`, which opens the downloads of a GitOps lab and follows its rollout itself.
+    package init(
+        of files: [String], in profile: ManifestProfile, provisions: Bool = false, isWatched: Bool = false
+    ) {
+        (self.profile, self.files, hasDownloads) = (profile, files, isWatched && profile.gitOps != nil)
         let owned = Dictionary(grouping: files) { file in profile.changes.firstIndex { $0.entry.covers(file) }
         }
         var stages = profile.changes.enumerated().compactMap { index, change in
@@ -54,7 +59,12 @@ package struct Rollout: Sendable {
         let others = owned[nil, default: []].filter {
             profile.profileFiles.clone(having: $0) != nil || inputs.includes($0)
         }
-        if provisions || !others.isEmpty {
+        if let gitOps = profile.gitOps {
+            let step = Deployment(gitOps: gitOps, settle: isWatched ? nil : profile.manifest.settle)
+            let probes = profile.health.probes.map(\.name).filter { $0 != GitOps.probe }
+            stages.append(
+                Stage(name: step.summary, files: files, steps: [step], probes: probes, logs: profile.logs))
+        } else if provisions || !others.isEmpty {
             // The disks of a running lab are there already.
             let steps = profile.provisioners.filter { !($0 is LoopDisks) }
             stages.append(
@@ -89,14 +99,19 @@ package struct Rollout: Sendable {
     package func apply(in sandbox: Sandbox, progress: BringUp) async throws {
         let testbed = try await deliver(to: sandbox)
         guard !isEmpty else { return }
-        try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) { testbed in
-            for stage in stages {
-                let own = try (stage.isProvisioning ? profile.viewOfPlays(in: testbed) : testbed).with {
-                    $0.environment["CHANGED"] = stage.files.joined(separator: "\n")
-                }
-                try await progress.step(stage.name) {
-                    for step in stage.steps { try await step.provision(own, progress: progress) }
-                }
+        guard !hasDownloads else { return try await runStages(in: testbed, progress: progress) }
+        try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) {
+            try await runStages(in: $0, progress: progress)
+        }
+    }
+
+    private func runStages(in testbed: Testbed, progress: BringUp) async throws {
+        for stage in stages {
+            let own = try (stage.isProvisioning ? profile.viewOfPlays(in: testbed) : testbed).with {
+                $0.environment["CHANGED"] = stage.files.joined(separator: "\n")
+            }
+            try await progress.step(stage.name) {
+                for step in stage.steps { try await step.provision(own, progress: progress) }
             }
         }
     }

@@ -41,6 +41,12 @@ struct Downloads {
         return network
     }
 
+    /// Allows all listed downloads until the sandbox ends, or this is called again.
+    func open(in sandbox: Sandbox) async throws {
+        try await sandbox.network.resolve(names)
+        try await sandbox.network.allow(configuration)
+    }
+
     /// Runs `provision` with a testbed that can download, and leaves nothing of that but a record for the evidence.
     func offer(in testbed: Testbed, progress: BringUp, to provision: (Testbed) async throws -> Void)
         async throws

@@ -23,7 +23,7 @@ package struct ManifestProfile: DownloadingProfile {
     let needs: Set<Capability>
     let provisioners: [any Provisioner]
     let afterBoot: [any Action]
-    let health: HealthCheck
+    private(set) var health: HealthCheck
     /// The command that prints what explains a failure.
     let logs: ShellCommand?
     let baseline: [(name: String, command: ShellCommand)]
@@ -31,6 +31,8 @@ package struct ManifestProfile: DownloadingProfile {
     let cases: [ManifestCase]
     let gateComponents: [String: any GateComponent]
     let changes: [ManifestChange]
+    /// What deploys it on the built-in base; nil if it builds its own lab.
+    package let gitOps: GitOps?
 
     /// Decodes everything that a manifest names, so that a mistake shows before anything starts.
     ///
@@ -79,6 +81,9 @@ package struct ManifestProfile: DownloadingProfile {
         gateComponents = try manifest.gates.reduce(into: [:]) { $0[$1.key] = try components.gate($1) }
         changes = try manifest.changes.map { try ManifestChange($0, components: components) }
         logs = try manifest.logs.map { try ShellCommand($0.mapping(keys: ShellCommand.keys), components) }
+        gitOps = try manifest.gitOps.map {
+            try GitOps($0, of: manifest, files: components.files, original: original)
+        }
         _ = try Downloads(of: manifest)
         for inventory in inventories {
             try Inventory.check(path: "\(manifest.files.folder)/\(inventory)", prod: production())
@@ -217,9 +222,17 @@ package struct ManifestProfile: DownloadingProfile {
             programs: tools.machines)
         (image.isStockServer, image.offers) = (manifest.schema.hasStockServers, manifest.image.offers)
         return CheckpointBuilder(
-            profile: ManifestLab(self, snapshot: snapshot), provider: provider, image: image, cache: cache,
+            profile: lab(with: snapshot, progress: progress), provider: provider, image: image, cache: cache,
             runs: runs,
             tools: tools.operator, programs: LedgerProgram.built, progress: progress)
+    }
+
+    private func lab(with snapshot: CacheEntry?, progress: BringUp) -> any LabProfile {
+        guard let gitOps else { return ManifestLab(self, snapshot: snapshot) }
+        var base = self
+        base.health = HealthCheck(probes: Array(health.probes.prefix { $0.name != GitOps.probe }))
+        return GitOpsLab(
+            base: ManifestLab(base, snapshot: snapshot), profile: self, gitOps: gitOps, progress: progress)
     }
 
     /// Throws for the first TODO that is not below one of these keys.
@@ -243,6 +256,8 @@ package struct ManifestProfile: DownloadingProfile {
 
     /// Where the profile's commands run in a sandbox.
     package func testbed(in sandbox: Sandbox) throws -> Testbed {
-        try operatorSide.testbed(in: sandbox, slowdown: sandbox.provider.slowdown)
+        try operatorSide.testbed(in: sandbox, slowdown: sandbox.provider.slowdown).with {
+            if gitOps != nil { $0.mounts += GitOps.mounts }
+        }
     }
 }

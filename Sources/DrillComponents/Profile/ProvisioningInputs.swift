@@ -28,6 +28,12 @@ struct ProvisioningInputs {
     init(of profile: ManifestProfile) {
         let manifest = profile.manifest
         (paths, settings) = (["guard": profile.operatorSide.collections], manifest.provisioningKeys)
+        guard profile.gitOps == nil else {
+            // The built-in base reads no file of the project.
+            (all, excluded, isWorkingTree) = ([], [], true)
+            paths.merge(GitOps.provisioningInputs) { $1 }
+            return
+        }
         let own = manifest.folder.dropFirst(manifest.files.folder.count + 1)
         func beside(_ name: String) -> String { own.isEmpty ? name : "\(own)/\(name)" }
         let forDrills: [[String]] = [

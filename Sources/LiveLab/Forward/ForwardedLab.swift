@@ -16,8 +16,9 @@ package struct ForwardedLab: Sendable {
     package var current: SandboxRoll.Entry? {
         let roll = SandboxRoll(runs: runs)
         if let same = roll.entries.first(where: { $0.id == first.id && $0.isOwned }) { return same }
-        return roll.labs.first {
-            $0.record?.purpose == first.record?.purpose && $0.record?.profile == first.record?.profile
+        return roll.entries.first {
+            $0.isLab && $0.isOwned && $0.record?.project == first.record?.project
+                && $0.record?.purpose == first.record?.purpose && $0.record?.profile == first.record?.profile
         }
     }
 
@@ -28,6 +29,9 @@ package struct ForwardedLab: Sendable {
         }
         return first.folder + inside
     }
+
+    /// Whether it is the built-in base, whose Ingress hosts and API are offered.
+    package var isGitOps: Bool { (try? manifest())?.gitOps != nil }
 
     /// The targets that its manifest lists.
     ///

@@ -12,11 +12,16 @@ package enum RestoreRequest {
         /// Seconds from the start of the restore until the lab was verified healthy.
         package let seconds: Double
         /// The saved edits that the checkpoint does not have.
-        let missing: [String]
+        var missing: [String]
+        /// Whether only the built-in base is up so far.
+        var isDeploying = false
 
         /// What the lab is without, in a sentence.
         package var consequence: String {
-            missing.isEmpty
+            guard !isDeploying else {
+                return "that is the empty cluster; `watch` now deploys your working tree"
+            }
+            return missing.isEmpty
                 ? "no saved edit is missing from it"
                 : "not in the lab until saved again: \(missing.joined(separator: ", "))"
         }

@@ -41,6 +41,7 @@ extension ManifestProfile {
         }
         // Bringing the lab up may write the lock file, and an edit of the tools shows in the manifest.
         return files.filter { !$0.hasSuffix("tools.lock") } + ofClones + [runbookFile]
+            + (gitOps?.archives ?? []).map(watchedName)
     }
 
     private func watchedName(of path: String) -> String {

@@ -13,6 +13,12 @@ protocol ChangeTarget: Sendable {
     func becomesHealthy(after files: Set<String>, within timeout: Duration) async throws
     /// The last lines that whatever they configure has logged.
     func logs(for files: Set<String>) async -> String?
+    /// What else the last health check has to say, such as what was pruned.
+    var remarks: [String] { get }
+}
+
+extension ChangeTarget {
+    var remarks: [String] { [] }
 }
 
 /// Applies saves one after another, and judges the lab after the newest.
@@ -97,7 +103,9 @@ actor SaveQueue {
                 try await target.becomesHealthy(after: files, within: timeout)
                 try Task.checkCancellation()
                 unjudged = []
-                return report(WatchEvent(files, failures == 0 ? .healthy(applied) : .recovered, since: time))
+                var event = WatchEvent(files, failures == 0 ? .healthy(applied) : .recovered, since: time)
+                event.remarks = target.remarks
+                return report(event)
             } catch {
                 failures += 1
                 guard failures <= 2, !Task.isCancelled else { continue }

@@ -36,8 +36,18 @@ package struct WatchEvent: Sendable {
     let outcome: Outcome
     /// The time since the save.
     package let elapsed: Duration
+    /// Further lines to show below its own.
+    var remarks: [String] = []
 
     package var isHealthy: Bool { if case .healthy = outcome { true } else { false } }
+
+    /// Whether it is the first answer to a save.
+    package var isResult: Bool {
+        switch outcome {
+        case .healthy, .unhealthy, .notApplied, .invalid: true
+        default: false
+        }
+    }
 
     private static let logLines = 12
     private static let longestLine = 400
@@ -61,7 +71,7 @@ package struct WatchEvent: Sendable {
         let (words, details) = words
         // An error of several lines has its first on the event's line.
         let lines = words.map { "\(subject): \($0)".split(whereSeparator: \.isNewline) } ?? []
-        let below = lines.dropFirst() + details.flatMap { $0.split(whereSeparator: \.isNewline) }
+        let below = lines.dropFirst() + (details + remarks).flatMap { $0.split(whereSeparator: \.isNewline) }
         return (lines.first.map(clean), below.suffix(Self.logLines).map { "    " + clean($0) })
     }
 

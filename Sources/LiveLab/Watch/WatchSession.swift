@@ -44,7 +44,15 @@ package final class WatchSession {
         drills = RunbookDrills(settled: runbook, fixture: fixture, report: report)
         let began = ContinuousClock.now
         sandbox = try await Self.open(fixture, purpose: purpose)
-        report(WatchEvent(sandbox.id, .ready(profile: profile.name), since: began))
+        guard let gitOps = profile.gitOps else {
+            report(WatchEvent(sandbox.id, .ready(profile: profile.name), since: began))
+            return
+        }
+        let skipped = gitOps.skipped.isEmpty ? "" : " except \(gitOps.skipped.joined(separator: ", "))"
+        report(
+            WatchEvent(
+                sandbox.id, .note("up with profile \(profile.name); deploying all Applications\(skipped) …")))
+        await queue.take(.init(files: [profile.manifestFile], time: began), to: lab)
     }
 
     /// Watches until the task is cancelled or the lab is lost, and then ends all that it has started.
@@ -68,7 +76,9 @@ package final class WatchSession {
     }
 
     private static func open(_ fixture: DrillFixture, purpose: String) async throws -> Sandbox {
-        let sandbox = try await fixture.builder.restore(fixture.checkpoint, purpose: purpose, use: .visit)
+        let sandbox = try await GitOps.$isWatched.withValue(true) {
+            try await fixture.builder.restore(fixture.checkpoint, purpose: purpose, use: .visit)
+        }
         do {
             try WayIn.leave(to: fixture.environment.profile.system(in: sandbox))
         } catch {
@@ -111,15 +121,19 @@ package final class WatchSession {
         await sandbox.close()
         let began = ContinuousClock.now
         sandbox = try await Self.open(fixture, purpose: purpose)
-        let seconds = began.duration(to: .now).seconds
         let edited = Set(watcher.files).union(original.keys).filter {
             Self.content(of: watcher.path(of: $0)) != original[$0]
         }
-        let missing = edited.filter { !lab.names(for: [$0]).isEmpty }
-        // Scripts of probes and changes are no part of the lab, and stay as they were saved.
-        try await lab.apply(edited.subtracting(missing))
-        let reply = RestoreRequest.Reply(
-            old: old, new: sandbox.id, seconds: seconds, missing: missing.sorted())
+        var reply = RestoreRequest.Reply(
+            old: old, new: sandbox.id, seconds: began.duration(to: .now).seconds, missing: [])
+        if profile.gitOps == nil {
+            reply.missing = edited.filter { !lab.names(for: [$0]).isEmpty }.sorted()
+            // Scripts of probes and changes are no part of the lab, and stay as they were saved.
+            try await lab.apply(edited.subtracting(reply.missing))
+        } else {
+            reply.isDeploying = true
+            await queue.take(.init(files: edited.union([profile.manifestFile]), time: began), to: lab)
+        }
         try RestoreRequest.reply(reply, in: sandbox)
         report(WatchEvent(old, .restored(reply), since: asked))
     }

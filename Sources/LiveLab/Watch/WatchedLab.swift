@@ -2,15 +2,23 @@ import DrillComponents
 import DrillKit
 import Evidence
 import Machines
+import Synchronization
 
 /// The sandbox of `drillctl watch`, with the profile as one save has left it.
-struct WatchedLab: ChangeTarget {
+final class WatchedLab: ChangeTarget {
     let sandbox: Sandbox
     let profile: ManifestProfile
     let fixture: DrillFixture
+    private let notes = Mutex<[String]>([])
 
     /// Steps that end sooner than this print nothing of their own.
     private static let quietFor = Duration.seconds(10)
+
+    init(sandbox: Sandbox, profile: ManifestProfile, fixture: DrillFixture) {
+        (self.sandbox, self.profile, self.fixture) = (sandbox, profile, fixture)
+    }
+
+    var remarks: [String] { notes.withLock(\.self).map(redact) }
 
     var settle: Duration { profile.manifest.settle * sandbox.provider.slowdown }
 
@@ -22,16 +30,20 @@ struct WatchedLab: ChangeTarget {
 
     func apply(_ files: Set<String>) async throws {
         let began = ContinuousClock.now
-        let progress = BringUp(timings: fixture.environment.timings) { line in
+        let progress = BringUp(timings: fixture.environment.timings) { [self] line in
             if began.duration(to: .now) > Self.quietFor { fixture.environment.say(redact(line)) }
+        }
+        if profile.gitOps != nil, files.contains(profile.manifestFile) {
+            try await profile.openDownloads(in: sandbox)
         }
         try await redactingErrors { try await rollout(files).apply(in: sandbox, progress: progress) }
     }
 
     func becomesHealthy(after files: Set<String>, within timeout: Duration) async throws {
         try await redactingErrors {
+            if let gitOps = profile.gitOps { try await follow(gitOps, grace: timeout) }
             // An edit of the manifest may be one of any probe.
-            if files.contains(profile.manifestFile) {
+            if files.contains(profile.manifestFile), profile.gitOps == nil {
                 _ = try await profile.system(in: sandbox).becomesHealthy(within: timeout)
             } else {
                 _ = try await rollout(files).becomesHealthy(in: sandbox, within: timeout)
@@ -39,9 +51,28 @@ struct WatchedLab: ChangeTarget {
         }
     }
 
-    func logs(for files: Set<String>) async -> String? { await rollout(files).logs(in: sandbox) }
+    func logs(for files: Set<String>) async -> String? {
+        let refused = profile.gitOps == nil ? [] : await profile.refusedDownloads(in: sandbox)
+        let lines =
+            [await rollout(files).logs(in: sandbox)].compactMap(\.self)
+            + refused.suffix(4).map { redact("the sandbox \($0)") }
+        return lines.isEmpty ? nil : lines.joined(separator: "\n")
+    }
 
-    private func rollout(_ files: Set<String>) -> Rollout { Rollout(of: files.sorted(), in: profile) }
+    /// The grace period is for errors: a rollout that only takes its time is not called unhealthy before `settle`.
+    private func follow(_ gitOps: GitOps, grace: Duration) async throws {
+        let isFirstLook = grace < settle
+        let findings = try await gitOps.follow(
+            in: profile.testbed(in: sandbox), grace: isFirstLook ? grace : nil, within: settle
+        ) {
+            if isFirstLook { fixture.environment.say(redact($0).withoutControls) }
+        }
+        notes.withLock { $0 = findings.notes }
+    }
+
+    private func rollout(_ files: Set<String>) -> Rollout {
+        Rollout(of: files.sorted(), in: profile, isWatched: true)
+    }
 
     private func redactingErrors(_ body: () async throws -> Void) async throws {
         do { try await body() } catch { throw DrillError(redact("\(error)")) }

@@ -17,6 +17,8 @@ struct Bench: AsyncParsableCommand {
             `changes`, in a copy of the project: from a save to the line of `drillctl watch`, and `drillctl \
             apply` to its verdict.
 
+            For a GitOps project without --drill: restores, an idle sandbox, and good and bad saves.
+
             For lab: cold boots beside restores, two restores at once, what the ledger's clients cost the \
             app, and, from the evidence, where the seconds of each drill went.
 
@@ -45,6 +47,10 @@ struct Bench: AsyncParsableCommand {
 
     func run() async throws {
         let environment = try choice.environment()
+        if let gitOps = (environment.profile as? ManifestProfile)?.gitOps, drills.isEmpty, against == nil {
+            let (bench, runs) = (GitOpsBench(environment: environment, gitOps: gitOps), runs ?? 5)
+            return print(try await Interrupt.guarding("the bench") { try await bench.report(runs: runs) })
+        }
         let ofChanges = ChangeBench(environment)
         if changes, ofChanges == nil {
             throw DrillError(

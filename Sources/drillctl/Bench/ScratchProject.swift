@@ -49,6 +49,21 @@ struct ScratchProject {
         checkout = Checkout(path: copy)
     }
 
+    /// Gives the copy the clones that are beside the original, and some of its files that git ignores.
+    func link(_ clones: [ProfileFiles.Clone], and ignored: [String], of original: Checkout) throws {
+        let files = FileManager.default
+        for clone in clones where clone.seed.from == "../\(clone.seed.name)" {
+            try files.createSymbolicLink(
+                atPath: "\(folder)/\(clone.seed.name)", withDestinationPath: clone.tree.folder)
+        }
+        for path in ignored {
+            let place = URL(filePath: "\(checkout.path)/\(original.relativePath(of: path))")
+            try files.createDirectory(
+                at: place.deletingLastPathComponent(), withIntermediateDirectories: true)
+            try files.copyItem(atPath: path, toPath: place.path)
+        }
+    }
+
     /// Runs a program for this copy, whose evidence stays beside it.
     ///
     /// - Throws: ``DrillError`` with its last line if it fails.

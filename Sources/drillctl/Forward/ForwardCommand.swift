@@ -22,6 +22,9 @@ struct ForwardCommand: AsyncParsableCommand {
             needs for them. It goes on across `drillctl restore`. Connections go in only: the sandbox gains \
             no way out.
 
+            In a GitOps project it finds the Ingress hosts, and writes a kubeconfig of its own for your kubectl \
+            and k9s. It never touches ~/.kube.
+
             Examples:
               $ drillctl forward
               $ drillctl forward erp.lab.test:443 9443:gitea.lab.test:443
@@ -53,7 +56,10 @@ struct ForwardCommand: AsyncParsableCommand {
                     .init(
                         target: target, localPort: listener.port, scheme: await Self.scheme(of: target, way)))
             }
-            answer(ForwardNotice(sandbox: entry.id, offers: offers, authority: lab.authority).text)
+            var notice = ForwardNotice(sandbox: entry.id, offers: offers, authority: lab.authority)
+            if lab.isGitOps { try await notice.add(ForwardedCluster(through: way), writingTo: runs.root) }
+            defer { if let file = notice.kubeconfig { try? FileManager.default.removeItem(atPath: file) } }
+            answer(notice.text)
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for (target, listener) in ports {
                     group.addTask { try await Self.serve(target, of: lab, on: listener) }

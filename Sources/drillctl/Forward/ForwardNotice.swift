@@ -18,16 +18,43 @@ struct ForwardNotice {
     }
 
     let sandbox: String
-    let offers: [Offer]
+    var offers: [Offer]
     /// The file of the lab's CA on this host; nil if the profile names none.
     let authority: String?
+    /// The kubeconfig that was written for this host.
+    var kubeconfig: String?
+
+    /// Names the Ingress hosts in place of the node's web ports, and writes a kubeconfig for its API into a folder.
+    mutating func add(_ cluster: ForwardedCluster, writingTo folder: String) throws {
+        var named: [Offer] = []
+        for offer in offers {
+            switch (offer.target.host, offer.target.port) {
+            case (ForwardedCluster.node, ForwardedCluster.apiPort):
+                let file = "\(folder)/kubeconfig-\(offer.localPort)"
+                try cluster.writeKubeconfig(to: file, port: offer.localPort)
+                kubeconfig = file
+                named.append(Offer(target: offer.target, localPort: offer.localPort, scheme: nil))
+            case (ForwardedCluster.node, let port) where [80, 443].contains(port) && !cluster.hosts.isEmpty:
+                named += try cluster.hosts.map {
+                    Offer(
+                        target: try ForwardTarget(parsing: "\($0):\(port)"), localPort: offer.localPort,
+                        scheme: offer.scheme)
+                }
+            default: named.append(offer)
+            }
+        }
+        offers = named
+    }
 
     var text: String {
         let rows = offers.map {
             ["  \(LoopbackListener.address):\($0.localPort)", "-> \($0.target)", $0.url ?? ""]
         }
         let table = "\(sandbox) is offered to this host until Ctrl-C:\n\(Table.columns(rows))"
-        return ([table, names, certificates].compactMap(\.self)).joined(separator: "\n\n")
+        let cluster = kubeconfig.map {
+            "For kubectl and k9s, in another terminal:\n  export KUBECONFIG=\($0)"
+        }
+        return ([table, cluster, names, certificates].compactMap(\.self)).joined(separator: "\n\n")
     }
 
     private var names: String? {

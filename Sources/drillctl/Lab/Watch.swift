@@ -14,6 +14,8 @@ struct Watch: AsyncParsableCommand {
             what broke, with its last log lines. A saved runbook is checked, and its edited sections are \
             drilled in a second sandbox. Nothing here counts for the gate. docs/watch.md has the details.
 
+            In a repository of Argo CD Applications, each save is pushed and synced: see docs/gitops.md.
+
             `drillctl ssh`, `shell`, `forward`, `restore` and `down` work with this lab. Ctrl-C ends it.
 
             Example:

@@ -13,13 +13,17 @@ struct Init: AsyncParsableCommand {
             folder, and prints what it chose and what else it found. Writes a commented \
             manifest and an inventory for the sandbox into drills/NAME/, and RECOVERY_MAP.md and .gate/ at the \
             top. The inventory's addresses become `production`, which no sandbox may reach. It makes the key \
-            that signs evidence, unless you have one.
+            that signs evidence, unless you have one. After `drillctl up`, run it again: it fills in probes, \
+            stores and drills from the running lab.
+
+            In a repository with Argo CD Applications and no inventory, or with --from one-node, it describes a \
+            one-node cluster for `drillctl watch`. It first downloads that cluster's tools, to render your charts.
 
             With --package and --sha256 it also writes the gate's workflow for Gitea or GitHub Actions, here \
             and in each clone that the profile seeds. In a project that exists, it writes only these.
 
             To choose differently, run it again with options: it replaces its own draft, but never a file that \
-            you have edited. It contacts no host. The inventory is read without a network and without \
+            you have edited. It contacts none of your hosts. The inventory is read without a network and without \
             your home folder, since an inventory can be a program.
 
             Examples:
@@ -38,7 +42,9 @@ struct Init: AsyncParsableCommand {
     @Option(help: ArgumentHelp("A playbook that builds the lab. Repeat it for several.", valueName: "path"))
     var playbook: [String] = []
     @Option(help: ArgumentHelp("The runbook, in Markdown.", valueName: "path")) var runbook: String?
-    @Option(help: ArgumentHelp("Begin with a copy of this built-in profile instead.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp(
+            "Begin with a copy of this built-in profile, or with the base one-node.", valueName: "name"))
     var from: String?
     @Flag(help: "Only write the sandbox's inventory again, after production's has changed.") var refresh =
         false
@@ -62,8 +68,9 @@ struct Init: AsyncParsableCommand {
         var project = try? Checkout()
         let isNew =
             package == nil || project?.kind != .repository || describesLab || from != nil || profile != nil
+        var next: String?
         if isNew {
-            show(try await describe())
+            next = try await describe()
             project = Checkout(path: try WorkingTree.top(around: FileManager.default.currentDirectoryPath))
         }
         guard !refresh, let project else { return }
@@ -71,18 +78,39 @@ struct Init: AsyncParsableCommand {
         try setup.addKey(at: SigningKey.standardPath())
         if let package { try setup.addWorkflows(installing: package) } else { setup.offerWorkflow() }
         show(setup.result)
-        if isNew { answer("next: drillctl validate") }
+        if let next { answer("next: drillctl \(next)") }
     }
 
-    private func describe() async throws -> NewProject.Result {
+    /// Writes the profile, and returns the command that comes next.
+    private func describe() async throws -> String {
         let name = try profile ?? (refresh ? Checkout().chosenProfile() : from ?? "sandbox")
         let project = try NewProject(named: name, around: FileManager.default.currentDirectoryPath)
-        return try await Interrupt.guarding("the reading of the inventory") { [self] in
+        let isGitOps = from == nil && !describesLab && !refresh && project.hasApplications
+        if try from == BuiltInBase.oneNode || (isGitOps && !project.hasInventory()) {
+            let earlier =
+                (try? Checkout()).flatMap { $0.kind == .repository ? $0.chosenProfile() : nil } ?? name
+            show(
+                try await Interrupt.guarding("the rendering") {
+                    try await project.describeApplications(say: tell)
+                })
+            guard earlier != name else { return "watch" }
+            // The first name is the default, and a further profile must not change that.
+            try Checkout().remember(profile: earlier)
+            return "watch --profile \(name)"
+        }
+        if isGitOps {
+            tell(
+                "there are also Argo CD Applications; for a cluster with only those: drillctl init --from \(BuiltInBase.oneNode)"
+            )
+        }
+        let result = try await Interrupt.guarding("the reading of the inventory") { [self] in
             if let from { return try project.copy(builtIn: from) }
             return try await refresh
                 ? project.refresh()
                 : project.describe(inventory: inventory, runbook: runbook, playbooks: playbook)
         }
+        show(result)
+        return "validate"
     }
 
     private func show(_ result: NewProject.Result) {

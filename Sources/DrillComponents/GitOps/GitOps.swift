@@ -1,0 +1,137 @@
+package import Boundary
+package import DrillEngine
+import DrillManifest
+import Foundation
+package import Machines
+import StrictYAML
+
+/// Deploys a project's working trees on the built-in base, and follows the rollout (docs/gitops.md).
+///
+/// The work is done inside the sandbox, by the programs in `Fixtures/one-node/gitops`.
+package struct GitOps: Sendable {
+    /// What one look at the Applications has found.
+    package struct Findings: Decodable, Sendable {
+        /// Empty if all is healthy.
+        let problems: [String]
+        /// Whether they are errors, and not only a rollout that takes its time.
+        let hasFailed: Bool
+        /// What was or would be pruned, and pages that their app does not know.
+        package let notes: [String]
+    }
+
+    package static let standInsFile = "stand-ins.yml"
+    /// The folder beside the manifest with the user's own images.
+    package static let imagesFolder = "images"
+    /// The base's probe, which ``follow(in:grace:within:say:)`` includes.
+    static let probe = "applications"
+    /// Whether a restored lab is for `watch`, which deploys by itself, since it must go on if that fails.
+    @TaskLocal package static var isWatched = false
+
+    /// What the operator's side sees of the base.
+    package static var mounts: [Mount] {
+        [BuiltInBase.oneNode, "cluster/plays", "cluster/bootstrap", "cluster/ansible.cfg"].map {
+            Mount(source: "\(BuiltInBase.fixtures)/\($0)", target: "/base/\($0)")
+        }
+    }
+
+    /// The files that its checkpoint is built from, by name.
+    static var provisioningInputs: [String: String] {
+        let own = ["base.yml", "build", "gitops/kube.py", "gitops/provisioner.py"]
+        let all = own.map { "\(BuiltInBase.oneNode)/\($0)" } + ["cluster/plays", "cluster/bootstrap"]
+        return Dictionary(uniqueKeysWithValues: all.map { ($0, "\(BuiltInBase.fixtures)/\($0)") })
+    }
+
+    let settings: GitOpsSettings
+    private let images: String
+
+    /// - Parameter original: If the files are a copy, their original folder, which has the images that git ignores.
+    init(_ node: YAMLNode, of manifest: ProfileManifest, files: ProfileFiles, original: String?) throws {
+        let folder = URL(filePath: manifest.folder).standardizedFileURL.path
+        settings = try GitOpsSettings(node, ofProfile: folder, files: files)
+        images = "\(original ?? files.folder)\(folder.dropFirst(files.folder.count))/\(Self.imagesFolder)"
+        guard (try? FileManager.default.destinationOfSymbolicLink(atPath: images)) == nil else {
+            throw node.error("\(images) is a link, which is never followed; make it a folder")
+        }
+    }
+
+    /// The files and folders with the first Applications.
+    package var roots: [String] { settings.roots }
+    /// The names of the Applications that are not deployed.
+    package var skipped: [String] { settings.skip.keys.sorted() }
+
+    /// The host's paths of the user's image archives.
+    package var archives: [String] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: images)) ?? []).filter { $0.hasSuffix(".tar") }
+            .map { "\(images)/\($0)" }
+    }
+
+    /// The host's folder with the images that were pulled; each profile has its own, since a sandbox writes them.
+    package func pulledImages(in cache: Cache) -> String {
+        var key = CacheKey()
+        key.add("profile", string: images)
+        return "\(cache.root)/pulled/images-\(key.digest.prefix(16))"
+    }
+
+    /// Gives the lab the files of `~/lab`, and has Argo CD begin with them.
+    func deploy(in testbed: Testbed) async throws {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        _ = try await run(
+            ["deploy"], input: String(decoding: encoder.encode(settings), as: UTF8.self), in: testbed)
+    }
+
+    /// Waits until every Application is healthy.
+    ///
+    /// - Parameters:
+    ///   - grace: How long an error may last; with nil, even rejected manifests have until the timeout.
+    ///   - say: Takes what is awaited, whenever that has taken a while.
+    /// - Throws: `Unhealthy`.
+    package func follow(
+        in testbed: Testbed, grace: Duration?, within timeout: Duration, say: (String) -> Void
+    )
+        async throws -> Findings
+    {
+        let (deadline, turn) = (ContinuousClock.now + timeout, Duration.seconds(15))
+        var said: [String] = []
+        while true {
+            let limits = [grace ?? turn, min(turn, timeout)].map { "\($0 / .seconds(1))" }
+            let findings = try await JSONDecoder().decode(
+                Findings.self, from: Data(run(["follow"] + limits, in: testbed).utf8))
+            guard !findings.problems.isEmpty else { return findings }
+            guard .now < deadline, grace == nil || !findings.hasFailed else {
+                throw Unhealthy([(findings.problems + findings.notes).joined(separator: "\n")])
+            }
+            if findings.problems != said {
+                say("waiting for \(findings.problems.prefix(3).joined(separator: "; "))")
+            }
+            said = findings.problems
+            if findings.hasFailed { try await Task.sleep(for: .seconds(2)) }
+        }
+    }
+
+    private func run(_ arguments: [String], input: String? = nil, in testbed: Testbed) async throws -> String
+    {
+        let pulled = try pulledImages(in: .standard())
+        try HostFiles.makePrivateFolder(pulled)
+        return try await testbed.with {
+            $0.mounts.append(Mount(source: pulled, target: "/images/pulled", writable: true))
+            if HostFiles.isFolder(images) { $0.mounts.append(Mount(source: images, target: "/images/own")) }
+        }.output(of: ["/base/\(BuiltInBase.oneNode)/run"] + arguments, input: input, timeout: .seconds(1800))
+    }
+
+    /// Downloads the base's tools unless they are cached; returns the operator's folder and the text of `tools.lock`.
+    package static func tools(progress: BringUp) async throws -> (folder: String, lock: String) {
+        // An installation is read-only, and another processor adds to the lock.
+        let scratch = FileManager.default.temporaryDirectory.appending(path: "drillctl-\(UUID().uuidString)")
+            .path
+        try HostFiles.makePrivateFolder(scratch)
+        defer { try? FileManager.default.removeItem(atPath: scratch) }
+        let lock = "\(scratch)/\(ToolLock.fileName)"
+        try FileManager.default.copyItem(
+            atPath: "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/\(ToolLock.fileName)", toPath: lock)
+        let bare = try YAMLNode(parsing: "{schema: 3, base: \(BuiltInBase.oneNode), gitops: {}}", file: "")
+        let store = try ToolStore(cache: .standard(), manifest: ProfileManifest(bare, folder: scratch))
+        let folder = try await store.fetch(progress: progress).operator
+        return (folder, try String(contentsOfFile: lock, encoding: .utf8))
+    }
+}

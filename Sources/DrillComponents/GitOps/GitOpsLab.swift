@@ -1,0 +1,63 @@
+import DrillEngine
+import DrillManifest
+import Machines
+
+/// The built-in base, which gets a project only after each restore, so that an edit never costs a build.
+struct GitOpsLab: ServedLab {
+    /// The machine, with only the probes that need no Application.
+    let base: ManifestLab
+    let profile: ManifestProfile
+    let gitOps: GitOps
+    let progress: BringUp
+
+    var plan: LabPlan { base.plan }
+    var provisioningSettings: String { base.provisioningSettings }
+    var provisioningInputs: [String: String] { base.provisioningInputs }
+
+    func serve(at site: Site) async throws -> any SiteService { try await base.serve(at: site) }
+
+    func provision(_ sandbox: Sandbox, progress: BringUp) async throws {
+        try await base.provision(sandbox, progress: progress)
+    }
+
+    func awaken(_ sandbox: Sandbox, progress: BringUp) async throws {
+        try await base.awaken(sandbox, progress: progress)
+    }
+
+    func verifyHealthy(_ sandbox: Sandbox, deadline: Duration) async throws {
+        try await base.verifyHealthy(sandbox, deadline: deadline)
+    }
+
+    func handOver(_ sandbox: Sandbox) async throws {
+        guard !GitOps.isWatched else { return }
+        let (testbed, settle) = (try profile.testbed(in: sandbox), profile.manifest.settle)
+        try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) { testbed in
+            do {
+                try await Deployment(gitOps: gitOps, settle: settle).provision(testbed, progress: progress)
+                _ = try await HealthCheck(probes: profile.health.probes.filter { $0.name != GitOps.probe })
+                    .wait(in: testbed, within: settle * testbed.slowdown)
+            } catch let error where error is Unhealthy || error is NotYet {
+                throw DrillError(
+                    "the project is not healthy", lastSeen: "\(error)",
+                    next: "run `drillctl watch`, which keeps the lab while you fix it")
+            }
+        }
+    }
+}
+
+/// The step that gives a GitOps lab the working trees.
+struct Deployment: Provisioner {
+    let gitOps: GitOps
+    /// How long it waits for the rollout, which needs the downloads; nil if its caller waits.
+    let settle: Duration?
+
+    var summary: String { "push and sync" }
+
+    func provision(_ testbed: Testbed, progress: BringUp) async throws {
+        try await gitOps.deploy(in: testbed)
+        guard let settle else { return }
+        let findings = try await gitOps.follow(
+            in: testbed, grace: nil, within: settle * testbed.slowdown, say: progress.note)
+        for note in findings.notes { progress.note(note) }
+    }
+}

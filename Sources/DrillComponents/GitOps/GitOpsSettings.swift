@@ -1,0 +1,103 @@
+import DrillManifest
+import Foundation
+import StrictYAML
+
+/// A manifest's key `gitops` with its stand-ins, checked here so that a mistake has a file and a line.
+///
+/// `Fixtures/one-node/gitops/project.py` reads it as JSON. Paths are as `~/lab` has them.
+struct GitOpsSettings: Sendable, Encodable {
+    /// `stand-ins.yml`: what only production has.
+    struct StandIns: Sendable, Encodable {
+        /// The values of Secrets, by `NAMESPACE/NAME`.
+        let secrets: [String: [String: String]]
+        /// The values in Vault, by `MOUNT/PATH`.
+        let vault: [String: [String: String]]
+        let kinds: [String]
+        let middlewares: [String]
+        let projects: [String]
+    }
+
+    /// The folder of each URL.
+    let repositories: [String: String]
+    let roots: [String]
+    let namespace: String
+    /// The reason for each pattern of names.
+    let skip: [String: String]
+    let authorities: [String]
+    /// `NAMESPACE/NAME`, or empty.
+    let vaultService: String
+    let vaultFolders: [String]
+    let standIns: StandIns
+
+    /// Decodes the key of the profile in a folder.
+    init(_ node: YAMLNode, ofProfile folder: String, files: ProfileFiles) throws {
+        let keys = try node.mapping(keys: [
+            "repositories", "roots", "namespace", "skip", "authorities", "vault",
+        ])
+        guard let tree = files.tree, folder.hasPrefix(files.folder + "/") else {
+            throw node.error("it needs a profile in drills/ of your repository, with `root: ../..`")
+        }
+        func paths(_ node: YAMLNode?) throws -> [String] {
+            try (node?.oneOrMany() ?? []).map { try Self.path($0, among: files) }
+        }
+        repositories = try keys.require("repositories").entries().reduce(into: [:]) { places, entry in
+            let url = try entry.keyNode.string(
+                matching: /(?:https?:\/\/|ssh:\/\/|[\w.-]+@)[\w.:@-]+[:\/][\w.\/~-]+/, "a repository's URL")
+            let from = try entry.value.string()
+            places[url] =
+                try files.clones.first { $0.seed.from == from }?.seed.place
+                ?? Self.path(entry.value, among: files)
+        }
+        roots = try paths(keys.require("roots"))
+        guard !roots.isEmpty, !repositories.isEmpty else {
+            throw node.error("name at least one repository and one root")
+        }
+        namespace = try keys["namespace"]?.string(matching: /[a-z0-9-]+/, "a namespace") ?? "argocd"
+        skip = try (keys["skip"]?.entries() ?? []).reduce(into: [:]) {
+            $0[try $1.keyNode.string(matching: /[a-z0-9.*-]+/, "an Application's name")] = try $1.value
+                .string()
+        }
+        authorities = try paths(keys["authorities"])
+        let vault = try keys["vault"]?.mapping(keys: ["service", "apply"])
+        vaultService =
+            try vault?["service"]?.string(matching: /[a-z0-9-]+\/[a-z0-9-]+/, "NAMESPACE/NAME") ?? ""
+        vaultFolders = try paths(vault?["apply"])
+        let file = "\(folder.dropFirst(files.folder.count + 1))/\(GitOps.standInsFile)"
+        standIns = try StandIns(
+            tree.paths.contains(file) && !tree.isLink(file)
+                ? YAMLNode(contentsOf: files.hostPath(of: file), name: file)
+                : YAMLNode(parsing: "", file: file))
+    }
+
+    /// A file or folder of the project or of a clone.
+    private static func path(_ node: YAMLNode, among files: ProfileFiles) throws -> String {
+        let written = try node.string()
+        guard written != "." else { return written }
+        guard files.clone(having: written) != nil else { return try files.path(node) }
+        guard FileManager.default.fileExists(atPath: files.hostPath(of: written)) else {
+            throw node.error("`\(written)` does not exist")
+        }
+        return written
+    }
+}
+
+extension GitOpsSettings.StandIns {
+    fileprivate init(_ document: YAMLNode) throws {
+        let keys = try document.mapping(keys: ["secrets", "vault", "kinds", "middlewares", "projects"])
+        func values(_ key: String, _ form: Regex<Substring>, _ words: String) throws -> [String: [String:
+            String]]
+        {
+            try (keys[key]?.entries() ?? []).reduce(into: [:]) {
+                $0[try $1.keyNode.string(matching: form, words)] = try $1.value.stringsByKey()
+            }
+        }
+        func names(_ key: String, _ form: Regex<Substring>, _ words: String) throws -> [String] {
+            try (keys[key]?.list() ?? []).map { try $0.string(matching: form, words) }
+        }
+        secrets = try values("secrets", /[a-z0-9-]+\/[a-z0-9.-]+/, "NAMESPACE/NAME")
+        vault = try values("vault", /[\w.-]+\/\S+/, "MOUNT/PATH")
+        kinds = try names("kinds", /[\w.-]+\/\w+\/\w+/, "GROUP/VERSION/KIND")
+        middlewares = try names("middlewares", /[\w-]+/, "a name without `@file`")
+        projects = try names("projects", /[a-z0-9.-]+/, "the name of an AppProject")
+    }
+}

@@ -1,0 +1,102 @@
+import DrillComponents
+import DrillManifest
+
+/// The texts that `drillctl init` writes and prints for a repository of Argo CD Applications.
+struct GitOpsDraft {
+    /// The profile's folder.
+    let folder: String
+    let survey: GitOpsSurvey
+
+    var manifest: String {
+        var gitOps = Self.mapping("repositories", Self.entries(survey.repositories))
+        gitOps.append("roots: \(ProjectDraft.list(survey.roots))")
+        if survey.namespace != "argocd" {
+            gitOps.append("namespace: \(ProjectDraft.quoted(survey.namespace))")
+        }
+        gitOps += Self.mapping("skip", Self.entries(survey.skip))
+        let service = survey.vaultService.map { ["service: \($0)"] } ?? []
+        gitOps += Self.mapping("vault", service + Self.list("apply", survey.vaultFolders))
+        let hosts = survey.hosts.filter { !$0.contains(":") && $0.contains(where: \.isLetter) }
+        let sets = hosts.map { HostSet(having: $0)?.rawValue ?? $0 }.distinct
+        let lines = [
+            [
+                "# yaml-language-server: $schema=profile.schema.json",
+                "# A one-node cluster whose Argo CD deploys your working tree. Start it with `drillctl watch`.",
+                "schema: 3", "root: ../..", "base: \(BuiltInBase.oneNode)",
+            ],
+            Self.mapping("gitops", gitOps),
+            ["# What no sandbox may reach, whatever `downloads` lists."]
+                + Self.mapping("production", ["networks: []"] + Self.list("names", survey.production)),
+            ["# The lab reaches only the hosts under `downloads`. Remove any that is production's."]
+                + Self.mapping("downloads", Self.list("hosts", sets)),
+        ]
+        return lines.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
+    }
+
+    var standIns: String {
+        func values(_ keys: [String: [String]]) -> String {
+            keys.sorted { $0.key < $1.key }.map { place, keys in
+                let pairs = keys.map { "\(ProjectDraft.quoted($0)): stand-in" }.joined(separator: ", ")
+                return "\n  \(ProjectDraft.quoted(place)): {\(pairs)}"
+            }.joined()
+        }
+        return """
+            # What only production has. Commit this file, and put no real secret into it.
+
+            # Secrets, as NAMESPACE/NAME.
+            secrets:\(values(survey.secrets))
+
+            # Values in the lab's Vault, as MOUNT/PATH.
+            vault:\(values(survey.inVault))
+
+            # Kinds whose operator is not deployed. Their objects are accepted, do nothing, and count as healthy.
+            kinds:\(survey.kinds.map { "\n  - \($0)" }.joined())
+
+            # Middlewares of production's Traefik (NAME@file). These let every request pass.
+            middlewares: \(ProjectDraft.list(survey.middlewares))
+
+            # AppProjects that allow everything, until Argo CD deploys yours.
+            projects: \(ProjectDraft.list(survey.projects))
+
+            """
+    }
+
+    var result: NewProject.Result {
+        func line(_ words: String, _ names: [String]) -> [String] {
+            names.isEmpty ? [] : ["\(words): \(names.inWords)"]
+        }
+        let choices: [[String]] = [
+            line("roots", survey.roots), line("  or, under gitops.roots", survey.otherRoots),
+            survey.repositories.sorted(by: <).map { "repository: \($0) is \($1)" },
+            line("deployed", survey.deployed),
+            survey.skip.sorted(by: <).map { "skipped: \($0), because \($1)" },
+            line("applied to Vault", survey.vaultFolders),
+        ]
+        let notes = [
+            line(
+                "these have no clone beside this repository, so Argo CD has to download them", survey.foreign),
+            line(
+                "only Argo CD can list the Applications of these, so check `gitops.skip` yourself",
+                survey.unread),
+            line(
+                "add these to `downloads.mirrors`, unless they are production's",
+                survey.hosts.filter { $0.contains(":") || !$0.contains(where: \.isLetter) }),
+            line(
+                "these images are production's, so `docker save` yours to \(folder)/\(GitOps.imagesFolder)/NAME.tar",
+                survey.ownImages),
+        ]
+        return NewProject.Result(choices: choices.flatMap(\.self), notes: notes.flatMap(\.self))
+    }
+
+    private static func mapping(_ key: String, _ lines: [String]) -> [String] {
+        lines.isEmpty ? [] : ["\(key):"] + lines.map { "  \($0)" }
+    }
+
+    private static func list(_ key: String, _ items: [String]) -> [String] {
+        items.isEmpty ? [] : ["\(key): \(ProjectDraft.list(items))"]
+    }
+
+    private static func entries(_ values: [String: String]) -> [String] {
+        values.sorted(by: <).map { "\($0): \(ProjectDraft.quoted($1))" }
+    }
+}

@@ -1,0 +1,45 @@
+import DrillComponents
+import DrillManifest
+import Foundation
+import Machines
+
+extension NewProject {
+    /// Whether a file of the repository looks like an Argo CD Application or ApplicationSet.
+    package var hasApplications: Bool {
+        let search = ["grep", "--untracked", "--quiet", "-E", #"^\s*(- )?repoURL:|[{,] *repoURL:"#]
+        return Git(in: tree.folder).answer(search + ["--", "*.yaml", "*.yml", ":!drills"]) != nil
+    }
+
+    /// Whether there is an Ansible inventory, from which a lab of the user's own machines can be made.
+    package func hasInventory() throws -> Bool { try !Survey(of: tree).inventories.isEmpty }
+
+    /// Describes the repository's Applications on the built-in base.
+    package func describeApplications(say: @escaping @Sendable (String) -> Void) async throws -> Result {
+        try refuseToOverwrite()
+        let tools = try await GitOps.tools(progress: BringUp(timings: Cache.standard().timings, say: say))
+        say("rendering the Applications …")
+        let survey = try await GitOpsSurvey.of(tree, tools: tools.folder)
+        guard !survey.roots.isEmpty else {
+            throw DrillError(
+                "no Argo CD Application could be rendered in \(tree.folder)",
+                next: "add a file with the root Application that you apply in production, and run this again")
+        }
+        let draft = GitOpsDraft(folder: folder, survey: survey)
+        let parity = "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/parity.yml"
+        let files = [
+            (ProfileManifest.fileName, draft.manifest), (GitOps.standInsFile, draft.standIns),
+            ("parity.yml", try String(contentsOfFile: parity, encoding: .utf8)), ("tools.lock", tools.lock),
+            (".gitignore", "/\(GitOps.imagesFolder)/\n"),
+        ]
+        // Here no file is a play, and the clones' files are part of the lab from the start.
+        let runbook = "\(folder)/RECOVERY.md"
+        let rules = GateDraft.rules(for: tree.paths + [SeededClone.place(of: "any")], runbook: runbook)
+            .replacing("classes: [ansible]", with: "classes: [gitops]")
+        try removeDraft()
+        return try write(
+            files.map { ("\(folder)/\($0)", $1) } + [(".gate/rules.yml", rules)],
+            map: ProjectDraft.map(rows: []),
+            runbook: runbook,
+            adding: draft.result)
+    }
+}

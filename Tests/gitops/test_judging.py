@@ -1,0 +1,77 @@
+"""What is said about an Application, for states that a lab reaches only by chance."""
+
+import pytest
+from gitops import images, provisioner, status, sync, vault
+from gitops.project import Remote
+
+WEB = {"kind": "Deployment", "name": "web", "namespace": "shop", "status": "Synced"}
+RETRYING = {"phase": "Running", "retryCount": 1, "startedAt": "1", "message": "no such kind"}
+
+
+def application(name="web", state="Synced", health="Healthy", automated=None, **more):
+    states = {"sync": {"status": state}, "health": {"status": health}, "resources": [WEB | {"status": state}]}
+    spec = {"syncPolicy": {"automated": automated}}
+    return {"kind": "Application", "metadata": {"name": name}, "spec": spec, "status": states | more}
+
+
+def pod(owner, reason):
+    metadata = {"name": "p", "namespace": "shop", "ownerReferences": [{"kind": "ReplicaSet", "name": f"{owner}-5d8f"}]}
+    return {"metadata": metadata, "status": {"containerStatuses": [{"state": {"waiting": {"reason": reason}}}]}}
+
+
+def judged(*items, pods=(), outdated=None):
+    findings = status.Findings()
+    for item in items:
+        status.judge(item, status.last_operation(item, outdated), pods, findings)
+    return findings
+
+
+def test_each_application_has_its_own_error():
+    message = "Failed: rpc error: code = Unknown desc = `helm template .` failed exit status 1: Error: app.yaml:3"
+    chart = application("a", "Unknown", conditions=[{"type": "ComparisonError", "message": message}])
+    kind = application("b", "OutOfSync", operationState=RETRYING)
+    assert judged(chart, application(), kind).rejected == ["a: Error: app.yaml:3", "b: no such kind"]
+
+
+def test_the_error_of_an_earlier_save_is_not_repeated():
+    item = application(state="OutOfSync", operationState=RETRYING)
+    assert judged(item, outdated=status.attempt(item)).problems == ["web: Deployment web is OutOfSync"]
+
+
+@pytest.mark.parametrize(
+    ("owner", "reason", "fails"),
+    [("web", "ContainerCreating", False), ("web", "InvalidImageName", True), ("web-cache", "InvalidImageName", False)],
+)
+def test_a_rollout_fails_only_by_an_error_of_its_own_pods(owner, reason, fails):
+    findings = judged(application(health="Progressing"), pods=[pod(owner, reason)])
+    assert (bool(findings.failing), bool(findings.waiting)) == (fails, not fails)
+
+
+def test_a_sync_is_started_only_where_argo_cd_would_wait():
+    assert sync.needs_sync(application(state="OutOfSync"), None)
+    assert not sync.needs_sync(application(state="OutOfSync", automated={}), None)
+    failed = application(state="OutOfSync", automated={}, operationState={"phase": "Failed", "startedAt": "1"})
+    assert sync.needs_sync(failed, status.attempt(failed))
+    assert not sync.needs_sync(failed, None)
+
+
+@pytest.mark.parametrize(
+    "url", ["https://Forge.test/Org/lab/", "git@forge.test:org/lab.git", "ssh://gitea@forge.test:2222/org/lab.git"]
+)
+def test_spellings_of_one_repository(url):
+    assert Remote.parse(url).identity == "forge.test/org/lab"
+
+
+def test_names_of_images():
+    names = map(images.full_name, ["redis", "grafana/loki:3", "nas:5000/app"])
+    assert list(names) == ["docker.io/library/redis:latest", "docker.io/grafana/loki:3", "nas:5000/app:latest"]
+
+
+def test_a_load_balancer_does_not_take_the_nodes_ssh_port():
+    assert provisioner.free_address({"spec": {"ports": [{"port": 22}]}}, []) == "10.77.0.100"
+
+
+@pytest.mark.parametrize("block", ['provider "vault" {}', 'provider "vault" {\n  auth_login {\n  }\n}'])
+def test_only_the_provider_is_taken_out_of_a_root(block):
+    rest = '\nresource "vault_policy" "a" {\n}\n'
+    assert vault.without_provider(block + rest) == "\n" * block.count("\n") + rest

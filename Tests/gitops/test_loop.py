@@ -1,0 +1,170 @@
+"""The loop as a user goes through it. Each test leaves the lab healthy."""
+
+import json
+import os
+import re
+import sys
+from pathlib import Path
+
+from conftest import DRILLCTL, MANIFEST
+
+VALUES, APP = "../webapp/chart/values.yaml", "../webapp/chart/templates/app.yaml"
+OVERLAY = "../tools/shortener/overlays/prod/kustomization.yaml"
+ROLE = """
+terraform {
+  backend "gcs" { bucket = "production" }
+  required_providers {
+    vault = { source = "hashicorp/vault", version = "4.4.0" }
+  }
+}
+provider "vault" {
+  address = "https://vault.acme.test"
+  auth_login_jwt { role = "ci" }
+}
+resource "vault_policy" "webapp" {
+  name   = "webapp"
+  policy = "path \\"kvv2/data/webapp/*\\" { capabilities = [\\"read\\"] }"
+}
+resource "vault_kubernetes_auth_backend_role" "webapp" {
+  role_name                        = "webapp"
+  bound_service_account_names      = ["default"]
+  bound_service_account_namespaces = ["webapp"]
+  token_policies                   = ["webapp"]
+}
+"""
+SET = """
+apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: folders}
+spec:
+  generators: [{git: {repoURL: URL, revision: production, directories: [{path: more/*}]}}]
+  template:
+    metadata: {name: "{{path.basename}}"}
+    spec:
+      project: default
+      source: {repoURL: URL, targetRevision: production, path: "{{path}}"}
+      destination: {name: in-cluster, namespace: default}
+      syncPolicy: {automated: {}}
+"""
+
+
+def test_init_needs_no_ansible_runbook_store_or_edit(project):
+    assert "skipped: outward, because it opens a tunnel; it writes backups" in project.said
+    assert "repository: https://gitea.acme.test/acme-org/tools is ../tools" in project.said
+    assert len((project.top / MANIFEST).read_text().splitlines()) <= 30
+    assert project.run("git", "diff", "--stat") == ""
+    assert project.run(DRILLCTL, "validate") == "sandbox: valid\n"
+
+
+def test_every_application_is_healthy_or_skipped(project, watch):
+    rows = project.on_node("kubectl get applications --namespace=argocd --no-headers").splitlines()
+    assert len(rows) == 9
+    assert [row.split() for row in rows if row.split()[1:] != ["Synced", "Healthy"]] == [["outward"]]
+    assert "tunnel" not in project.on_node("kubectl get deployments --namespace=tools")
+    assert project.page("s.acme.test") == "hello from shortener"
+    assert project.on_node("curl -s 10.77.0.1:8081 10.77.0.1:8082") == "hello from edge\nhello from edge"
+
+
+def test_a_good_a_bad_and_a_good_save(project, watch):
+    project.edit(VALUES, "hello from webapp", "first edit")
+    assert "clones/webapp/chart/values.yaml: healthy in" in watch.result()
+    assert project.page("webapp.acme.test") == "first edit"
+
+    project.edit(APP, "replicas: 2", "replicas: two")
+    assert re.search("UNHEALTHY after .*: webapp: .*(replicas|int32)", watch.result())
+
+    project.edit(APP, "replicas: two", "replicas: 2")
+    project.edit(VALUES, "first edit", "second edit")
+    # By itself, Argo CD would retry the bad commit for five minutes.
+    assert "healthy in" in watch.result()
+    assert project.page("webapp.acme.test") == "second edit"
+
+
+def test_a_route_that_traefik_drops_is_not_healthy(project, watch):
+    project.edit(APP, "localIp@file", "localIP@file")
+    assert 'webapp.acme.test/ answers 404: middleware "localIP@file" does not exist' in watch.result()
+    project.edit(APP, "localIP@file", "localIp@file")
+    assert "healthy in" in watch.result()
+
+
+def test_pruning_is_named(project, watch):
+    project.edit("../tools/by-hand/notice.yaml", "name: notice", "name: renamed")
+    project.edit(OVERLAY, "hello from shortener", "new page")
+    assert "healthy in" in watch.result()
+    watch.until("by-hand: a sync with pruning would delete ConfigMap notice", 5)
+    watch.until("shortener: pruned ConfigMap page-", 5)
+
+
+def test_an_unlisted_registry_is_named_and_then_pulled_from(project, watch):
+    project.edit(OVERLAY, "registry.upstream.test", "other.upstream.test")
+    assert "shortener: Deployment shortener: other.upstream.test/library/busybox:1 cannot be pulled" in watch.result()
+    watch.until(r"add under `downloads`: hosts: \[other.upstream.test\]", 30)
+    project.edit(MANIFEST, "hosts: [", "hosts: [other.upstream.test, ")
+    assert "healthy in" in watch.result()
+
+
+def test_a_new_archive_replaces_the_pods(project, watch):
+    archive = project.top / "drills/sandbox/images/webapp.tar"
+    project.world.save_image("gitea.acme.test/acme-org/webapp:latest", archive, Env=["BUILD=2", "PATH=/bin"])
+    assert "webapp.tar: healthy in" in watch.result()
+    assert "BUILD=2" in project.on_node("kubectl exec --namespace=webapp service/webapp -- env")
+
+
+def test_a_policy_that_locks_the_app_out(project, watch):
+    project.write("iac/main.tf", ROLE)
+    project.edit(MANIFEST, "gitops:\n", "gitops:\n  vault: {apply: iac, service: tools/vault}\n")
+    assert "healthy in" in watch.result()
+    request = "wget -qO- http://vault.tools:8200/v1/sys/health"
+    assert '"sealed":false' in project.on_node(f"kubectl exec --namespace=webapp deployment/mailer -- {request}")
+    project.edit("iac/main.tf", "data/webapp", "data/wepapp")
+    assert "webapp/default cannot read kvv2/data/webapp/config in Vault: no policy of role webapp" in watch.result()
+    project.edit("iac/main.tf", "data/wepapp", "data/webapp")
+    assert "healthy in" in watch.result()
+
+
+def test_an_application_set_by_ssh_on_another_branch(project, watch):
+    url = "ssh://git@gitea.acme.test:2222/Acme-Org/tools.git"
+    project.write("../tools/more/one/map.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: by-ssh}}")
+    project.write("set.yaml", SET.replace(" URL", f' "{url}"').replace("tools.git", "typo.git", 1))
+    project.edit(MANIFEST, "  roots: [", f"    {url}: ../tools\n  roots: [set.yaml, ")
+    assert re.search("UNHEALTHY after .*: folders: unable to resolve git revision", watch.result())
+    project.edit("set.yaml", "typo.git", "tools.git")
+    assert "healthy in" in watch.result()
+    assert "by-ssh" in project.on_node("kubectl get configmaps")
+
+
+def test_a_privileged_pod_does_not_reach_production(project, watch):
+    attempts = Path(__file__).with_name("attempts.py").read_text()
+    outside = json.loads(project.run(sys.executable, "-", "192.168.1.201", input=attempts))
+    assert all(outside.values()), outside
+    before = project.world.lines("sink")
+    pod = """--image=registry.upstream.test/library/busybox:1 --privileged --overrides='{"spec": {"hostPID": true}}'"""
+    project.on_node(f"kubectl run hostile {pod} -- sleep 999")
+    project.on_node("kubectl wait pod/hostile --for=condition=Ready --timeout=2m")
+    # With the node's programs: in the pod's own network, and in the node's.
+    for entered in ("-m", "-m -n"):
+        command = f"kubectl exec -i hostile -- nsenter -t 1 {entered} -- /usr/bin/python3 - 10.77.0.254"
+        assert json.loads(project.on_node(command, input=attempts)) == dict.fromkeys(outside, False)
+    assert project.world.lines("sink") == before
+
+
+def test_forward_offers_the_hosts_and_the_api(project, watch):
+    cache = Path(os.environ.get("DRILL_CACHE", Path.home() / ".cache/recovery-drills"))
+    kubectl = next(cache.glob("tools/conda-*/operator/kubectl"))
+    with project.running("forward") as forward:
+        port = re.search(r":(\d+)", forward.until("-> s.acme.test:443"))[1]
+        file = forward.until("export KUBECONFIG=").strip().partition("=")[2]
+        page = project.run(
+            "curl", "-sk", "--noproxy", "*", "--connect-to", f"::127.0.0.1:{port}", "https://s.acme.test"
+        )
+        assert page == project.page("s.acme.test")
+        assert project.run(kubectl, f"--kubeconfig={file}", "get", "--raw=/readyz") == "ok"
+    assert not Path(file).exists()
+
+
+def test_a_restore_keeps_the_edits_and_pulls_nothing(project, watch):
+    page, seen = project.page("webapp.acme.test"), len(project.world.lines("requests"))
+    project.run(DRILLCTL, "restore")
+    watch.until(": healthy (in|again)")
+    assert project.page("webapp.acme.test") == page
+    assert [path for path in project.world.lines("requests")[seen:] if path.startswith("/v2/")] == []
