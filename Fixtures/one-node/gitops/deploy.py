@@ -30,7 +30,7 @@ def deploy(kube: Kube, project: Project) -> None:
     if_changed("vault", vault.inputs(project), lambda: vault.configure(kube, project))
     if_changed("skip", project.skip, lambda: objects.enforce_skips(kube, project))
     if_changed("servers", of_node, node.wait)
-    sync.retry_failed(kube)
+    sync.begin_save(kube)
     images.restart_pods(kube, loaded)
     repositories.push_all(project)
     objects.apply_changed(kube, "roots", roots)

@@ -98,7 +98,8 @@ class Project:
             self.repositories.append(Repository(url, remote, LAB / place))
 
     def skips(self, item: Object) -> bool:
-        return any(fnmatchcase(item["metadata"]["name"], pattern) for pattern in self.skip)
+        name = item["metadata"]["name"]
+        return item["kind"] == "Application" and any(fnmatchcase(name, pattern) for pattern in self.skip)
 
     def repository(self, url: Any) -> Repository | None:
         remote = Remote.parse(url)

@@ -70,9 +70,13 @@ def start_sync(kube: Kube, item: Object) -> None:
     kube.patch(item, {"operation": item["operation"], "status": {"operationState": None}})
 
 
-def retry_failed(kube: Kube) -> None:
+def begin_save(kube: Kube) -> None:
     """Has all that is not synced begin again: the save may have listed a host, or added a stand-in."""
     with remembered("refreshed") as refreshed:
         for item in kube.all(ARGO, "Application"):
-            if not is_synced(item) and item["metadata"]["uid"] in refreshed:
-                refreshed[item["metadata"]["uid"]]["wanted"] = None
+            last = refreshed.get(item["metadata"]["uid"], {})
+            if not is_synced(item):
+                last["wanted"] = None
+            elif dig(item, "status", "operationState", "phase") == "Succeeded":
+                # What it has pruned belongs to an earlier save.
+                last["outdated"] = attempt(item)

@@ -68,7 +68,7 @@ struct GitOpsDraft {
         let choices: [[String]] = [
             line("roots", survey.roots), line("  or, under gitops.roots", survey.otherRoots),
             survey.repositories.sorted(by: <).map { "repository: \($0) is \($1)" },
-            line("deployed", survey.deployed),
+            line("to deploy", survey.deployed),
             survey.skip.sorted(by: <).map { "skipped: \($0), because \($1)" },
             line("applied to Vault", survey.vaultFolders),
         ]
