@@ -16,6 +16,10 @@ MANIFEST = "drills/sandbox/profile.yml"
 COMMIT = "git add --all && git -c user.name=t -c user.email=t@example.org commit --quiet --message m"
 
 
+def pytest_configure(config):
+    config.addinivalue_line("markers", "slow: left out unless `-m ''` asks for all, since CI has no time for it")
+
+
 class Output:
     """What a command in the background prints."""
 
@@ -91,12 +95,15 @@ def make_project(folder, world):
 @pytest.fixture(scope="session")
 def project(tmp_path_factory):
     world = World(tmp_path_factory.mktemp("world"))
-    yield make_project(tmp_path_factory.mktemp("repositories"), world)
+    # A project at the path of an earlier one would have its pulled images.
+    yield make_project(tmp_path_factory.mktemp(f"repositories-{time.time_ns()}"), world)
     world.process.communicate()
 
 
 @pytest.fixture(scope="module")
 def watch(project):
     with project.running("watch") as output:
+        # Other sandboxes of this host may come first.
+        output.until("up with profile", 900)
         output.until(": healthy (in|again)")
         yield output

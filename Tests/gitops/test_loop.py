@@ -6,6 +6,7 @@ import re
 import sys
 from pathlib import Path
 
+import pytest
 from conftest import DRILLCTL, MANIFEST
 
 VALUES, APP = "../webapp/chart/values.yaml", "../webapp/chart/templates/app.yaml"
@@ -87,6 +88,7 @@ def test_a_route_that_traefik_drops_is_not_healthy(project, watch):
     assert "healthy in" in watch.result()
 
 
+@pytest.mark.slow
 def test_pruning_is_named(project, watch):
     project.edit("../tools/by-hand/notice.yaml", "name: notice", "name: renamed")
     project.edit(OVERLAY, "hello from shortener", "new page")
@@ -103,6 +105,7 @@ def test_an_unlisted_registry_is_named_and_then_pulled_from(project, watch):
     assert "healthy in" in watch.result()
 
 
+@pytest.mark.slow
 def test_a_new_archive_replaces_the_pods(project, watch):
     archive = project.top / "drills/sandbox/images/webapp.tar"
     project.world.save_image("gitea.acme.test/acme-org/webapp:latest", archive, Env=["BUILD=2", "PATH=/bin"])
@@ -122,6 +125,7 @@ def test_a_policy_that_locks_the_app_out(project, watch):
     assert "healthy in" in watch.result()
 
 
+@pytest.mark.slow
 def test_an_application_set_by_ssh_on_another_branch(project, watch):
     url = "ssh://git@gitea.acme.test:2222/Acme-Org/tools.git"
     project.write("../tools/more/one/map.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: by-ssh}}")
@@ -162,6 +166,7 @@ def test_forward_offers_the_hosts_and_the_api(project, watch):
     assert not Path(file).exists()
 
 
+@pytest.mark.slow
 def test_a_restore_keeps_the_edits_and_pulls_nothing(project, watch):
     page, seen = project.page("webapp.acme.test"), len(project.world.lines("requests"))
     project.run(DRILLCTL, "restore")

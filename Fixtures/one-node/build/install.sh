@@ -11,6 +11,6 @@ ssh pi1 sudo bash -eu <<'END'
 useradd --create-home --home-dir /srv/git --password '*' git
 install -d /srv/git/.ssh
 sed 's/^/restrict,command="serve-git" /' ~pi/.ssh/authorized_keys >/srv/git/.ssh/authorized_keys
-systemctl enable argocd-{redis,repo-server,application-controller,applicationset-controller} coredns git-http provisioner traefik
+systemctl enable argocd-{redis,cmp-server,repo-server,application-controller,applicationset-controller} coredns git-http provisioner traefik
 systemctl enable --now vault
 END

@@ -87,7 +87,7 @@ def apply_tofu(root: Path) -> None:
     """Applies a copy of an OpenTofu root, with the lab's Vault, provider and state in place of production's."""
     name = root.relative_to(LAB)
     with tempfile.TemporaryDirectory() as scratch:
-        copy = Path(shutil.copytree(LAB, f"{scratch}/lab", symlinks=True))
+        copy = Path(shutil.copytree(LAB, f"{scratch}/lab", symlinks=True, copy_function=shutil.copyfile))
         provider = {"vault": {"source": "registry.terraform.io/hashicorp/vault"}}
         for file in list(copy.rglob("*.tf")):
             file.write_text(without_provider(file.read_text()))

@@ -16,7 +16,8 @@ struct SaveNeeds: Equatable {
     init(of files: Set<String>, in profile: ManifestProfile, builtFrom first: ManifestProfile) {
         let texts = Set([profile.runbookFile, profile.manifest.operatorSide.manualSteps].compactMap(\.self))
         forLab = files.subtracting(texts)
-        forRunbook = files.intersection(texts.union([profile.manifestFile]))
+        forRunbook =
+            profile.manifest.hasRunbook ? files.intersection(texts.union([profile.manifestFile])) : []
         needsNewLab =
             files.contains(profile.manifestFile)
             && profile.manifest.provisioningKeys != first.manifest.provisioningKeys

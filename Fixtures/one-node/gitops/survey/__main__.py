@@ -58,7 +58,7 @@ def survey(top: Path, remotes: dict[str, list[str]], name: str) -> Object:
         "inVault": in_vault,
         "kinds": needs.kinds(deployed),
         "middlewares": needs.middlewares(deployed),
-        "projects": needs.projects(deployed),
+        "projects": needs.projects(found),
         "vaultService": needs.vault_service(found),
         "vaultFolders": list(needs.vault_folders(top)),
     }

@@ -67,7 +67,7 @@ def render_chart(folder: Path, helm: Object, name: str, namespace: str, into: Re
     if not templates:
         return
     with tempfile.TemporaryDirectory() as copy:
-        shutil.copytree(folder, copy, dirs_exist_ok=True, ignore_dangling_symlinks=True)
+        shutil.copytree(folder, copy, dirs_exist_ok=True, ignore_dangling_symlinks=True, copy_function=shutil.copyfile)
         Path(copy, "Chart.yaml").write_text(json.dumps(chart, default=str))
         options = [f"--namespace={namespace}", *(f"--values={file}" for file in [*files, "-"])]
         values = helm.get("values") or json.dumps(helm.get("valuesObject") or {}, default=str)

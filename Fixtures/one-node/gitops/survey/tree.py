@@ -72,7 +72,7 @@ class Tree:
             elif path is not None:
                 render((top / path.lstrip("/")).resolve(), source, found.name, found.namespace, found.rendered)
         found.skipped = skipping.reason(found.name, found.rendered)
-        if dig(spec, "source", "plugin") is not None:
+        if dig(spec, "source", "plugin", "name") not in (None, "kustomize-build-with-helm"):
             found.skipped = found.skipped or "it needs a plugin of Argo CD"
         cluster = dig(spec, "destination", "server") or dig(spec, "destination", "name") or "in-cluster"
         if not re.search(r"kubernetes\.default|^in-cluster$|\{\{", cluster):
