@@ -48,6 +48,14 @@ struct OwnRunbookTests {
         #expect(try reasons().count { $0.contains("with `schema: 3`") } == 3)
     }
 
+    @Test func aLargeFolderIsCopiedOnlyIfAnsibleMayNeedIt() throws {
+        let repository = try UsersRepository(with: [:])
+        try repository.shell("mkdir apps; cd apps; seq 501 | xargs touch")
+        let tree = try WorkingTree(of: repository.path)
+        #expect(tree.withoutUnrelatedFolders(besides: []).paths == ["hosts.ini", "site.yml"])
+        #expect(tree.withoutUnrelatedFolders(besides: ["apps/1"]).paths == tree.paths)
+    }
+
     @Test func theSearchEndsWhenItIsCancelled() async throws {
         let repository = try UsersRepository()
         let (tree, copy) = (try WorkingTree(of: repository.path), "\(repository.path)/.git/copy")

@@ -20,7 +20,8 @@ struct InventoryCopy {
         let files = InventorySource(path, in: tree.folder).files(in: tree)
         let settings = AnsibleConfiguration(configuration, in: tree.folder)
         let yaml = try await IsolatedAnsible.with(environment: settings.environment(lab: AnsibleSetup.lab)) {
-            try tree.copy(to: $0, and: files + [configuration].compactMap(\.self))
+            try tree.withoutUnrelatedFolders(besides: files).copy(
+                to: $0, and: files + [configuration].compactMap(\.self))
         } _: {
             try await $0.inventory(path)
         }

@@ -103,7 +103,7 @@ struct SurveyedLab {
         let reading = try await IsolatedAnsible.with(
             collections: collections, environment: settings.environment(lab: AnsibleSetup.lab)
         ) { [inventory] in
-            try tree.copy(to: $0, and: inventory.files)
+            try tree.withoutUnrelatedFolders(besides: arguments).copy(to: $0, and: inventory.files)
         } _: { ansible in
             let usual = system.release
             let first = try await ansible.plays(arguments, on: usual)
