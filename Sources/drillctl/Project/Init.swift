@@ -51,10 +51,19 @@ struct Init: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The Debian package that the gate's workflow installs.", valueName: "url"))
     var package: String?
     @Option(help: ArgumentHelp("The digest of that package.", valueName: "digest")) var sha256: String?
+    @Option(
+        help: ArgumentHelp(
+            "Only write a Swift test for each drill. Takes the git URL of recovery-drills.", valueName: "url")
+    )
+    var swiftPackage: String?
 
     private var describesLab: Bool { inventory != nil || runbook != nil || !playbook.isEmpty }
 
     func validate() throws {
+        let others = [from, package, profile].compactMap(\.self)
+        if swiftPackage != nil, describesLab || refresh || !others.isEmpty {
+            throw ValidationError("--swift-package goes with no other option.")
+        }
         guard (package == nil) == (sha256 == nil) else {
             throw ValidationError("--package and --sha256 go together.")
         }
@@ -64,6 +73,7 @@ struct Init: AsyncParsableCommand {
     }
 
     func run() async throws {
+        if let swiftPackage { return show(try TestPackage(of: Checkout()).write(dependingOn: swiftPackage)) }
         let package = try package.map { try GateSetup.Package(url: $0, sha256: sha256 ?? "") }
         var project = try? Checkout()
         let isNew =
@@ -103,7 +113,7 @@ struct Init: AsyncParsableCommand {
                 "there are also Argo CD Applications; for a cluster with only those: drillctl init --from \(BuiltInBase.oneNode)"
             )
         }
-        let result = try await Interrupt.guarding("the reading of the inventory") { [self] in
+        let result = try await Interrupt.guarding("the reading of the lab") { [self] in
             if let from { return try project.copy(builtIn: from) }
             return try await refresh
                 ? project.refresh()
