@@ -4,7 +4,7 @@
 set -euo pipefail
 
 cd "$(dirname "$0")/.."
-drillctl=${DRILLCTL:-$(swift build --show-bin-path)/drillctl}
+drillctl=${DRILLCTL:-$(swift build --build-system native --show-bin-path)/drillctl}
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 cp -r Examples/shop "$scratch"
@@ -40,7 +40,7 @@ ci() {
 # change NAME PAGE: commits another page on a new branch.
 change() {
     printf '\npromotion: %s, after %d s\n' "$1" "$SECONDS"
-    git switch --quiet --create "$1" origin/main
+    git switch --quiet --no-track --create "$1" origin/main
     echo "$2" >index.html
     commit "$1"
 }
@@ -81,7 +81,7 @@ for name in shop pages; do
 done
 
 change harmless 'Welcome to the new shop'
-git push --quiet origin harmless
+git push --quiet --set-upstream origin harmless
 expect 1 'never drilled' ci
 expect 0 'next: git push$' "$drillctl" gate --run
 git push --quiet
@@ -90,12 +90,12 @@ expect 0 '^accepted: 1 file of class ansible' ci
 echo 'One more line' >>index.html
 commit 'After the run'
 git push --quiet
-expect 1 'these changed: the files of a seeded clone' ci
+expect 1 'these changed: the files of a seeded clone (clones/pages/index.html)' ci
 
 change harmful 'Closed'
 expect 1 'Apply / the change .* failed' "$drillctl" gate --run
 ! grep --quiet 'run site.yml' <(sed -n '/changed since/,$p' "$scratch/said") || fail 'it went on after the failure'
-git push --quiet
+git push --quiet --set-upstream origin HEAD
 expect 1 'failed: healthy' ci
 
 change together 'Welcome, with an edit of the shop'
@@ -108,7 +108,7 @@ git -C ../shop switch --quiet main
 git switch --quiet --detach harmless~
 expect 0 'committed to the branch drill-evidence' "$drillctl" gate --run
 git switch --quiet together
-git push --quiet
-expect 1 "these changed: the profile's files$" ci
+git push --quiet --set-upstream origin HEAD
+expect 1 "these changed: the profile's files (site.yml)$" ci
 
 echo "promotion: all as expected, in $SECONDS s"

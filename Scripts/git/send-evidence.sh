@@ -39,7 +39,7 @@ drill_send_evidence() (
     # If the push below is rejected, git calls the hook with no update.
     [ -z "$(git config drill.sending)" ] || exit 0
     # Git does not tell a hook of a dry run.
-    case " $(ps -o args= -p "$PPID" 2>/dev/null) " in *' --dry-run '* | *' -n '*) exit 0 ;; esac
+    case "${1:+$(ps -o args= -p "$PPID" 2>/dev/null)} " in *' --dry-run '* | *' -n '*) exit 0 ;; esac
     # Another clone may push between the fetch and the push.
     for _ in 1 2; do
         contains "$fetched" "$ref" && break

@@ -15,7 +15,7 @@ package struct Git: Sendable {
         "GIT_DIR", "GIT_COMMON_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_DIFF_OPTS",
     ]
 
-    private let folder: String
+    let folder: String
 
     package init(in folder: String) { self.folder = folder }
 

@@ -40,7 +40,7 @@ extension ProfileFiles {
         let own = ownPaths
         files.bindsClones = manifest.schema.bindsClones
         files.clones = try SeededClone.all(in: manifest.document, among: own).map { seed in
-            let path = copies[seed.name] ?? SeededClone.folder(seed.from, from: original ?? folder)
+            let path = copies[seed.name] ?? seed.worktree(from: original ?? folder)
             guard let top = try? WorkingTree.top(around: path) else {
                 throw seed.node.error("no clone is there: clone the repository to \(path)")
             }

@@ -25,6 +25,6 @@ package enum ProjectLink {
                 "\(base.name) of \(folder) has no \(file), and a change cannot choose its project",
                 next: "bring that file into the base branch first")
         }
-        return SeededClone.folder(try path(in: text), from: folder)
+        return SeededClone.repository(try path(in: text), from: folder)
     }
 }

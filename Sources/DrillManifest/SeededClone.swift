@@ -53,6 +53,29 @@ package struct SeededClone: Sendable {
         return parts.isEmpty || paths.contains { $0.hasPrefix(parts.joined(separator: "/") + "/") }
     }
 
+    /// The folder of the repository that a written path means.
+    ///
+    /// A worktree can be anywhere, so a path that leads nowhere from it is taken from the main worktree.
+    package static func repository(_ written: String, from other: String) -> String {
+        let (path, git) = (folder(written, from: other), Git(in: other))
+        guard !FileManager.default.fileExists(atPath: path), let main = git.worktrees.first,
+            let below = git.answer(["rev-parse", "--show-prefix"])
+        else { return path }
+        return folder(written, from: "\(main)/\(below)")
+    }
+
+    /// The folder with its files: the worktree that the user is in, if that is one of this clone's.
+    func worktree(from other: String) -> String {
+        let path = Self.repository(from, from: other)
+        let all = Git(in: path).worktrees
+        guard all.count > 1, FileManager.default.fileExists(atPath: "\(path)/.git"),
+            let here = try? WorkingTree.top(around: FileManager.default.currentDirectoryPath),
+            all.contains(here),
+            here != (try? WorkingTree.top(around: other))
+        else { return path }
+        return here
+    }
+
     /// The host's folder that a written path means; it may begin with `~`, or be relative to another folder.
     package static func folder(_ written: String, from other: String) -> String {
         let path = NSString(string: written).expandingTildeInPath

@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 
 /// The files of a profile that its verdicts are bound to: an edit of any of them outdates the verdicts.
 ///
@@ -51,17 +51,23 @@ public struct ProfileMaterials: Sendable, Equatable {
     ///
     /// - Parameter paths: These files, relative to the project's top folder.
     public func digests(of paths: [String], in project: String) throws -> Digests {
-        try digests(of: paths, links: [:], in: project)
+        try digests(of: paths, links: [:], in: project, stored: [:])
     }
 
-    /// The same, given the targets of the profile's symbolic links by their paths.
-    package func digests(of paths: [String], links: [String: String], in project: String) throws -> Digests {
-        let markdown = markdownInputs(among: paths, links: links) { path in
-            (try? SourceDigest.content(path, in: project)).map { String(decoding: $0, as: UTF8.self) }
+    /// The same, given the targets of the profile's symbolic links, and what git stores for the files that it converts.
+    package func digests(
+        of paths: [String], links: [String: String], in project: String, stored: [String: Data]
+    ) throws -> Digests {
+        func content(_ path: String) throws -> Data {
+            try stored[path] ?? SourceDigest.content(path, in: project)
+        }
+        let files = LabFiles(of: self, inProject: paths, links: links) { path in
+            (try? content(path)).map { String(decoding: $0, as: UTF8.self) }
         }
         return Digests(
-            plays: try SourceDigest.of(paths.filter(contains) + markdown, in: project),
-            parity: SourceDigest.of(content: try SourceDigest.content("\(folder)/parity.yml", in: project)))
+            plays: try SourceDigest.of(
+                paths.filter(contains) + files.binding().map(path), in: project, stored: stored),
+            parity: SourceDigest.of(content: try content("\(folder)/parity.yml")))
     }
 
     /// The digests of a profile in a working tree, for ``RunRecord/digests``: `plays` and `parity`.
@@ -71,19 +77,28 @@ public struct ProfileMaterials: Sendable, Equatable {
     ///   - project: the project's top folder.
     /// - Throws: ``EvidenceError`` with code `unreadable` if one of the files cannot be read.
     public static func digests(ofProfile folder: String, in project: String) throws -> Digests {
+        try digests(ofProfile: folder, in: project, stored: [:])
+    }
+
+    /// The same, given what git stores for the files that it converts.
+    package static func digests(ofProfile folder: String, in project: String, stored: [String: Data]) throws
+        -> Digests
+    {
         let path = "\(project)/\(folder)"
         func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: path) }
         let materials = ProfileMaterials(folder: folder, hasManifest: exists("\(path)/\(manifest)"))
         let parity =
             exists("\(path)/parity.yml")
-            ? SourceDigest.of(content: try SourceDigest.content("parity.yml", in: path)) : nil
+            ? SourceDigest.of(
+                content: try stored["\(folder)/parity.yml"] ?? SourceDigest.content("parity.yml", in: path))
+            : nil
         guard materials.coversWholeFolder else {
             return Digests(plays: try SourceDigest.of(SourceDigest.provisioning, in: path), parity: parity)
         }
         let roots =
             try Files.names(in: path).map { "\(folder)/\($0)" }.filter(materials.contains)
             + (exists("\(project)/\(sharedFolder)") ? [sharedFolder] : [])
-        return Digests(plays: try SourceDigest.of(roots, in: project), parity: parity)
+        return Digests(plays: try SourceDigest.of(roots, in: project, stored: stored), parity: parity)
     }
 
     /// Whether a path, relative to the project, is one of the materials.
@@ -91,7 +106,7 @@ public struct ProfileMaterials: Sendable, Equatable {
         func isBelow(_ root: String) -> Bool { path == root || path.hasPrefix(root + "/") }
         guard !path.split(separator: "/").contains("__pycache__") else { return false }
         if let root {
-            // Markdown is for people, but for the runbook, whose sections have digests, and for `markdownInputs`.
+            // Markdown is for people, but for the runbook, whose sections have digests, and for what `LabFiles` adds.
             return (root.isEmpty || isBelow(root)) && !path.hasSuffix(".md") && !isBelow(".gate")
                 && !isBelow("evidence") && path != "\(folder)/parity.yml"
         }

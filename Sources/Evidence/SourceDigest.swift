@@ -17,9 +17,17 @@ public enum SourceDigest {
     ///   - base: the folder that the paths start from.
     /// - Throws: ``EvidenceError`` with code `unreadable` if one of the paths does not exist or cannot be read.
     public static func of(_ paths: [String], in base: String) throws -> String {
+        try of(paths, in: base, stored: [:])
+    }
+
+    /// The same, with what git stores in place of the files that it converts.
+    package static func of(_ paths: [String], in base: String, stored: [String: Data]) throws -> String {
         let files = try Set(paths.flatMap { try Self.files(at: $0, in: base) })
         return of(
-            Dictionary(uniqueKeysWithValues: try files.map { ($0, of(content: try content($0, in: base))) }))
+            Dictionary(
+                uniqueKeysWithValues: try files.map {
+                    ($0, of(content: try stored[$0] ?? content($0, in: base)))
+                }))
     }
 
     /// The same digest for files that were already read, from the digest of each file by its path.

@@ -20,7 +20,7 @@ import Testing
     func everyRoom() throws {
         let rooms = try FileManager.default.contentsOfDirectory(atPath: Self.sources.path)
             .filter { !$0.hasPrefix(".") }
-        #expect(Set(rooms).subtracting(Self.counting) == Set(Material.bystanders))
+        #expect(Set(rooms).subtracting(Self.counting) == Set(ProfileMaterials.bystanders))
         for room in rooms {
             let counts = Material.harness.holds("Sources/\(room)/A.swift", profile: Self.lab)
             #expect(counts == Self.counting.contains(room), "\(room)")
@@ -37,7 +37,7 @@ import Testing
             for file in files where file.hasSuffix(".swift") {
                 let text = try String(contentsOf: folder.appending(path: file), encoding: .utf8)
                 let imported = text.matches(of: statement).map { String($0.1) }
-                #expect(Set(imported).isDisjoint(with: Material.bystanders), "\(room)/\(file)")
+                #expect(Set(imported).isDisjoint(with: ProfileMaterials.bystanders), "\(room)/\(file)")
             }
         }
     }

@@ -10,7 +10,7 @@ import Testing
         try await lab.edit()
         try await lab.expectGate(
             exits: 1, saying: "ansible: clones/pages/index.html (the pages)",
-            "these changed: the files of a seeded clone")
+            "these changed: the files of a seeded clone (clones/pages/index.html)")
         try lab.shop.drill()
         try await lab.expectGate(exits: 0)
         try await lab.sh("chmod +x index.html && git commit --quiet --all --message m")
@@ -87,6 +87,42 @@ import Testing
         }
     }
 
+    @Test func `an applied change counts after its base was squashed`() async throws {
+        let lab = try await SplitShop {
+            $0[".gate/policy.yml"]?.replace("checks: {}", with: "checks: {sandbox: {ansible: [Apply]}}")
+        }
+        try await lab.edit("first.html")
+        let base = try RunRecord(run: lab.shop.store.runFolder(lab.shop.drill())).digests
+        let commit = String(try await lab.sh("git rev-parse HEAD").dropLast())
+        try await lab.edit()
+        try lab.shop.drill()
+        try lab.shop.drill(builtFrom: Digests.lab(plays: base.plays, clones: base.clones)) {
+            ($0.kind, $0.drill, $0.base) = (.apply, Verdict.applySuite, commit)
+            ($0.section, $0.mapRowSHA256, $0.drillSHA256) = (nil, nil, nil)
+            $0.checks = [.init(name: "applied", holds: true, seen: "")]
+        }
+        try await lab.expectGate(exits: 1, saying: "another base")
+        try await lab.sh(
+            "git push -q origin $(git commit-tree -p main -m squashed HEAD~^{tree}):main; git rebase -q origin/main"
+        )
+        try await lab.expectGate(exits: 0)
+    }
+
+    @Test func `a worktree of a clone is that clone, also for its hooks`() async throws {
+        let lab = try await SplitShop()
+        let worktree = "\(lab.scratch)/far/away"
+        try await lab.sh("git worktree add --quiet \(worktree)")
+        try await lab.edit(in: worktree)
+        let said = try await lab.sh(
+            """
+            printf '#!/bin/sh\\n\(lab.program.path) gate\\n' >\(lab.pages)/.git/hooks/post-commit
+            chmod +x \(lab.pages)/.git/hooks/post-commit
+            git commit --allow-empty --message m 2>&1
+            """, in: worktree)
+        #expect(
+            said.contains("ansible: clones/pages/index.html") && said.contains("never drilled"), "\(said)")
+    }
+
     @Test func `it cannot tell without a repository of the lab, or in one that is none`() async throws {
         let lab = try await SplitShop()
         try await lab.edit("site.yml", in: lab.project)
@@ -123,7 +159,7 @@ import Testing
             "--run", exits: 1, saying: "refused: nothing was run",
             "stands in for machines, which does not count for class ansible",
             "SCRATCH/key is not a key of .gate/keys",
-            "git merge origin/main", "SCRATCH/pages has files that are not committed",
+            "git merge origin/main", "SCRATCH/pages has files that are not committed (new)",
             "git -C SCRATCH/checkout switch --detach origin/main")
     }
 }

@@ -85,7 +85,7 @@ import Testing
             $0.record = { $0.observed = [.init(component: "Vault", prod: nil, expected: "1", observed: "2")] }
         },
         Breakage("a dirty tree", "of a dirty tree") { $0.verdict = { $0.dirty = true } },
-        Breakage("a commit from elsewhere", "is not in this repository") {
+        Breakage("a commit from elsewhere", "is not in this change's history") {
             $0.verdict = { $0.commit = String(repeating: "0", count: 40) }
         },
         Breakage("an old verdict", "is older than the 35 days that the policy takes") {

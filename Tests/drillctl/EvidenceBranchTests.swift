@@ -18,6 +18,15 @@ import Testing
         try await lab.sh("git push --quiet")
     }
 
+    private static func pushFailure(_ lab: SplitShop) async throws {
+        try lab.shop.drill(.failed)
+        // With the failed change, `--run` would start a lab. So a change that lacks nothing takes the evidence along.
+        try await lab.edit()
+        try lab.shop.drill()
+        try await lab.expectGate("--run", exits: 0)
+        try await lab.sh("git reset --quiet --hard HEAD~ && git push --quiet")
+    }
+
     /// Has somebody without the key add a commit to the server's branch.
     private static func tamper(_ lab: SplitShop, _ script: String) async throws {
         try await lab.sh(
@@ -38,65 +47,40 @@ import Testing
         try await lab.expectCI(passes: true, saying: "    accepted: 1 file of class ansible\n")
         #expect(try await lab.sh("git rev-parse change~", in: lab.server) == first)
 
-        let tips = try await lab.sh("git rev-parse HEAD drill-evidence")
+        let tips = try await lab.sh("git rev-parse HEAD origin/drill-evidence")
         try await lab.expectGate("--run", exits: 0)
         #expect(try await lab.sh("git rev-parse HEAD drill-evidence; git status --porcelain") == tips)
     }
 
-    @Test func `a push that the user has set up differently stays as it is`() async throws {
-        let lab = try await SplitShop()
-        try await lab.edit()
-        try lab.shop.drill()
-        try await lab.sh("git config push.default upstream")
-        try await lab.expectGate("--run", exits: 0, saying: "next: git push origin HEAD drill-evidence")
-        try await lab.sh("! git config remote.origin.push")
-    }
-
     @Test(arguments: [
-        "sed -i s/healthy/fine/ */*/*/verdict.json; git commit --quiet --all --reuse-message HEAD",
+        "sed -i s/failed/passed/ */*/*/verdict.json; git commit --quiet --all --reuse-message HEAD",
         "sed -i '$d' chain.jsonl; git commit --quiet --all --message shorter",
         // The older commit's files and its signature, once as they were and once behind a merge.
         "git checkout --quiet HEAD~ -- .; git commit --quiet --all --reuse-message HEAD~",
         "git reset --quiet --hard $(git log -1 --format=%B HEAD~ | git commit-tree HEAD~^{tree} -p HEAD~ -p HEAD)",
     ])
-    func `a commit without the key is refused, until the operator puts the evidence back`(script: String)
+    func `a commit without the key hides no failure`(script: String)
         async throws
     {
         let lab = try await Self.promoted()
+        try await Self.pushFailure(lab)
+        try await Self.tamper(lab, script)
+        try await lab.expectCI(passes: false, saying: "failed: Redis does not answer")
         try lab.shop.drill()
         try await Self.push(lab)
-        try await Self.tamper(lab, script)
-        try await lab.expectCI(passes: false, saying: "no trusted key has signed commit")
-        try await lab.sh("git fetch --quiet")
-        try await Self.push(lab)
-        try await lab.expectCI(passes: true)
+        try await lab.expectCI(passes: true, saying: "it failed 1 of 3 times")
     }
 
-    @Test func `the branch is the head that is kept elsewhere`() async throws {
+    @Test func `an evidence folder from a backup hides no failure`() async throws {
         let lab = try await Self.promoted()
         try await lab.sh("cp -a ../evidence ../earlier")
+        try await Self.pushFailure(lab)
+        try await lab.sh("rm -r ../evidence; mv ../earlier ../evidence")
+        try await lab.expectGate(exits: 1, saying: "failed: Redis does not answer")
+        // The chain is as long as before, and signed.
         try lab.shop.drill()
         try await Self.push(lab)
-        try await lab.sh("rm -r ../evidence; mv ../earlier ../evidence")
-        // As long as before, and signed.
-        try lab.shop.drill()
-        let lost = "branch drill-evidence has had 4 entries of trail"
-        try await lab.expectGate("--run", exits: 1, saying: lost)
-
-        // The key's holder signs that chain himself.
-        let tip = String(try await lab.sh("git rev-parse drill-evidence").dropLast())
-        let tree = String(
-            try await lab.sh(
-                "export GIT_INDEX_FILE=$PWD/../index; git --work-tree=../evidence add --all; git write-tree"
-            )
-            .dropLast())
-        let seal = try EvidenceSeal(
-            tree: tree, parents: [tip], heads: [ChainHead(of: lab.shop.store.root)], approval: nil
-        )
-        .line(signedBy: SigningKey(contentsOf: "\(lab.scratch)/key"))
-        try await lab.sh(
-            "git push --quiet origin $(git commit-tree \(tree) -p \(tip) -m m -m '\(seal)'):drill-evidence")
-        try await lab.expectCI(passes: false, saying: lost)
+        try await lab.expectCI(passes: true, saying: "it failed 1 of 3 times")
     }
 
     @Test func `a new trail may follow`() async throws {
@@ -162,12 +146,13 @@ import Testing
             drillctl=\(lab.program.path)
             $drillctl init --from cluster 2>&1
             cmp .gate/keys/operator.pub ~/.config/recovery-drills/key.pub
-            $drillctl init --package https://example.org/a.deb --sha256 \(String(repeating: "1", count: 64)) 2>&1
+            $drillctl init --package https://example.org/a_arm64.deb --sha256 \(String(repeating: "1", count: 64)) 2>&1
             cat .github/workflows/gate.yml
             """, in: lab.scratch)
         for words in [
-            "for the gate in GitHub Actions", "branches: ['trunk']", "REPOSITORIES: new=acme/lab\n",
-            "PACKAGE: 'https://example.org/a.deb'",
+            "for the gate in GitHub Actions", "an Actions policy allows `pull_request_target`",
+            "runs-on: ubuntu-24.04-arm", "branches: ['trunk']", "REPOSITORIES: new=acme/lab\n",
+            "PACKAGE: 'https://example.org/a_arm64.deb'",
         ] {
             #expect(said.contains(words), "\(said)")
         }

@@ -46,7 +46,7 @@ import Testing
         #expect(refused.decision == "refuse" && refused.reasons == [])
         #expect(refused.required == Self.clusterDrills && refused.missing.count == 3)
         for one in refused.missing {
-            #expect(one.missing[0].hasSuffix("these changed: the profile's files or the Ansible collection"))
+            #expect(one.missing[0].contains("these changed: the profile's files or the Ansible collection ("))
         }
         #expect(
             refused.supply.first?.hasSuffix("make drill FILTER='VaultSeal|PowerCut' PROFILE=cluster") == true)

@@ -13,13 +13,17 @@ extension ManifestProfile {
             }
             ?? FileManager.default.contentsOfDirectory(atPath: root).filter { $0 != "mine" }
             .flatMap { try SourceDigest.files(at: $0, in: root) }
-        let checks = try ManifestChecks(
-            manifest.document, in: String(manifest.folder.dropFirst(root.count + 1)), among: paths
-        ) { path in
-            FileManager.default.contents(atPath: "\(root)/\(path)").map {
-                String(decoding: $0, as: UTF8.self)
+        func checks(with stored: [String: Data]) throws -> ManifestChecks {
+            try ManifestChecks(
+                manifest.document, in: String(manifest.folder.dropFirst(root.count + 1)), among: paths
+            ) { path in
+                (stored[path] ?? FileManager.default.contents(atPath: "\(root)/\(path)")).map {
+                    String(decoding: $0, as: UTF8.self)
+                }
             }
         }
-        return checks.digest(drill: drill, case: name)
+        let onDisk = try checks(with: [:])
+        let stored = Git(in: root).storedContents(at: Array(onDisk.namedFiles))
+        return try (stored.isEmpty ? onDisk : checks(with: stored)).digest(drill: drill, case: name)
     }
 }

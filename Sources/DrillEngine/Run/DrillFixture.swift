@@ -160,6 +160,9 @@ public struct DrillFixture: Sendable {
         digests.image = checkpoint.description.digests["image"]
         digests.checkpoint = checkpoint.description.digests["checkpoint"]
         digests.runbook = try FileDigest.sha256(of: profile.runbookPath)
+        // For an applied change, this is the base's lab.
+        let built = try environment.checkout.digests(of: environment.profile)
+        digests.builtFrom = Digests.lab(plays: built.plays, clones: built.clones)
         return digests
     }
 }

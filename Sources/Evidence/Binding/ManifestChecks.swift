@@ -7,7 +7,9 @@ package import StrictYAML
 /// component's keys, and finds files by the words of the values.
 package struct ManifestChecks: Sendable {
     /// The keys that bear on the verdict of every case.
-    private static let shared = ["schema", "probes", "settle", "baseline", "stores", "data"]
+    private static let shared = [
+        "schema", "base", "gitops", "probes", "settle", "baseline", "stores", "data",
+    ]
 
     private let manifest: YAMLMapping
     private let files: NamedFiles

@@ -83,7 +83,7 @@ struct ChainReading: Sendable {
     }
 
     /// The byte ranges of the whole lines without their line feeds, and the number of bytes after the last one.
-    private static func lines(of data: Data) -> (lines: [Range<Int>], torn: Int) {
+    static func lines(of data: Data) -> (lines: [Range<Int>], torn: Int) {
         data.withUnsafeBytes { bytes in
             var lines: [Range<Int>] = []
             var start = 0

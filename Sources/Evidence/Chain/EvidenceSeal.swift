@@ -2,8 +2,7 @@ import Foundation
 
 /// What a key signs for one commit of the evidence branch.
 ///
-/// It names the commit's files and its parents. So nobody without the key can add a commit that counts, not even one
-/// that brings back older evidence together with its signature.
+/// It names the commit's files and its parents. So nobody without the key can add a commit that counts.
 package struct EvidenceSeal: Codable, Sendable {
     private static let payloadType = "application/vnd.recovery-drills.seal+json"
 
@@ -38,16 +37,10 @@ package struct EvidenceSeal: Codable, Sendable {
 }
 
 extension EvidenceStore {
-    /// The first of some heads that is of this store's trail, and that its chain does not contain.
-    package func firstLost(of heads: [ChainHead]) -> ChainHead? {
-        guard !heads.isEmpty, let chain = try? ChainReading(contentsOf: root.appending(path: ChainLog.name)),
-            let trail = chain.entries.lazy.compactMap({ $0?.link.trail }).first
-        else { return nil }
-        return heads.first { head in
-            head.trail == trail
-                && !(chain.entries.indices.contains(head.count - 1)
-                    && chain.sha256(at: head.count - 1) == head.hash)
-        }
+    /// The hash of each whole line of its chain, which is not checked; the chain continues every head with one of them.
+    package var entryHashes: Set<String> {
+        let chain = (try? Data(contentsOf: root.appending(path: ChainLog.name))) ?? Data()
+        return Set(ChainReading.lines(of: chain).lines.map { SHA256Hex.of(chain.subdata(in: $0)) })
     }
 
     /// Whether a case has ever begun here.

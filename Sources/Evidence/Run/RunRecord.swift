@@ -90,6 +90,10 @@ public struct Digests: Codable, Sendable, Equatable {
     package var runbookFiles: String?
     /// Git's id of the files of each seeded clone, by its name, or `edited`; absent if verdicts are bound to none.
     package var clones: [String: String]?
+    /// Those of each ``ProfileMaterials/Part``, with which the gate does not need the commit; absent in older runs.
+    package var parts: [String: String]?
+    /// ``lab(plays:clones:)`` of the lab that was restored, which is the base of an applied change; absent in older runs.
+    package var builtFrom: String?
     /// The checkpoint that was restored.
     public var checkpoint: String?
     /// The harness's sources: `Package.swift` and everything under `Sources/`.
@@ -106,5 +110,10 @@ public struct Digests: Codable, Sendable, Equatable {
         self.runbook = runbook
         self.checkpoint = checkpoint
         self.harness = harness
+    }
+
+    /// One digest for the files that a lab was built from, in all its repositories.
+    package static func lab(plays: String?, clones: [String: String]?) -> String? {
+        plays.map { SourceDigest.of(["plays": $0, "clones": SourceDigest.of(clones ?? [:])]) }
     }
 }

@@ -4,32 +4,40 @@ import Foundation
 
 /// Adds commits to the local branch; the user's index and working tree stay as they are.
 extension EvidenceBranch {
-    /// Commits all that the chains of an evidence folder vouch for, unless the branch has exactly that.
+    /// Commits all that the chains of an evidence folder vouch for, unless the branch has that already.
     ///
     /// - Parameter screen: Gets the files that are new to the branch, and throws if they must not be on it.
     /// - Returns: Whether there was something to commit.
-    /// - Throws: ``GateError`` if the evidence does not verify, or does not continue the branch's.
+    /// - Throws: ``GateError`` if the evidence does not verify, or if a drill is adding to it.
     func publish(
         _ store: EvidenceStore, signedBy key: SigningKey, trusting keys: Set<PublicKey>,
         screen: ([URL]) throws -> Void
     ) throws -> Bool {
-        var (paths, heads, problems) = ([String](), [ChainHead](), losses(in: store, trusting: keys))
-        for (part, folder) in [(store, ""), (store.mutations, "mutations/")] where part.hasChain {
+        var (paths, heads) = ([String](), [ChainHead]())
+        let parts = [(store: store, folder: ""), (store: store.mutations, folder: "mutations/")].filter(
+            \.store.hasChain)
+        let before = parts.map(\.store.entryHashes)
+        for (part, folder) in parts {
             let trail = try EvidenceTrail(verifying: part.root)
+            if let problem = trail.problems.first {
+                throw GateError("\(store.root.path) does not verify, so it is not committed: \(problem)")
+            }
             paths += trail.files.map { folder + $0 }
             heads += [trail.head].compactMap(\.self)
-            problems += trail.problems.map(\.description)
         }
-        if let problem = problems.first {
-            throw GateError("\(store.root.path) does not verify, so it is not committed: \(problem)")
-        }
-        let last = sealOfTip(by: keys)
-        guard !heads.isEmpty, last?.heads != heads else { return false }
-        let known = Set(try last.map { try repository.files(at: $0.tree).map(\.path) } ?? [])
+        let earlier = seals(by: keys).filter { $0.heads.first?.trail == heads.first?.trail }
+        guard !heads.isEmpty, !earlier.contains(where: { $0.heads == heads }) else { return false }
+        let known = Set(try earlier.first.map { try repository.files(at: $0.tree).map(\.path) } ?? [])
         try screen(paths.filter { !known.contains($0) }.map { store.root.appending(path: $0) })
+        let tree = try tree(of: paths, in: store.root)
+        // A chain that names files which the commit lacks would not verify, and it could never be taken back.
+        guard parts.map(\.store.entryHashes) == before else {
+            throw GateError(
+                "a drill is writing to \(store.root.path), so it is not committed; run this again")
+        }
         try commit(
-            "Evidence: \(heads.map(\.count).reduce(0, +)) entries", tree: tree(of: paths, in: store.root),
-            heads: heads, approval: nil, signedBy: key)
+            "Evidence: \(heads.map(\.count).reduce(0, +)) entries", tree: tree, heads: heads, approval: nil,
+            signedBy: key)
         return true
     }
 
@@ -45,27 +53,10 @@ extension EvidenceBranch {
             heads: last?.heads ?? [], approval: digest, signedBy: key)
     }
 
-    /// Has a plain `git push` carry the branch too; returns the command that does.
-    ///
-    /// Git's settings are left alone where that would change what `git push` does with the user's own branch.
-    func letPushCarryIt() throws -> String {
-        let remote = branches.remote ?? "origin"
-        func setting(_ name: String) -> [Substring] {
-            ((try? repository.line("config", "--get-all", name)) ?? "").split(separator: "\n")
-        }
-        // As a pattern, so that `git push` still works once the local branch is deleted.
-        let (key, rule) = ("remote.\(remote).push", "\(Self.reference)*:\(Self.reference)*")
-        if setting(key).contains(rule[...]) { return "git push" }
-        guard !setting("remote.\(remote).url").isEmpty, setting(key).isEmpty,
-            setting("remote.pushDefault").isEmpty,
-            ["simple", "current"].contains(setting("push.default").last ?? "simple")
-        else { return "git push \(remote) HEAD \(Self.name)" }
-        for value in ["HEAD", rule] { _ = try repository.git("config", "--add", key, value) }
-        return "git push"
+    /// Moves the local branch to the remote's if that is ahead, so that a push which names the branch succeeds.
+    func catchUp() throws {
+        if tips.count == 1 { try move(to: tips[0]) }
     }
-
-    /// Whether the remote lacks its newest commit.
-    var isAhead: Bool { tip != branches.fetched(Self.name) }
 
     private func tree(of paths: [String], in folder: URL) throws -> String {
         let list = paths.map { "\(folder.path)/\($0)\n" }.joined()
@@ -81,16 +72,14 @@ extension EvidenceBranch {
     private func commit(
         _ subject: String, tree: String, heads: [ChainHead], approval: String?, signedBy key: SigningKey
     ) throws {
-        let parents = [tip].compactMap(\.self)
-        let seal = EvidenceSeal(tree: tree, parents: parents, heads: heads, approval: approval)
-        // The seal says who it was; git may know nobody, as in a Mac's VM.
-        let author = ["AUTHOR", "COMMITTER"].flatMap {
-            [("GIT_\($0)_NAME", "drillctl"), ("GIT_\($0)_EMAIL", "drillctl@localhost")]
-        }
-        let commit = try repository.line(
-            ["commit-tree", tree] + parents.flatMap { ["-p", $0] },
-            input: "\(subject.withoutControls)\n\n\(try seal.line(signedBy: key))\n",
-            variables: Dictionary(uniqueKeysWithValues: author))
+        let seal = EvidenceSeal(tree: tree, parents: tips, heads: heads, approval: approval)
+        try move(
+            to: repository.addCommit(
+                of: tree, parents: tips, message: "\(subject.withoutControls)\n\n\(seal.line(signedBy: key))")
+        )
+    }
+
+    private func move(to commit: String) throws {
         _ = try repository.git("update-ref", Self.reference, commit, branches.commits[Self.reference] ?? "")
     }
 }

@@ -6,7 +6,7 @@ struct ChangedFile: Sendable, Equatable {
     var oldMode: String?
     /// Its mode after the change; nil if the file is deleted or the diff does not state the mode.
     var newMode: String?
-    /// Whether the diff does not show its content, because it is binary.
+    /// Whether the diff does not show its content, because it is binary or in Git LFS.
     var isUnseen = false
     /// The removed lines, without the minus.
     var removed: [String] = []

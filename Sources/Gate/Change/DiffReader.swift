@@ -59,6 +59,10 @@ struct DiffReader {
             throw notUnderstood("two names for one file")
         }
         while let range = take("@@ -") { try hunk(range, into: &file) }
+        // Of a file in Git LFS, the diff shows only the pointer.
+        if [file.added.first, file.unchanged.first].contains("version https://git-lfs.github.com/spec/v1") {
+            file.isUnseen = true
+        }
         return file
     }
 

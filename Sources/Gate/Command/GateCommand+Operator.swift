@@ -1,5 +1,6 @@
 import DrillManifest
 package import Evidence
+import Foundation
 
 /// What `drillctl gate` can do beyond deciding, on the machine that has the key.
 extension GateCommand {
@@ -44,25 +45,23 @@ extension GateCommand {
         return approval.files
     }
 
-    /// Has `git push` carry the evidence branch, and returns that command; nil if the remote lacks nothing of it.
-    package func commandToPush() throws -> String? {
-        let branch = try EvidenceBranch(of: Repository(around: repository))
-        return try branch.isAhead ? branch.letPushCarryIt() : nil
-    }
-
-    /// Adds an empty commit if the change has been pushed already; returns whether it did.
-    ///
-    /// A forge runs the check again only when the pull request's own branch moves.
-    package func commitToCheckAgain() throws -> Bool {
-        let repository = try Repository(around: repository)
-        let branches = try Branches(in: repository.path)
-        guard let name = try? repository.line("symbolic-ref", "--short", "HEAD"),
-            try branches.fetched(name) == repository.commit("HEAD")
-        else { return false }
-        // As in a Mac's VM, from which no commit of the user's branch comes back.
-        guard branches.remoteURL != nil else { throw GateError("this copy of the repository has no remote") }
-        _ = try repository.git(
-            "commit", "--quiet", "--allow-empty", "--only", "--message", "Check again, with new evidence")
-        return true
+    /// Has the next `git push` carry the evidence branch, and tells the user what was changed for that.
+    package func preparePush(isAccepted: Bool) throws {
+        let (repository, decision) = (try Repository(around: repository), isAccepted ? "accepted" : "refused")
+        try EvidenceBranch(of: repository).catchUp()
+        // In a Mac's VM this repository is a copy, so the wrapper runs the script in the real one.
+        guard Settings.current.variables["DRILL_VM_PROJECT", default: ""].isEmpty else {
+            let folder = URL(filePath: "\(repository.path)/.git/mac")
+            try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+            return try Data("\(decision)\n".utf8).write(to: folder.appending(path: "deliver"))
+        }
+        do throws(Git.Failure) {
+            try Git(in: repository.path).runOnTerminal(
+                script: "\(Installation.folder)/Scripts/git/prepare-push.sh", [decision])
+        } catch {
+            throw GateError(
+                "git's pre-push hook could not be set up (\(error.said)); push the branch \(EvidenceBranch.name) yourself"
+            )
+        }
     }
 }

@@ -58,7 +58,9 @@ public struct GateCommand: ParsableCommand {
         do {
             let promotion = try promotion(isForRun: false)
             let (changed, supply) = (promotion.lab.changed, promotion.supply())
-            told = DecisionJSON(promotion.decision, base: changed.base, head: changed.head, supply: supply)
+            told = DecisionJSON(
+                promotion.decision, base: changed.base, head: try changed.repository.commit("HEAD"),
+                supply: supply)
             if !json { print(DecisionText.text(of: promotion.decision, supply: supply), terminator: "") }
         } catch {
             told = DecisionJSON(cannotTell: "\(error)")

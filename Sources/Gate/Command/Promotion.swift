@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Foundation
 import Runbooks
@@ -11,8 +12,8 @@ struct Promotion {
     /// The keys that may approve, and those whose evidence counts; only an approved change makes them differ.
     let keysOfBase: Set<PublicKey>
     let keys: Set<PublicKey>
-    /// The evidence folder, whether or not it was read.
-    let folder: EvidenceStore
+    /// The evidence folders that were read.
+    let folders: [EvidenceStore]
     let verdicts: [ProvenVerdict]
     /// What a person must approve; nil if nothing.
     let approval: Approval?
@@ -25,13 +26,15 @@ struct Promotion {
 
     /// Decides.
     ///
-    /// - Parameter isForRun: Whether to judge the evidence folder as CI will once it is on the evidence branch.
+    /// - Parameter isForRun: Whether to judge the evidence folders as CI will once they are on the evidence branch.
     init(
         repository place: String, base revision: String?, evidence: String?, trustedHead: String?,
         requiresSignature: Bool, decided: String?, asked: Set<ChangeClass>, isForRun: Bool = false
     ) throws {
         let (lab, now) = (try LabRepositories(around: place, base: revision), Date())
         let (changed, project) = (lab.changed, lab.project.repository)
+        let branch = try EvidenceBranch(of: changed.repository)
+        if isForRun { try branch.requireWholeClone() }
         let (base, head) = (lab.project.base, lab.project.head)
         // The change's own configuration is read even if it is not applied: if an unreadable one were promoted, no later change
         // could be.
@@ -40,17 +43,17 @@ struct Promotion {
             configurationOfHead.clone = try ChangedClone(
                 in: lab, among: lab.clones(of: configurationOfHead, at: head))
         }
-        let configurationOfBase =
+        var configurationOfBase =
             base == head ? configurationOfHead : try Self.configuration(in: project, at: base)
+        configurationOfBase.otherSide = Array(configurationOfHead.profiles.values)
+        configurationOfHead.otherSide = Array(configurationOfBase.profiles.values)
         let change = try changed.repository.change(from: changed.base, to: changed.head)
             .below(configurationOfHead.clone?.place ?? "")
 
         let toDecide = [configurationOfBase, configurationOfHead].flatMap {
             Classification(of: change, by: $0).toDecide
         }
-        let (branch, keysOfBase) = (
-            try EvidenceBranch(of: changed.repository), try Self.keys(in: project, at: base)
-        )
+        let keysOfBase = try Self.keys(in: project, at: base)
         let approval = try Approval(of: toDecide, in: changed, clone: configurationOfHead.clone)
         // A person's decision is bound to file contents, so it does not cover a later commit that changes them.
         let isDecided =
@@ -68,40 +71,43 @@ struct Promotion {
         let requiresSignature = requiresSignature || (isForRun && !keys.isEmpty)
         let source = try EvidenceSource(
             named: evidence, in: project.path, branch: branch, trusting: keys.union(keysOfBase),
-            choice: isForRun ? .folder : requiresSignature ? .branchFirst : .folderFirst)
+            prefersBranch: requiresSignature && !isForRun)
         defer { source.close() }
         let kept = try trustedHead.map { try ChainHead(contentsOf: URL(filePath: $0)) }
-        let trail = try TrailReader(source.store, of: project, trusting: keys, against: kept)
+        let trails = try Trails(in: source, trusting: keys, against: kept)
         let files: [String: [Material: String]] = try project.profiles(at: head).reduce(into: [:]) {
             $0[$1] = try project.materials(at: head, profile: $1)
                 .merging(project.subjects(at: head, profile: $1)) { $1 }
             $0[$1]?[.clones] = Material.ofClones(
                 try clones[$1, default: [:]].mapValues { try $0.repository.content(at: $0.head) })
         }
+        let rows = try RowMaterials(in: project, at: head, files: files)
+        var reader = VerdictReader(in: lab, storedSections: rows.storedSections(of: configuration.map.rows))
         var gate = PromotionGate(
             configuration: configuration,
-            verdicts: trail.verdicts { try? lab.changedFiles(at: $0, profile: $1) },
-            evidenceProblems: source.problems + trail.problems,
+            verdicts: trails.cases.map { reader.read($0) },
+            evidenceProblems: trails.problems,
             unplayed: lab.isProjectChanged
                 ? try Self.unplayed(change, in: project, at: head, by: configuration) : [],
             requiresSignature: requiresSignature, reserved: toDecide, isDecided: isDecided, asked: asked,
-            now: now, materials: try Self.materials(in: project, at: head, files: files),
+            now: now, materials: rows.materials(of:),
             profiles: try configuration.policy.checks.keys.reduce(into: [:]) {
                 $0[$1] = try ProfileDigests(
-                    head: files[$1] ?? [:], base: lab.changedFiles(at: changed.base, profile: $1))
+                    head: files[$1] ?? [:], base: lab.digest(ofLab: $1, at: changed.base))
             })
+        gate.changedFiles = Self.changedFiles(in: lab, clones: clones, by: configurationOfHead)
         if configuration.policy.emptySectionMustFail {
-            let (controls, problems) = try trail.controls()
+            let (controls, problems) = try trails.controls()
             gate.controls = ControlJudge(
-                controls: controls, problems: problems,
+                controls: controls.map(VerdictReader.verdict), problems: problems,
                 checks: configurationOfHead.profiles.compactMapValues(\.checks),
                 requiresSignature: requiresSignature)
         }
         (self.lab, self.configuration, self.clones, self.keys, self.keysOfBase) = (
             lab, configuration, clones, keys, keysOfBase
         )
-        (folder, verdicts, self.approval, self.isDecided) = (
-            source.folder, gate.verdicts, approval, isDecided
+        (folders, verdicts, self.approval, self.isDecided) = (
+            source.folders, gate.verdicts, approval, isDecided
         )
         decision = try gate.decide(change)
     }
@@ -118,17 +124,14 @@ struct Promotion {
     {
         do throws(GateError) {
             let paths = try repository.regularFiles(at: commit).map(\.path)
-            var configuration = try GateConfiguration(among: paths) { path throws(GateError) in
+            try repository.preloadYAML(at: commit)
+            return try GateConfiguration(among: paths, links: repository.links(at: commit)) {
+                path throws(GateError) in
                 guard let text = try repository.text(path, at: commit) else {
                     throw GateError("there is no \(path)")
                 }
                 return text
             }
-            for profile in configuration.profiles.values {
-                configuration.markdownInputs.formUnion(
-                    try repository.markdownInputs(of: profile.materials, at: commit))
-            }
-            return configuration
         } catch {
             throw GateError(
                 "at \(commit.prefix(12)), \(error.description) (the gate cannot decide without this file: docs/gate.md)"
@@ -172,25 +175,30 @@ struct Promotion {
         return keys
     }
 
-    /// The digests, at a commit, of everything that a verdict on a row of the map depends on.
-    private static func materials(
-        in repository: Repository, at commit: String, files: [String: [Material: String]]
-    ) throws -> @Sendable (RecoveryMap.Row) -> [Material: String] {
-        let map = try repository.text(GateConfiguration.mapFile, at: commit).flatMap {
-            try? RecoveryMap(text: $0, name: GateConfiguration.mapFile)
+    /// Lists the files that have changed since a verdict, as far as git still has what was drilled.
+    private static func changedFiles(
+        in lab: LabRepositories, clones: [String: [String: LabRepositories.Member]],
+        by configuration: GateConfiguration
+    ) -> @Sendable (ProvenVerdict) -> [String] {
+        func since(in member: LabRepositories.Member) -> @Sendable (String) -> [String] {
+            let (git, head) = (Git(in: member.repository.path), member.head)
+            return {
+                (try? git.entries([
+                    "diff-tree", "-r", "-z", "--name-only", "--end-of-options", $0, head, "--",
+                ])) ?? []
+            }
         }
-        var runbooks: [String: Runbook] = [:]
-        for profile in try repository.profiles(at: commit) {
-            runbooks[profile] = try? repository.runbook(of: profile, at: commit)
-        }
-        return { [runbooks] row in
-            var materials = files[row.profile] ?? [:]
-            let section = try? runbooks[row.profile]?.section(
-                titled: row.section, drill: row.drill, case: nil)
-            materials[.section] = section?.sha256
-            materials[.mapRow] =
-                (try? map?.row(profile: row.profile, drill: row.drill, section: row.section))?.sha256
-            return materials
+        let (inProject, inClones) = (since(in: lab.project), clones.mapValues { $0.mapValues(since) })
+        return { verdict in
+            var paths = inProject(verdict.commit).filter {
+                configuration.profiles[verdict.profile]?.isBound(to: $0) == true
+            }
+            for (name, content) in verdict.clones {
+                paths += (inClones[verdict.profile]?[name]?(content) ?? []).map {
+                    "\(SeededClone.place(of: name))/\($0)"
+                }
+            }
+            return paths.sorted()
         }
     }
 }

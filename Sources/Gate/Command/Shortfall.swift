@@ -61,13 +61,15 @@ package struct Shortfall {
         if !items.isEmpty { obstacles += try Self.misplaced(in: promotion) }
     }
 
-    /// Commits the evidence folder to the evidence branch; returns whether there was something new.
+    /// Commits the evidence folders to the evidence branch; returns whether there was something new.
     ///
     /// - Parameter screen: Gets the files that are new to the branch, and throws if they must not be on it.
     package func publish(signedBy key: SigningKey?, screen: ([URL]) throws -> Void) throws -> Bool {
         guard let key, promotion.keys.contains(key.publicKey) else { return false }
-        return try EvidenceBranch(of: promotion.lab.changed.repository)
-            .publish(promotion.folder, signedBy: key, trusting: promotion.sealers, screen: screen)
+        return try promotion.folders.reversed().map {
+            try EvidenceBranch(of: promotion.lab.changed.repository)
+                .publish($0, signedBy: key, trusting: promotion.sealers, screen: screen)
+        }.contains(true)
     }
 
     private static func items(of finding: DrillFinding, in promotion: Promotion) -> [Item] {
@@ -80,7 +82,7 @@ package struct Shortfall {
                     && (kind != .drill || $0.case == name)
             }
             let cures: [(Item.Kind, [Obstacle.Remedy])] = [
-                (.control, [.control, .signControl]), (kind, [.drill, .sign, .fetch]),
+                (.control, [.control, .signControl]), (kind, [.drill, .sign]),
             ]
             return cures.compactMap { kind, remedies in
                 one.obstacles.first { remedies.contains($0.remedy) }.map {
@@ -96,7 +98,7 @@ package struct Shortfall {
     private static func misplaced(in promotion: Promotion) throws -> [String] {
         let (changed, project) = (promotion.lab.changed, promotion.lab.project)
         var found: [String] = []
-        if !changed.repository.isAncestor(changed.base, of: changed.head) {
+        if !changed.repository.isAncestor(changed.base, of: "HEAD") {
             found.append(
                 "\(changed.baseName) has commits that the change lacks: git merge \(changed.baseName)")
         }
@@ -106,15 +108,14 @@ package struct Shortfall {
         let members = Dictionary(([changed, project] + clones).map { ($0.repository.path, $0) }) { $1 }
         for (path, member) in members.sorted(by: { $0.key < $1.key }) {
             guard let content = WorkingTree.committedContent(of: path) else {
-                found.append("\(path) has files that are not committed: commit or stash them")
+                let files =
+                    (try? Git(in: path).entries(["status", "--porcelain", "-z", "--no-renames", "-uall"]))
+                    ?? []
+                let names = files.map { String($0.dropFirst("XY ".count)) }.inBrackets
+                found.append("\(path) has files that are not committed\(names): commit or stash them")
                 continue
             }
-            // A verdict names the project's commit, which CI must have.
-            let isInPlace =
-                path == project.repository.path
-                ? try member.repository.commit("HEAD") == member.head
-                : try content == member.repository.content(at: member.head)
-            if !isInPlace {
+            if path != changed.repository.path, try content != member.repository.content(at: member.head) {
                 found.append(
                     "\(path) is not as \(member.baseName) has it: git -C \(path) switch --detach \(member.baseName)"
                 )

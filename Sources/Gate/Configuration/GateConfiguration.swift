@@ -27,8 +27,8 @@ public struct GateConfiguration: Sendable {
     let standIns: [String: ParityManifest]
     /// The map's profiles.
     let profiles: [String: ProfileOutline]
-    /// The Markdown files that their labs may read, which takes a search of the whole revision to find.
-    var markdownInputs: Set<String> = []
+    /// The same as the other side of the change has them, since a new or deleted file is only on one side.
+    var otherSide: [ProfileOutline] = []
     /// The clone that the change is in; nil if it is in the project.
     var clone: ChangedClone?
 
@@ -41,9 +41,13 @@ public struct GateConfiguration: Sendable {
     ///
     /// - Parameters:
     ///   - paths: the revision's regular files, among which the scripts of probes and faults are looked for.
+    ///   - links: the targets of its symbolic links, by their paths.
     ///   - read: returns the text of the file at a path; throws if there is none.
     /// - Throws: ``GateError`` naming the file that cannot be read, and why.
-    init(among paths: [String] = [], reading read: (String) throws(GateError) -> String) throws(GateError) {
+    init(
+        among paths: [String] = [], links: [String: String] = [:],
+        reading read: @escaping (String) throws(GateError) -> String
+    ) throws(GateError) {
         rules = try GateConfiguration.decode(GateConfiguration.rulesFile, read, as: Rules.init)
         policy = try GateConfiguration.decode(GateConfiguration.policyFile, read, as: Policy.init)
         let text = try read(GateConfiguration.mapFile)
@@ -55,7 +59,7 @@ public struct GateConfiguration: Sendable {
         var standIns: [String: ParityManifest] = [:]
         var profiles: [String: ProfileOutline] = [:]
         for name in Set(map.rows.map(\.profile)) {
-            let profile = ProfileOutline(profile: name, among: paths) { try? read($0) }
+            let profile = ProfileOutline(profile: name, among: paths, links: links) { try? read($0) }
             profiles[name] = profile
             standIns[name] = try GateConfiguration.decode(
                 "\(profile.materials.folder)/parity.yml", read, as: ParityManifest.init(forGate:))
@@ -70,7 +74,7 @@ public struct GateConfiguration: Sendable {
 
     /// Whether an edit of a file can outdate a verdict; no rule makes such a file harmless.
     func bindsVerdicts(to path: String) -> Bool {
-        clone != nil || markdownInputs.contains(path) || profiles.values.contains { $0.isBound(to: path) }
+        clone != nil || (profiles.values + otherSide).contains { $0.isBound(to: path) }
     }
 
     /// Whether a file takes part in judging changes; a person approves its own changes, whatever the rules say.

@@ -7,19 +7,20 @@ import Runbooks
 struct ProfileDigests: Sendable {
     /// The change's own materials.
     var head: [Material: String] = [:]
-    /// That of the profile's files in the base.
+    /// That of the base's lab.
     var base: String?
 }
 
 /// Looks for a verdict that counts for a case of a drill.
 struct CaseJudge {
     let configuration: GateConfiguration
-    /// In the order of their chain, which does not depend on any host's clock.
+    /// The oldest first.
     let verdicts: [ProvenVerdict]
     /// The digests of the change's own materials, for a row of the map.
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
     let requiresSignature: Bool
     let now: Date
+    let changedFiles: @Sendable (ProvenVerdict) -> [String]
 
     /// The state of a case of a drill.
     func finding(_ row: RecoveryMap.Row, _ name: String, for classes: Set<ChangeClass>) -> DrillFinding.Case {
@@ -73,8 +74,8 @@ struct CaseJudge {
     /// Why none of some verdicts counts, which are given with the newest first.
     ///
     /// Only the newest verdict counts, of those that are signed as required, from a clean tree and made with the same
-    /// materials as the change: a later failure overrides an earlier pass. So does a later failure at a commit that is
-    /// missing here, because it may have been made with these materials, and a later failure with the same materials that
+    /// materials as the change: a later failure overrides an earlier pass. So does a later failure whose materials are
+    /// unknown, because it may have been made with these, and a later failure with the same materials that
     /// could not have counted as a pass: unsigned, or of a dirty tree, whatever was edited there.
     private func obstacles(
         among own: [ProvenVerdict], of profile: String, wanting wanted: [Material: String],
@@ -98,7 +99,7 @@ struct CaseJudge {
             return [
                 Obstacle(
                     words: "run \(newestClean.run) was at commit \(newestClean.commit.prefix(12)), "
-                        + "which is not in this repository", remedy: .fetch)
+                        + "which is not in this change's history", remedy: .drill)
             ]
         }
         guard let found = known.first(where: { $0.materials == wanted }) else {
@@ -109,7 +110,11 @@ struct CaseJudge {
                 ? [:] : [.plays: "the profile's files", .harness: "the version of drillctl"]
             let names = differing.map { own[$0] ?? $0.inWords(hasManifest: hasManifest) }
                 .joined(separator: ", ")
-            return [.drill("since run \(newestKnown.run) these changed: \(names)")]
+            return [
+                .drill(
+                    "since run \(newestKnown.run) these changed: \(names)\(changedFiles(newestKnown).inBrackets)"
+                )
+            ]
         }
         guard found.result == .passed else {
             let what = found.result == .failed ? "failed" : "is unproven"
@@ -128,7 +133,7 @@ struct CaseJudge {
             return [
                 .drill(
                     "run \(gone.run) did not pass, at commit \(gone.commit.prefix(12)), which is not in this "
-                        + "repository: nobody can tell what was drilled")
+                        + "change's history: nobody can tell what was drilled")
             ]
         }
         return faults(of: found) + unfaithfulness(of: found, in: profile, for: classes)
@@ -214,6 +219,13 @@ struct CaseJudge {
         return .init(
             words: "\(substitution.words), which does not count for class \(changeClass)\(ended)",
             remedy: .faithfulness)
+    }
+}
+
+extension [String] {
+    /// The first few of these paths in brackets, after a space; empty if there are none.
+    var inBrackets: String {
+        isEmpty ? "" : " (\(prefix(3).joined(separator: ", "))\(count > 3 ? " and \(count - 3) more" : ""))"
     }
 }
 

@@ -6,7 +6,7 @@ import Runbooks
 /// Nothing else tells a good runbook from a lab that heals by itself. A control is compared with the case, the probes
 /// and the stores alone, so it outlives changes of the plays, and the commit that it was made at.
 struct ControlJudge: Sendable {
-    /// The verdicts with an empty section, in the order of their chain.
+    /// The verdicts with an empty section, the oldest first.
     let controls: [ProvenVerdict]
     /// What is wrong with their trail; if there is anything, none of them counts.
     var problems: [String] = []

@@ -8,8 +8,6 @@ struct Obstacle: Sendable, Hashable {
         case sign
         /// To drill in a lab that has the real thing, or to have a person grant the stand-in in the policy.
         case faithfulness
-        /// To fetch the missing commits.
-        case fetch
         /// To drill the case with an empty section.
         case control
         /// The same, with a trusted key to sign it.

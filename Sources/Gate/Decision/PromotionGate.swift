@@ -7,7 +7,7 @@ import Runbooks
 struct PromotionGate: Sendable {
     /// The rules, the policy, the map and the stand-ins.
     let configuration: GateConfiguration
-    /// All verdicts, in the order of their chain.
+    /// All verdicts, the oldest first.
     let verdicts: [ProvenVerdict]
     /// Everything that is wrong with the evidence, down to a single case; if there is anything, none of it counts.
     var evidenceProblems: [String] = []
@@ -29,6 +29,8 @@ struct PromotionGate: Sendable {
     var profiles: [String: ProfileDigests] = [:]
     /// What looks for each case's control; nil unless the policy asks for them.
     var controls: ControlJudge?
+    /// The files that have changed since a verdict, for the words of a refusal.
+    var changedFiles: @Sendable (ProvenVerdict) -> [String] = { _ in [] }
 
     /// Judges a change.
     ///
@@ -75,7 +77,7 @@ struct PromotionGate: Sendable {
     private var judge: CaseJudge {
         CaseJudge(
             configuration: configuration, verdicts: verdicts, materials: materials,
-            requiresSignature: requiresSignature, now: now
+            requiresSignature: requiresSignature, now: now, changedFiles: changedFiles
         )
     }
 

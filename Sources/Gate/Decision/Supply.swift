@@ -42,11 +42,6 @@ enum Supply {
                 "put evidence/mutations back as it was; or move it away, and run the controls and the drills again"
             )
         }
-        if !drills([.fetch]).isEmpty {
-            lines.append(
-                "fetch the commits that the evidence was made at: git fetch; "
-                    + "if one was amended, squashed or rebased away, drill again")
-        }
         if !drills([.faithfulness]).isEmpty {
             lines.append(
                 "drill in a profile that has the real thing; or a person grants the stand-in in "

@@ -1,62 +1,58 @@
+import DrillManifest
 import Evidence
 import Foundation
 
-/// Where the gate reads evidence: a folder, or a copy of the evidence branch's files.
+/// All evidence that the gate reads: the folders on this machine, and copies of what only the evidence branch has.
 struct EvidenceSource {
-    /// Which of the two is read where no folder is named.
-    enum Choice {
-        case folder
-        /// The folder if it has evidence, as on the machine that drills.
-        case folderFirst
-        /// The branch if there is one. A change could bring a folder of its own, with older evidence.
-        case branchFirst
-    }
-
-    /// The evidence folder, whether or not it is read.
-    let folder: EvidenceStore
-    /// What is read.
-    let store: EvidenceStore
-    /// What the branch shows to be wrong with that.
-    let problems: [String]
+    /// The evidence folders that are read: the named one, or else those of all the project's worktrees.
+    let folders: [EvidenceStore]
+    /// One copy for each commit of the branch whose chains no folder and no other commit continues.
+    private(set) var copies: [EvidenceStore] = []
+    private let scratch = FileManager.default.temporaryDirectory.appending(
+        path: "drill-evidence-\(UUID().uuidString)")
 
     /// Finds the evidence; ``close()`` must follow.
+    ///
+    /// - Parameter prefersBranch: Whether to read only the branch, as CI does, if there is one and no folder is named.
     init(
         named path: String?, in project: String, branch: EvidenceBranch, trusting keys: Set<PublicKey>,
-        choice: Choice
+        prefersBranch: Bool
     ) throws {
         if let path, !FileManager.default.fileExists(atPath: path) {
             throw GateError("there is no evidence folder \(path): name the one that holds chain.jsonl")
         }
         let folder = path.map { EvidenceStore(root: URL(filePath: $0)) } ?? .standard(in: project)
-        self.folder = folder
-        let isNamed = folder.root != EvidenceStore.standard(in: project, environment: [:]).root || path != nil
-        guard let tip = branch.tip, !isNamed,
-            choice == .branchFirst || (choice == .folderFirst && !folder.hasChain)
-        else {
-            (store, problems) = (folder, branch.losses(in: folder, trusting: keys))
-            return
+        if path != nil || folder.root != EvidenceStore.standard(in: project, environment: [:]).root {
+            folders = [folder]
+        } else if prefersBranch, !branch.tips.isEmpty {
+            folders = []
+        } else {
+            folders =
+                [folder]
+                + Git(in: project).worktrees.filter { $0 != project }.map {
+                    EvidenceStore.standard(in: $0, environment: [:])
+                }
         }
-        store = EvidenceStore(
-            root: FileManager.default.temporaryDirectory.appending(
-                path: "drill-evidence-\(UUID().uuidString)"))
-        guard let seal = branch.sealOfTip(by: keys) else {
-            problems = [
-                "no trusted key has signed commit \(tip.prefix(12)) of branch \(EvidenceBranch.name); "
-                    + "`git fetch`, `drillctl gate --run` and `git push` put the evidence back"
-            ]
-            return
+        var known = Set(folders.flatMap { $0.entryHashes.union($0.mutations.entryHashes) })
+        for seal in branch.seals(by: keys).sorted(by: { $0.entries > $1.entries }) {
+            guard seal.heads.contains(where: { !known.contains($0.hash) }) else { continue }
+            let copy = EvidenceStore(root: scratch.appending(path: seal.tree))
+            do {
+                try branch.unpack(seal, into: copy.root)
+            } catch {
+                close()
+                throw error
+            }
+            copies.append(copy)
+            known.formUnion(copy.entryHashes.union(copy.mutations.entryHashes))
         }
-        do {
-            try branch.unpack(seal, into: store.root)
-        } catch {
-            try? FileManager.default.removeItem(at: store.root)
-            throw error
-        }
-        problems = branch.losses(in: store, trusting: keys)
     }
 
-    /// Removes the copy, if one was made.
-    func close() {
-        if store.root != folder.root { try? FileManager.default.removeItem(at: store.root) }
-    }
+    /// Removes the copies.
+    func close() { try? FileManager.default.removeItem(at: scratch) }
+}
+
+extension EvidenceSeal {
+    /// How many entries its chains have.
+    fileprivate var entries: Int { heads.map(\.count).reduce(0, +) }
 }

@@ -11,7 +11,14 @@ struct LabRepositories {
         /// What messages call its base.
         let baseName: String
         let base: String
+        /// For the changed repository, HEAD with the base merged in.
         let head: String
+
+        /// Whether a commit is in its history; another one may be on this machine alone, as after an amend.
+        func reaches(_ commit: String) -> Bool {
+            commit.allSatisfy(\.isHexDigit)
+                && [head, base].contains { repository.isAncestor(commit, of: $0) }
+        }
     }
 
     /// The one that the gate was started in.
@@ -31,7 +38,7 @@ struct LabRepositories {
             ?? Branches(in: repository.path).base()
         changed = Member(
             repository: repository, baseName: base.name, base: base.commit,
-            head: try repository.commit("HEAD"))
+            head: try repository.merging(base, into: repository.commit("HEAD")))
         guard let link = try repository.text(ProjectLink.file, at: changed.base) else {
             if try repository.text(GateConfiguration.rulesFile, at: changed.base) == nil,
                 try repository.text(ProjectLink.file, at: changed.head) != nil
@@ -46,11 +53,15 @@ struct LabRepositories {
         project = try Self.member(at: ProjectLink.path(in: link), from: repository.path, beside: changed)
     }
 
-    /// What the changed repository gives a profile's lab at one of its revisions, as a digest.
-    func changedFiles(at revision: String, profile: String) throws -> String? {
-        let (repository, commit) = (changed.repository, try changed.repository.commit(revision))
-        return try isProjectChanged
-            ? repository.subjects(at: commit, profile: profile)[.plays] : repository.content(at: commit)
+    /// One digest for the files of a profile's lab, with the changed repository at a commit and the others at their base.
+    func digest(ofLab profile: String, at commit: String) throws -> String? {
+        let ofProject = isProjectChanged ? commit : project.base
+        // A clone that the change removes need not be here.
+        let clones = try (try? clones(of: profile, at: ofProject))?.mapValues {
+            try $0.repository.content(at: $0.repository.path == changed.repository.path ? commit : $0.base)
+        }
+        return Digests.lab(
+            plays: try project.repository.subjects(at: ofProject, profile: profile)[.plays], clones: clones)
     }
 
     /// The clones that each profile seeds at a commit of the project, by their names.
@@ -79,7 +90,7 @@ struct LabRepositories {
     private static func member(at written: String, from folder: String, beside changed: Member) throws
         -> Member
     {
-        let path = SeededClone.folder(written, from: folder)
+        let path = SeededClone.repository(written, from: folder)
         let sibling = SeededClone.folder(
             "../\(URL(filePath: path).lastPathComponent)", from: changed.repository.path)
         guard
@@ -89,7 +100,8 @@ struct LabRepositories {
             throw GateError("the lab's repository `\(written)` is not at \(places); clone it there")
         }
         let repository = try Repository(around: top)
-        guard repository.path != changed.repository.path else { return changed }
+        // The change may be in another worktree of it.
+        if Git(in: top).commonFolder == Git(in: changed.repository.path).commonFolder { return changed }
         let base = try Branches(in: repository.path).base()
         return Member(repository: repository, baseName: base.name, base: base.commit, head: base.commit)
     }

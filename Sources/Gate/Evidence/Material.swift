@@ -2,7 +2,7 @@ import Evidence
 import StrictYAML
 
 /// What a verdict depends on: it counts only for a change that has all of these unchanged.
-enum Material: CaseIterable {
+enum Material: String, CaseIterable {
     /// The text of the runbook's section.
     case section
     /// The files that the runbook's steps may call.
@@ -24,12 +24,15 @@ enum Material: CaseIterable {
     /// The harness, which runs the drills.
     case harness
 
-    /// Those that are compared by git's ids.
-    ///
-    /// The ids are taken at the statement's commit, because the statement's own digests cover other files. The
-    /// harness's digest includes the ``bystanders``. The drill's covers one drill, while the gate compares all. The
-    /// image's includes tools that are not in the repository.
-    static let comparedByID: [Material] = [.modes, .image, .drill, .harness]
+    /// The part of a commit whose digest is compared with the change; nil if there is none.
+    var part: ProfileMaterials.Part? { .init(rawValue: rawValue) }
+
+    /// The values of the materials that have a ``part``, from the digests of the parts.
+    static func ofParts(_ digests: [String: String]) -> [Material: String] {
+        allCases.reduce(into: [:]) { values, material in
+            values[material] = material.part.flatMap { digests[$0.rawValue] }
+        }
+    }
 
     /// The statement's subject whose digest is compared with the change; nil if there is none.
     var subject: Statement.Subject? {
@@ -47,31 +50,12 @@ enum Material: CaseIterable {
         contents.isEmpty ? nil : SourceDigest.of(contents)
     }
 
-    /// The drills and their cases, as far as they are Swift.
-    private static let drills = ["Drills", "Sources/DrillKit/Experiments"]
-
-    /// Folders of `Sources/` that no verdict depends on; a change in any other one outdates the verdicts.
-    static let bystanders = [
-        "GameDay", "Gate", "LiveLab", "ProjectSetup", "Report", "drill-gate", "drillctl",
-    ]
-
     /// Whether a file is part of it; false for materials that are a part of a file, or that only the manifest knows.
     func holds(_ path: String, profile: ProfileMaterials) -> Bool {
-        // Where `plays` covers the whole folder, it covers these as well.
-        func own(_ names: String...) -> [String] {
-            profile.coversWholeFolder ? [] : names.map { "\(profile.folder)/\($0)" }
-        }
-        if profile.isUsers, [.drill, .harness].contains(self) { return false }
-        return switch self {
-        case .section, .runbookFiles, .mapRow, .clones: false
+        switch self {
         case .plays: profile.contains(path)
-        case .modes: profile.coversWholeFolder && profile.contains(path)
-        case .image: path.lies(in: own("image", "tools"))
         case .parity: path == "\(profile.folder)/parity.yml"
-        case .drill: path.lies(in: Self.drills)
-        case .harness:
-            path.lies(in: SourceDigest.harness + own("human.yml", "offsite", ProfileMaterials.manifest))
-                && !path.lies(in: Self.bystanders.map { "Sources/\($0)" } + Self.drills)
+        default: part.map { profile.contains(path, in: $0) } ?? false
         }
     }
 

@@ -15,7 +15,7 @@ struct ProvenVerdict: Sendable, Equatable {
     var `case`: String
     /// What it is of, if not of a drill.
     var kind: Verdict.Kind?
-    /// For an applied change, what the changed repository had at its base; nil if that commit is not in it.
+    /// For an applied change, the digest of the lab that it was applied to; nil if that is unknown.
     var appliedTo: String?
     /// The result.
     var result = Verdict.Result.unproven
@@ -29,8 +29,10 @@ struct ProvenVerdict: Sendable, Equatable {
     var commit = "unknown"
     /// Whether the checkout differed from that commit.
     var dirty = true
-    /// The digests of what it was made with; nil if its commit is not in this repository.
+    /// The digests of what it was made with; nil for an older run whose commit is not in the change's history.
     var materials: [Material: String]?
+    /// Git's id of the files of each seeded clone, by its name.
+    var clones: [String: String] = [:]
     /// The digest of its case, with the probes and the stores; nil if it has none.
     var caseDigest: String?
     /// Whether a trusted key signed it.

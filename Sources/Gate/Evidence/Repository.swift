@@ -2,10 +2,18 @@ import DrillManifest
 import Evidence
 import Foundation
 
-/// A git repository of the lab; deciding only reads it.
+/// A git repository of the lab; deciding changes none of its files and branches.
 struct Repository {
+    /// What git has printed about ids, which never changes.
+    private final class Cache {
+        var files: [String: [Git.File]] = [:]
+        var ids: [String: [String: String]] = [:]
+        var blobs: [String: Data] = [:]
+    }
+
     /// Its top folder.
     let path: String
+    private let cache = Cache()
 
     /// Finds the repository around a folder.
     init(around folder: String) throws(GateError) {
@@ -35,6 +43,48 @@ struct Repository {
         (try? git("merge-base", "--is-ancestor", commit, other)) != nil
     }
 
+    /// A commit on no branch that merges a base into a change, as CI does; the change itself if it has the base.
+    func merging(_ base: (name: String, commit: String), into head: String) throws(GateError) -> String {
+        guard !isAncestor(base.commit, of: head), (try? git("merge-base", base.commit, head)) != nil else {
+            return head
+        }
+        guard let tree = try? line("merge-tree", "--write-tree", head, base.commit) else {
+            throw GateError("git cannot merge \(base.name) into the change by itself: git merge \(base.name)")
+        }
+        return try addCommit(of: tree, parents: [head, base.commit], message: "Merge the base")
+    }
+
+    /// Makes a commit on no branch, without the user's name, key and hooks.
+    func addCommit(of tree: String, parents: [String], message: String) throws(GateError) -> String {
+        let author = ["AUTHOR", "COMMITTER"].flatMap {
+            [("GIT_\($0)_NAME", "drillctl"), ("GIT_\($0)_EMAIL", "drillctl@localhost")]
+        }
+        return try line(
+            ["commit-tree", tree] + parents.flatMap { ["-p", $0] }, input: message + "\n",
+            variables: Dictionary(uniqueKeysWithValues: author))
+    }
+
+    /// All files of a commit or a tree, with links and submodules.
+    func files(at id: String) throws(GateError) -> [Git.File] {
+        if id.allSatisfy(\.isHexDigit), let files = cache.files[id] { return files }
+        do throws(Git.Failure) {
+            let files = try Git(in: path).files(at: id)
+            (cache.files[id], cache.ids[id]) = (files, Dictionary(files.map { ($0.path, $0.id) }) { $1 })
+            return files
+        } catch {
+            throw GateError("git ls-tree failed in \(path): \(error.said)")
+        }
+    }
+
+    /// Reads all YAML files of a commit in one call, since they are about to be searched one by one.
+    func preloadYAML(at commit: String) throws(GateError) {
+        let ids = try regularFiles(at: commit).filter {
+            $0.path.hasSuffix(".yml") || $0.path.hasSuffix(".yaml")
+        }
+        .map(\.id).filter { cache.blobs[$0] == nil }
+        if !ids.isEmpty { cache.blobs.merge(zip(ids, try blobs(ids))) { $1 } }
+    }
+
     /// The contents of files by their ids, in that order.
     func blobs(_ ids: [String]) throws(GateError) -> [Data] {
         var rest = try Self.git(
@@ -57,28 +107,17 @@ struct Repository {
     }
 
     func contents(_ file: String, at commit: String) throws(GateError) -> Data? {
-        guard try !git("ls-tree", "--full-tree", commit, "--", file).isEmpty else { return nil }
-        return try git("cat-file", "blob", "\(commit):\(file)")
+        _ = try files(at: commit)
+        let plain = file.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
+        guard let id = cache.ids[commit]?[plain] else { return nil }
+        if cache.blobs[id] == nil { cache.blobs[id] = try git("cat-file", "blob", id) }
+        return cache.blobs[id]
     }
 
     /// The paths of the files and folders directly in a folder at a commit.
     func names(in folder: String, at commit: String) throws(GateError) -> [String] {
         let listing = try git("ls-tree", "--full-tree", "--name-only", "-z", commit, "--", folder + "/")
         return listing.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
-    }
-
-    /// The paths of the files that contain a text at a commit.
-    func paths(at commit: String, containing text: String) throws(GateError) -> Set<String> {
-        let options = [
-            "--files-with-matches", "--fixed-strings", "--no-color", "--no-recurse-submodules", "-z",
-        ]
-        let listing = try Self.git(
-            ["grep"] + options + ["-e", text, commit, "--"], in: path, succeeding: [0, 1])
-        // COMMIT:PATH
-        return Set(
-            listing.split(separator: 0).map {
-                String(decoding: $0.dropFirst(commit.utf8.count + 1), as: UTF8.self)
-            })
     }
 
     /// What differs between two commits.
@@ -121,12 +160,12 @@ struct Repository {
     }
 
     private static func git(
-        _ arguments: [String], in folder: String, succeeding statuses: [Int32] = [0], input: String? = nil,
+        _ arguments: [String], in folder: String, input: String? = nil,
         variables: [String: String] = [:]
     ) throws(GateError) -> Data {
         do throws(Git.Failure) {
             return try Git(in: folder).data(
-                arguments, succeeding: statuses, input: input, variables: variables)
+                arguments, input: input, variables: variables)
         } catch {
             throw GateError(
                 "git \(arguments.first { !$0.hasPrefix("-") } ?? "") failed in \(folder): \(error.said)")

@@ -1,3 +1,4 @@
+import DrillManifest
 import Evidence
 import Foundation
 import Runbooks
@@ -6,21 +7,7 @@ import Runbooks
 extension Repository {
     /// Digests of the materials that are compared by git's ids instead of a statement's digests.
     func materials(at commit: String, profile: String) throws(GateError) -> [Material: String] {
-        let files = try files(at: commit)
-        let profile = self.profile(profile, at: commit)
-        var materials: [Material: String] = [:]
-        for material in Material.comparedByID {
-            let own = files.filter { material.holds($0.path, profile: profile) }
-            let ids =
-                material == .modes
-                ? own.filter { $0.mode != "100644" }.map { file in
-                    // No digest of contents covers a link's target or a submodule's commit.
-                    (file.path, file.mode == "100755" ? String(file.mode) : "\(file.mode) \(file.id)")
-                }
-                : own.map { ($0.path, "\($0.mode) \($0.id)") }
-            materials[material] = SourceDigest.of(Dictionary(ids) { first, _ in first })
-        }
-        return materials
+        Material.ofParts(self.profile(profile, at: commit).digests(ofCommit: try files(at: commit)))
     }
 
     /// Digests of the plays, the parity manifest and the runbook's files, computed as in the evidence of verdicts.
@@ -28,8 +15,14 @@ extension Repository {
     /// A user's own repository does not hold the harness, so there this program's version stands for it.
     func subjects(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let profile = self.profile(name, at: commit)
-        let markdown = try markdownInputs(of: profile, at: commit)
-        let plays = try digests(at: commit) { profile.contains($0) || markdown.contains($0) }
+        try preloadYAML(at: commit)
+        let lab = try LabFiles(
+            of: profile, inProject: regularFiles(at: commit).map(\.path), links: links(at: commit)
+        ) {
+            try? text($0, at: commit)
+        }
+        let bound = Set(lab.binding().map(profile.path))
+        let plays = try digests(at: commit) { bound.contains($0) || profile.contains($0) }
         let parity = try contents("\(profile.folder)/parity.yml", at: commit)
         var subjects: [Material: String] = [
             .plays: profile.digest(of: plays),
@@ -46,21 +39,17 @@ extension Repository {
         return subjects
     }
 
-    /// The Markdown files that a profile's lab may read.
-    func markdownInputs(of profile: ProfileMaterials, at commit: String) throws(GateError) -> Set<String> {
-        guard profile.isUsers else { return [] }
+    /// The targets of a commit's symbolic links, by their paths.
+    func links(at commit: String) throws(GateError) -> [String: String] {
         var links: [String: String] = [:]
         for link in try files(at: commit) where link.mode == "120000" {
-            links[link.path] = String(decoding: try git("cat-file", "blob", link.id), as: UTF8.self)
+            links[link.path] = try text(link.path, at: commit)
         }
-        let worthReading = try paths(at: commit, containing: ".md")
-        return profile.markdownInputs(among: try regularFiles(at: commit).map(\.path), links: links) {
-            worthReading.contains($0) ? try? text($0, at: commit) : nil
-        }
+        return links
     }
 
     /// The regular files of a commit; drills digest no others.
-    func regularFiles(at commit: String) throws(GateError) -> [(path: String, mode: Substring, id: String)] {
+    func regularFiles(at commit: String) throws(GateError) -> [Git.File] {
         try files(at: commit).filter { $0.mode.hasPrefix("100") }
     }
 
@@ -71,16 +60,5 @@ extension Repository {
         let wanted = try regularFiles(at: commit).filter { isWanted($0.path) }
         let digests = try blobs(wanted.map(\.id)).map(SourceDigest.of(content:))
         return Dictionary(zip(wanted.map(\.path), digests)) { $1 }
-    }
-
-    /// All files of a commit, with links and submodules.
-    func files(at commit: String) throws(GateError) -> [(path: String, mode: Substring, id: String)] {
-        try git("ls-tree", "-r", "-z", "--full-tree", commit).split(separator: 0).compactMap { entry in
-            // MODE TYPE ID<tab>PATH
-            let parts = String(decoding: entry, as: UTF8.self).split(separator: "\t", maxSplits: 1)
-            let fields = parts.first?.split(separator: " ") ?? []
-            guard parts.count == 2, fields.count == 3 else { return nil }
-            return (String(parts[1]), fields[0], String(fields[2]))
-        }
     }
 }

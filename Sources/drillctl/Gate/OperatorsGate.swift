@@ -15,7 +15,9 @@ struct OperatorsGate: AsyncParsableCommand {
     @OptionGroup var gate: GateCommand
     @Flag(
         name: .customLong("run"),
-        help: "First run what is missing, and commit the signed evidence to the branch drill-evidence.")
+        help:
+            "First run what is missing, and commit the signed evidence to the branch drill-evidence. A line in git's pre-push hook sends it."
+    )
     var runs = false
     @Option(
         help: ArgumentHelp(
@@ -31,6 +33,17 @@ struct OperatorsGate: AsyncParsableCommand {
 
     func run() async throws {
         guard runs || approve != nil else { return try gate.run() }
+        do {
+            try await supplyAndDecide()
+        } catch {
+            // A failed verdict or an approval must reach the server too.
+            try? gate.preparePush(isAccepted: false)
+            throw error
+        }
+        try gate.preparePush(isAccepted: true)
+    }
+
+    private func supplyAndDecide() async throws {
         let key = try SigningKey.standard()
         if let approve {
             tell("approved: \(try gate.approve(approve, signedBy: key).joined(separator: ", "))")
@@ -41,17 +54,7 @@ struct OperatorsGate: AsyncParsableCommand {
             try await supply(shortfall, signedBy: key)
             if shortfall.isSigned { last = gate.requiringSignature }
         }
-        let push = try gate.commandToPush()
         try last.run()
-        guard let push else { return }
-        do {
-            if try gate.commitToCheckAgain() {
-                tell("added an empty commit, so that CI checks the change again")
-            }
-        } catch {
-            tell("after the push, start CI's check again yourself: \(error)")
-        }
-        tell("next: \(push)")
     }
 
     /// Runs what is missing, and commits the evidence whatever it shows.

@@ -37,13 +37,16 @@ struct ShopSite {
 
     /// Stores one run of the cases as they are checked out, and returns its name.
     ///
-    /// - Parameter runbook: What CLUSTER_RECOVERY names.
+    /// - Parameters:
+    ///   - runbook: What CLUSTER_RECOVERY names.
+    ///   - clone: Another checkout to drill, which has its own evidence folder.
     @discardableResult
     func drill(
         _ result: Verdict.Result = .passed, empty: Bool = false, signed: Bool = true, runbook: String = "",
-        change: (inout Verdict) -> Void = { _ in }
+        in clone: String? = nil, builtFrom: String? = nil, change: (inout Verdict) -> Void = { _ in }
     ) throws -> String {
-        let checkout = try Checkout(from: site.repository, environment: [:])
+        let store = clone.map { EvidenceStore.standard(in: $0, environment: [:]) } ?? self.store
+        let checkout = try Checkout(from: clone ?? site.repository, environment: [:])
         let profile = try checkout.profile(named: "sandbox", environment: ["CLUSTER_RECOVERY": runbook])
         let environment = try DrillEnvironment(
             checkout: checkout, profile: profile, provider: Providers.named("containers")
@@ -52,6 +55,7 @@ struct ShopSite {
         (record.shelf, record.profile) = (empty ? .controls : .verdicts, profile.name)
         record.boundary = [.init(check: "connect", ok: true, seen: "unreachable", seconds: 0)]
         record.digests = try checkout.digests(of: profile)
+        record.digests.builtFrom = builtFrom
         let run = try (empty ? store.mutations : store).openRun(
             record, signedBy: signed ? SigningKey(contentsOf: "\(site.program.scratch)/key") : nil)
         for one in profile.drills.flatMap(\.cases) {
@@ -59,7 +63,7 @@ struct ShopSite {
             plan.mutation = empty ? Mutation.emptySection.name : nil
             var verdict = plan.naming(Verdict(drill: "", case: ""))
             verdict.sandbox = .init(of: record)
-            (verdict.commit, verdict.dirty) = (try site.git("rev-parse", "HEAD"), false)
+            (verdict.commit, verdict.dirty) = (try site.git("-C", checkout.path, "rev-parse", "HEAD"), false)
             (verdict.result, verdict.recoverySeconds) = (result, 225)
             verdict.reason = result == .passed ? "healthy" : "Redis does not answer"
             verdict.fault = .init(kind: "stop", target: "store", confirmed: true)

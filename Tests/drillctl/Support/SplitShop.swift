@@ -43,6 +43,7 @@ struct SplitShop {
                 git -C ../$name push --quiet origin main
             done
             git -C ../pages switch --quiet --create change
+            git -C ../pages config push.default current
             """, in: project)
     }
 

@@ -1,0 +1,94 @@
+import Foundation
+package import StrictYAML
+
+/// What each file of a profile is to its lab: whether an edit rebuilds the lab, outdates verdicts, or needs approval.
+///
+/// The engine gives it a working tree and the gate a commit, so the two cannot disagree. Its paths are relative to the
+/// profile's files, as the manifest writes them.
+package struct LabFiles {
+    /// The folders beside a manifest that are for drills, fidelity gates and changes.
+    static let drillFolders = ["faults", "gates", "changes"]
+
+    let materials: ProfileMaterials
+    /// The manifest; nil if there is none that can be read.
+    package let manifest: YAMLNode?
+    /// The regular files.
+    let paths: [String]
+    /// The targets of the symbolic links, by their paths.
+    let links: [String: String]
+    /// The text of a regular file.
+    let read: (String) -> String?
+
+    package init(
+        of materials: ProfileMaterials, manifest: YAMLNode?, paths: [String], links: [String: String],
+        reading read: @escaping (String) -> String?
+    ) {
+        (self.materials, self.manifest, self.paths, self.links, self.read) = (
+            materials, manifest, paths, links, read
+        )
+    }
+
+    /// Takes a profile's files from those of its project, whose paths begin at the project's top folder.
+    package init(
+        of materials: ProfileMaterials, inProject paths: [String], links: [String: String] = [:],
+        reading read: @escaping (String) -> String?
+    ) {
+        let (root, file) = (materials.path(""), "\(materials.folder)/\(ProfileMaterials.manifest)")
+        func own(_ path: String) -> String? {
+            path.hasPrefix(root) ? String(path.dropFirst(root.count)) : nil
+        }
+        self.init(
+            of: materials, manifest: read(file).flatMap { try? YAMLNode(parsing: $0, file: file) },
+            paths: paths.compactMap(own),
+            links: links.reduce(into: [:]) { if let path = own($1.key) { $0[path] = $1.value } }
+        ) { read(root + $0) }
+    }
+
+    /// The files that verdicts are bound to as a whole, in the digest `plays`.
+    ///
+    /// In a user's repository these include all that ``rebuilding(besides:)`` has, but for `parity.yml`, which has its
+    /// own digest. A built-in profile is bound to its folder.
+    package func binding() -> [String] {
+        let byPlace = paths.filter { materials.contains(materials.path($0)) }
+        guard materials.isUsers else { return byPlace }
+        let rebuilding = paths.filter(rebuilding().includes).filter { $0 != beside("parity.yml") }
+        return Set(byPlace + rebuilding + markdown(mentionedIn: byPlace)).sorted()
+    }
+
+    /// The cases, probes, stores and fidelity gates; nil without a manifest.
+    package func checks() -> ManifestChecks? {
+        manifest.flatMap { try? ManifestChecks($0, in: folder, among: paths, reading: read) }
+    }
+
+    /// The files and folders that decide what drills and checks must show, so that a person approves their edits.
+    package func needingApproval(with checks: ManifestChecks?) -> [String] {
+        let manualSteps = try? manifest?.anyMapping()["operator"]?.anyMapping()["manualSteps"]?.string()
+        let usual = [ProfileMaterials.manifest, "parity.yml", "human.yml"] + Self.drillFolders
+        return usual.map(beside) + (checks?.namedFiles ?? []).union([manualSteps].compactMap(\.self))
+    }
+
+    /// The path of a file in the manifest's folder.
+    func beside(_ name: String) -> String { folder.isEmpty ? name : "\(folder)/\(name)" }
+
+    private var folder: String { String(materials.folder.dropFirst(materials.path("").count)) }
+
+    /// The Markdown that a fault or a fidelity gate may read, although it rebuilds nothing.
+    private func markdown(mentionedIn files: [String]) -> [String] {
+        let lines = code(of: files + links.keys, withGates: true).filter { $0.contains(".md") }
+            .flatMap { $0.replacing(/(?m)(^|[ \t])#.*/, with: "").split(whereSeparator: \.isNewline) }
+            .filter { $0.contains(".md") }
+        return paths.filter { path in
+            path.hasSuffix(".md") && (path.isCopiedByRoles || lines.contains { $0.contains(path.fileName) })
+        }
+    }
+}
+
+extension String {
+    /// Whether this path is one of some files or folders, or is below one.
+    package func lies(in places: [String]) -> Bool { places.contains { self == $0 || hasPrefix($0 + "/") } }
+
+    var fileName: Substring { split(separator: "/").last ?? "" }
+
+    /// Whether this path is in a folder where Ansible finds files that no task names, as with a wildcard.
+    var isCopiedByRoles: Bool { split(separator: "/").contains { $0 == "files" || $0 == "templates" } }
+}

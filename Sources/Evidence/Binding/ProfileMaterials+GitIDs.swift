@@ -1,0 +1,45 @@
+extension ProfileMaterials {
+    /// What a verdict is bound to by git's ids and modes, because no subject of its statement covers exactly that.
+    ///
+    /// The subject `harness` includes the ``bystanders``, `drill` covers one drill and not all, and `image` includes
+    /// tools that are not in the repository.
+    package enum Part: String, CaseIterable, Sendable { case modes, image, drill, harness }
+
+    /// Folders of `Sources/` that no verdict depends on; a change in any other one outdates the verdicts.
+    package static let bystanders = [
+        "GameDay", "Gate", "LiveLab", "ProjectSetup", "Report", "drill-gate", "drillctl",
+    ]
+
+    /// The drills and their cases, as far as they are Swift.
+    private static let drills = ["Drills", "Sources/DrillKit/Experiments"]
+
+    /// Whether a path, relative to the project, belongs to a part.
+    package func contains(_ path: String, in part: Part) -> Bool {
+        // Where `plays` covers the whole folder, it covers these as well.
+        func own(_ names: String...) -> [String] { coversWholeFolder ? [] : names.map { "\(folder)/\($0)" } }
+        return switch part {
+        case .modes: coversWholeFolder && contains(path)
+        case .image: path.lies(in: own("image", "tools"))
+        case .drill: !isUsers && path.lies(in: Self.drills)
+        case .harness:
+            !isUsers && path.lies(in: SourceDigest.harness + own("human.yml", "offsite", Self.manifest))
+                && !path.lies(in: Self.bystanders.map { "Sources/\($0)" } + Self.drills)
+        }
+    }
+
+    /// The digest of each part by its name, from all files of a commit; a user's repository has only `modes`.
+    package func digests(ofCommit files: [(path: String, mode: Substring, id: String)]) -> [String: String] {
+        (isUsers ? [Part.modes] : Part.allCases).reduce(into: [:]) { digests, part in
+            var ids: [String: String] = [:]
+            for file in files where contains(file.path, in: part) {
+                // `plays` has the contents of regular files, but neither a link's target nor a submodule's commit.
+                if part != .modes || !file.mode.hasPrefix("100") {
+                    ids[file.path] = "\(file.mode) \(file.id)"
+                } else if file.mode != "100644" {
+                    ids[file.path] = String(file.mode)
+                }
+            }
+            digests[part.rawValue] = SourceDigest.of(ids)
+        }
+    }
+}

@@ -1,0 +1,38 @@
+import Evidence
+import Foundation
+import Runbooks
+
+/// The digests, at a commit, of everything that a verdict on a row of the map depends on.
+struct RowMaterials: Sendable {
+    private let files: [String: [Material: String]]
+    private let map: RecoveryMap?
+    private var runbooks: [String: Runbook] = [:]
+
+    /// Reads the map and the runbooks; `files` has the materials that all rows of a profile share.
+    init(in repository: Repository, at commit: String, files: [String: [Material: String]]) throws {
+        self.files = files
+        map = try repository.text(GateConfiguration.mapFile, at: commit).flatMap {
+            try? RecoveryMap(text: $0, name: GateConfiguration.mapFile)
+        }
+        for profile in files.keys { runbooks[profile] = try? repository.runbook(of: profile, at: commit) }
+    }
+
+    func materials(of row: RecoveryMap.Row) -> [Material: String] {
+        var materials = files[row.profile] ?? [:]
+        materials[.section] = section(of: row)?.sha256
+        materials[.mapRow] =
+            (try? map?.row(profile: row.profile, drill: row.drill, section: row.section))?.sha256
+        return materials
+    }
+
+    /// The digests of the rows' sections, by those that they have where git checks the runbook out with CRLF.
+    func storedSections(of rows: [RecoveryMap.Row]) -> [String: String] {
+        rows.compactMap(section).reduce(into: [:]) {
+            $0[SourceDigest.of(content: Data($1.source.replacing("\n", with: "\r\n").utf8))] = $1.sha256
+        }
+    }
+
+    private func section(of row: RecoveryMap.Row) -> Section? {
+        try? runbooks[row.profile]?.section(titled: row.section, drill: row.drill, case: nil)
+    }
+}
