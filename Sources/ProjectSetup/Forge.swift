@@ -10,8 +10,11 @@ struct Forge {
     /// The branch that changes are merged into.
     let branch: String
 
+    /// The repository's folders of workflows that it knows, of which it reads only the first.
+    let workflowFolders: [String]
+
     /// Where it looks for the gate's workflow.
-    var workflow: String { ".\(name.lowercased())/workflows/gate.yml" }
+    var workflow: String { (workflowFolders.first ?? ".\(name.lowercased())/workflows") + "/gate.yml" }
 
     /// That of a repository; nil if it has no remote, or one of another kind.
     ///
@@ -23,5 +26,11 @@ struct Forge {
         else { return nil }
         name = found.1.lowercased().contains("github") ? "GitHub" : "Gitea"
         (path, branch) = (String(found.2), branches.nameOfBase)
+        workflowFolders = (name == "GitHub" ? ["github"] : ["forgejo", "gitea", "github"]).map {
+            ".\($0)/workflows"
+        }
+        .filter {
+            (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/\($0)"))?.isEmpty == false
+        }
     }
 }

@@ -44,10 +44,11 @@ package struct GateSetup {
         try write(SigningKey(contentsOf: path).publicKey.pem, to: ".gate/keys/operator.pub", in: project.path)
     }
 
-    /// Says how to get the workflow, if the project has a forge and no workflow yet.
+    /// Says how to get the workflow, if the project has a forge and no workflow yet, and warns of its other workflows.
     package mutating func offerWorkflow() {
-        guard let forge = Forge(of: project.path), HostFiles.text("\(project.path)/\(forge.workflow)") == nil
-        else { return }
+        guard let forge = Forge(of: project.path) else { return }
+        warnOfWorkflows(in: project.path, on: forge)
+        guard HostFiles.text("\(project.path)/\(forge.workflow)") == nil else { return }
         result.notes.append(
             "for the gate in \(forge.name) Actions: drillctl init --package URL --sha256 DIGEST")
     }
@@ -70,13 +71,16 @@ package struct GateSetup {
         }
         let template = try String(contentsOfFile: "\(Installation.folder)/docs/ci/gate.yml", encoding: .utf8)
         for (folder, forge, entry) in repositories {
+            warnOfWorkflows(in: folder, on: forge)
+            let isArm = forge.name == "GitHub" && package.url.contains(/arm64|aarch64/)
             let values = [
+                "runs-on": isArm ? "ubuntu-24.04-arm" : "ubuntu-latest",
                 "branches": "['\(forge.branch)']", "PACKAGE": "'\(package.url)'",
                 "SHA256": "'\(package.sha256)'",
                 "REPOSITORIES": ([entry] + repositories.map(\.entry).filter { $0 != entry }).joined(
                     separator: " "),
             ]
-            let text = template.replacing(/(?m)^( +)(\w+): .*$/) { line in
+            let text = template.replacing(/(?m)^( +)([\w-]+): .*$/) { line in
                 values[String(line.2)].map { "\(line.1)\(line.2): \($0)" } ?? String(line.0)
             }
             try write(text, to: forge.workflow, in: folder)
@@ -88,6 +92,18 @@ package struct GateSetup {
         result.notes.append(
             "commit these to each base branch; then have the server require the check `gate` there, "
                 + "and protect the branch drill-evidence against force pushes and deletion")
+        result.notes.append("the package must be built for the processor of the runner, amd64 or arm64")
+        result.notes.append(
+            repositories[0].forge.name == "GitHub"
+                ? "in a public repository, GitHub runs the workflow only if an Actions policy allows `pull_request_target`"
+                : "if your server has a private CA, put its certificate into the Actions variable GATE_CA")
+    }
+
+    private mutating func warnOfWorkflows(in folder: String, on forge: Forge) {
+        let place = folder == project.path ? "" : Self.path(of: folder, from: project.path) + "/"
+        result.notes += ExistingWorkflows(folder: folder, forge: forge).warnings.map {
+            "warning: \(place)\($0)"
+        }
     }
 
     /// The folders of the clones that any profile seeds.
@@ -97,7 +113,7 @@ package struct GateSetup {
             let manifest = try ProfileManifest(
                 folder: folder, name: project.relativePath(of: "\(folder)/\(ProfileManifest.fileName)"))
             return try manifest.files.withClones(of: manifest, original: nil, copies: [:]).clones.map {
-                SeededClone.folder($0.seed.from, from: manifest.files.folder)
+                try WorkingTree.top(around: SeededClone.repository($0.seed.from, from: manifest.files.folder))
             }
         }.distinct
     }

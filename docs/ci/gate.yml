@@ -1,5 +1,6 @@
 # Whether a pull request is covered by evidence. `drillctl init --package URL --sha256 DIGEST` fills in this file.
 # `pull_request_target` takes it from the base. The change is only read with git: do not add a step that runs any of it.
+# In a public repository on GitHub, an Actions policy must allow that event.
 name: gate
 on:
   pull_request_target:
@@ -8,7 +9,7 @@ on:
 permissions:
   contents: read
 env:
-  # The Debian package of `make dist`. It must be the version that drills.
+  # The Debian package of `make dist`. It must be the version that drills, built for the runner's processor.
   PACKAGE: https://example.org/recovery-drills.deb
   SHA256: "0000000000000000000000000000000000000000000000000000000000000000"
   # All repositories of the lab, this one first: the name of its folder, and its path on this server.
@@ -20,15 +21,38 @@ defaults:
 jobs:
   gate:
     runs-on: ubuntu-latest
-    container: debian:12
+    container:
+      image: ${{ vars.GATE_IMAGE || 'debian:12' }}
     steps:
       - name: Install the gate
         run: |
           apt-get update
           apt-get install --yes --no-install-recommends ca-certificates curl
-          curl --fail --silent --show-error --location --output gate.deb "$PACKAGE"
-          echo "$SHA256  gate.deb" | sha256sum --check
+          if [ -n "$CA" ]; then
+            { cat /etc/ssl/certs/ca-certificates.crt; printf '%s\n' "$CA"; } >trusted.pem
+            export CURL_CA_BUNDLE=$PWD/trusted.pem
+            echo "GIT_SSL_CAINFO=$PWD/trusted.pem" >>"$GITHUB_ENV"
+          fi
+          stop() { echo "no decision: $*" | tee gate.txt; exit 1; }
+          download() {
+            curl --fail --silent --show-error --location --header 'Accept: application/octet-stream' "$@" \
+              --output gate.deb "$PACKAGE" && echo "$SHA256  gate.deb" | sha256sum --check
+          }
+          # Only the forge gets the token: curl drops it when it is redirected to another server.
+          case $PACKAGE in
+            "$SERVER"/* | "$API"/*) download --header @- <<<"Authorization: token $TOKEN" || download ;;
+            *) download ;;
+          esac || stop "no package with this SHA256 came from PACKAGE; a private CA needs GATE_CA, a private package GATE_TOKEN"
+          built=$(dpkg-deb --field gate.deb Architecture) runner=$(dpkg --print-architecture)
+          [ "$built" = "$runner" ] ||
+            stop "the package is for $built and this runner is $runner; change runs-on, or run make dist on $runner"
           apt-get install --yes --no-install-recommends ./gate.deb
+        env:
+          # The certificate of your server's private CA, as PEM.
+          CA: ${{ vars.GATE_CA }}
+          SERVER: ${{ github.server_url }}
+          API: ${{ github.api_url }}
+          TOKEN: ${{ secrets.GATE_TOKEN || github.token }}
       - name: Clone the lab's repositories, and merge the base into the change
         run: |
           export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0="http.$SERVER/.extraHeader"

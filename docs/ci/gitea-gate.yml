@@ -37,7 +37,7 @@ jobs:
           git -C change -c user.name=gate -c user.email=gate@localhost merge --no-edit "$(git -C base rev-parse HEAD)" 2>&1 |
             tee merge.txt || { cp merge.txt gate.txt; exit 1; }
       - name: Build the base's gate
-        run: swift build --package-path base --configuration release --product drill-gate
+        run: swift build --build-system native --package-path base --configuration release --product drill-gate
       # The evidence comes from the operator's machine, its head from somewhere else: docs/evidence.md.
       - name: Fetch the evidence
         run: |

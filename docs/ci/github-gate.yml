@@ -1,5 +1,6 @@
 # .github/workflows/gate.yml: whether a pull request is covered by evidence.
 # `pull_request_target` takes this file and the gate from the base; the change is checked out as data and never run.
+# In a public repository, an Actions policy must allow `pull_request_target`.
 name: gate
 on: pull_request_target
 permissions:
@@ -39,7 +40,7 @@ jobs:
           git -C change -c user.name=gate -c user.email=gate@localhost merge --no-edit "$(git -C base rev-parse HEAD)" 2>&1 |
             tee merge.txt || { cp merge.txt gate.txt; exit 1; }
       - name: Build the base's gate
-        run: swift build --package-path base --configuration release --product drill-gate
+        run: swift build --build-system native --package-path base --configuration release --product drill-gate
       # The evidence comes from the operator's machine, its head from somewhere else: docs/evidence.md.
       - name: Fetch the evidence
         run: |
