@@ -92,11 +92,15 @@ commit 'After the run'
 git push --quiet
 expect 1 'these changed: the files of a seeded clone (clones/pages/index.html)' ci
 
+# The lab must get the files of this worktree, and not those of ../pages.
+git worktree add --quiet --detach ../far/away
+cd ../far/away
 change harmful 'Closed'
 expect 1 'Apply / the change .* failed' "$drillctl" gate --run
 ! grep --quiet 'run site.yml' <(sed -n '/changed since/,$p' "$scratch/said") || fail 'it went on after the failure'
 git push --quiet --set-upstream origin HEAD
 expect 1 'failed: healthy' ci
+cd "$scratch/pages"
 
 change together 'Welcome, with an edit of the shop'
 (cd ../shop && git switch --quiet --create unmerged && echo '# An edit.' >>site.yml && commit Unmerged)

@@ -32,14 +32,14 @@ struct ExistingWorkflows {
     /// The first event that starts a workflow for a change which is not merged.
     private func eventBeforeMerge(in workflow: YAMLMapping) -> String? {
         guard let events = workflow["on"] else { return nil }
-        let names = (try? events.entries().map(\.key)) ?? (try? events.strings()) ?? []
+        let names = (try? events.entries().map(\.key)) ?? events.texts
         return names.first { event in
             let filter = try? events.anyMapping()[event]?.anyMapping()
             switch event {
             case "pull_request", "pull_request_target":
-                return (try? filter?["types"]?.strings()) != ["closed"]
+                return filter?["types"]?.texts != ["closed"]
             case "push":
-                guard let branches = try? filter?["branches"]?.strings() else {
+                guard let branches = filter?["branches"]?.texts else {
                     return filter?["tags"] == nil || filter?["branches-ignore"] != nil
                 }
                 return !Set(branches).isSubset(of: [forge.branch, "main", "master"])
@@ -88,4 +88,9 @@ struct ExistingWorkflows {
             .filter { !$0.contains(/^\s*#|--(?:dry-run|check|syntax-check|list-)/) }
             .compactMap { $0.firstMatch(of: command).map { String($0.output) } }.first
     }
+}
+
+extension YAMLNode {
+    /// A workflow may have one text in place of a list.
+    fileprivate var texts: [String] { oneOrMany().compactMap { try? $0.string() } }
 }

@@ -85,6 +85,25 @@ import Testing
         try await two.sh("drillctl gate --run; git push -u origin HEAD; \(Laptop.ci)")
     }
 
+    @Test func `a branch that an earlier release wrote is read and continued`() async throws {
+        let source = Laptop(shop: try ShopSite(), name: "checkout")
+        try await source.sh(
+            "git clone --bare -b main \(Program.checkout)/Tests/released/signed-shop.bundle ../server.git")
+        let one = try await source.clone("one")
+        try await one.sh(
+            """
+            git tag released origin/drill-evidence; cp ../key.pub .gate/keys/new.pub
+            git add --all; git commit -m m; git push origin HEAD:main; git merge --no-edit origin/limit-memory
+            """)
+        // Only time and a new version may outdate its verdict.
+        let said = try await one.sh("drillctl gate || true")
+        #expect(
+            said.contains(/^accepted|is older than the|these changed: the version of drillctl/), "\(said)")
+        // The control that this needs is only in the released commit.
+        try await one.promote()
+        try await one.sh("git merge-base --is-ancestor released origin/drill-evidence; \(Laptop.ci)")
+    }
+
     @Test func `files that git converts count as git stores them`() async throws {
         let one = try await Laptop.first {
             $0[".gitattributes"] = "* text eol=crlf\n*.png -text filter=secret\n.gitignore -text\n"

@@ -85,7 +85,11 @@ import Testing
             ofItemAtPath: "\(place.site.repository)/Fixtures/cluster/hooks/unseal.sh")
         try place.site.commit([:])
         let missing = try await ask().missing
-        #expect(missing.count == 3 && missing.allSatisfy { $0.missing[0].hasSuffix("files are executable") })
+        #expect(
+            missing.count == 3
+                && missing.allSatisfy {
+                    $0.missing[0].hasSuffix("files are executable (Fixtures/cluster/hooks/unseal.sh)")
+                })
     }
 
     @Test func `an edit of one section outdates only its own drill`() async throws {

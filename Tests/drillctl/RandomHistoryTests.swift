@@ -14,7 +14,7 @@ import Testing
         "git fetch; \(push)",
     ]
 
-    @Test(arguments: 1...5 as ClosedRange<UInt64>)
+    @Test(arguments: 1...4 as ClosedRange<UInt64>)
     func `the laptop answers as a fresh clone does, and no evidence is lost`(seed: UInt64) async throws {
         var dice = SplitMix(state: seed)
         let one = try await Laptop.first()

@@ -29,9 +29,11 @@ extension Repository {
     }
 
     /// A profile's runbook, read as its drills read it; nil if there is no such file.
-    func runbook(of profile: String, at commit: String) throws -> Runbook? {
+    func runbook(of profile: String, at commit: String, lineEnding: String = "\n") throws -> Runbook? {
         let settings = try runbookSettings(of: profile, at: commit)
         let path = self.profile(profile, at: commit).path(settings.path)
-        return try text(path, at: commit).map { try Runbook(text: $0, name: path, settings: settings) }
+        return try text(path, at: commit).map {
+            try Runbook(text: $0.replacing("\n", with: lineEnding), name: path, settings: settings)
+        }
     }
 }

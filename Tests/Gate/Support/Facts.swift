@@ -14,7 +14,7 @@ struct Facts {
 
     /// Reads the configuration, with `change` applied to the text of one file, by default the map.
     static func readConfiguration(
-        changing changed: String = GateConfiguration.mapFile, _ change: (String) -> String = { $0 }
+        changing changed: String = GateConfiguration.mapFile, _ change: @escaping (String) -> String = { $0 }
     ) throws -> GateConfiguration {
         let checkout = CorpusEntry.folder.deletingLastPathComponent().deletingLastPathComponent()
         return try GateConfiguration { path throws(GateError) in
