@@ -1,6 +1,6 @@
 # A lab of prod's shape: Kubernetes on three machines, Vault in a pod, PostgreSQL and Gitea under Docker Compose, Argo CD.
 # docs/profiles.md explains the keys, and parity.yml what differs from prod.
-schema: 2
+schema: 3
 provider: containers
 
 production:
@@ -127,13 +127,6 @@ probes:
 settle: 90s
 logs: {script: changes/logs.sh}
 
-baseline:
-  # What the runbook has scaled down must run again. Namespace admission is a fault's own.
-  replicas:
-    run: >-
-      kubectl get deployments,statefulsets --all-namespaces --field-selector=metadata.namespace!=admission
-      --output='jsonpath={range .items[*]}{.metadata.name} {.spec.replicas}{"\n"}{end}'
-
 stores:
   vault: {use: vault, address: "https://vault.lab.test", mount: kvv2, path: ledger, tokenFile: /safe/passwords/ledger-vault-token}
   postgres: {use: postgres, address: "pi2.home:5432", database: erp, user: ledger, passwordFile: /safe/passwords/ledger}
@@ -193,6 +186,7 @@ drills:
   VaultSeal:
     breaks: Vault is sealed
     stepTimeout: 2m
+    skipRestart: &same-machines The section neither rebuilds nor reconfigures a machine.
     cases:
       - name: sealed by an operator
         inject:
@@ -209,6 +203,7 @@ drills:
   NodeKill:
     breaks: one machine is switched off or cut off
     stepTimeout: 2m
+    skipRestart: *same-machines
     cases:
       - name: pi1, the only control plane
         inject: {use: machine.power-cut, target: pi1}
@@ -234,6 +229,7 @@ drills:
   PowerCut:
     breaks: all three machines lose their power
     stepTimeout: 2m
+    skipRestart: *same-machines
     cases:
       - name: all at once
         inject: {use: machine.power-cut, target: all}
@@ -257,6 +253,7 @@ drills:
   DatabaseDrop:
     breaks: the app's database or one of its tables is dropped
     stepTimeout: 2m
+    skipRestart: *same-machines
     cases:
       - name: database dropped
         backup: &dump-postgres {run: systemctl start backup@postgres, on: pi2}
@@ -288,6 +285,7 @@ drills:
   VolumeLoss:
     breaks: claims lose their volumes, or a file on one is damaged
     stepTimeout: 2m
+    skipRestart: *same-machines
     cases:
       - name: the app's claim and volume deleted
         backup: &dump-volumes {run: systemctl start backup@volumes, on: pi1}
@@ -340,11 +338,14 @@ drills:
             on: pi1
             run: systemctl show etcd --property=AssertResult,NRestarts | grep -E 'AssertResult=no|NRestarts=[1-9]'
             history: true
+        # Gitea counts the languages again after each push.
+        mayDiffer: &statistics ["pi2: table language_stat"]
         keepsWorking: &all-stores [vault, postgres, git, rows, documents]
         expect: &git-is-applied
           name: Argo CD has pruned the old notice and brought back the new one
           run: kubectl -n erp get configmaps -l notice -o name | tee /dev/stderr | diff - <(echo configmap/after-snapshot)
       - name: its folder gone
+        mayDiffer: *statistics
         backup: *snapshot
         prepare: *change-git
         inject:
@@ -357,6 +358,7 @@ drills:
   GitDamage:
     breaks: a crash leaves Gitea's repositories with a zeroed branch and an empty object
     stepTimeout: 2m
+    skipRestart: *same-machines
     cases:
       - name: branch zeroed and newest object emptied
         backup: {run: systemctl start backup@gitea, on: pi2}
@@ -374,14 +376,17 @@ drills:
   BadCommit:
     breaks: Argo CD delivers a bad commit, or deletes all that it has delivered
     stepTimeout: 5m
+    skipRestart: *same-machines
     cases:
       - name: a commit that renders and breaks the app
+        mayDiffer: *statistics
         inject: {name: a push with a typo in the database's host, run: bash faults/push-value.sh database pgbouncer.tool.svc.cluster.local}
         confirm:
           - name: the app cannot find its database
             run: curl -sS -X POST https://erp.lab.test/selftest | grep 'could not translate host name'
         keepsWorking: [vault, postgres, git, documents]
       - name: a renamed claim pruned
+        mayDiffer: *statistics
         backup: *dump-volumes
         inject: {name: a push that renames the app's claim, run: bash faults/push-value.sh claim documents}
         confirm:
@@ -399,6 +404,7 @@ drills:
   BadPolicy:
     breaks: the app's policy no longer lets it lease credentials
     stepTimeout: 2m
+    skipRestart: *same-machines
     cases:
       - name: locked out of its next lease
         inject: &bad-policy {name: tofu apply of a policy with a typo, script: faults/apply-bad-policy.sh}
@@ -424,6 +430,7 @@ drills:
   BadMigration:
     breaks: a migration drops a column whose contents it has failed to convert
     stepTimeout: 2m
+    skipRestart: *same-machines
     cases:
       - name: half applied
         backup: *dump-postgres
@@ -480,6 +487,7 @@ drills:
   DiskFull:
     breaks: a disk or etcd has no room for another write
     stepTimeout: 2m
+    skipRestart: *same-machines
     cases:
       - name: Gitea's archives fill the disk that it shares with PostgreSQL
         inject: {use: disk.fill, on: pi2, path: /srv, file: gitea/data/repo-archive/16.zip}
@@ -505,6 +513,7 @@ drills:
   BadNetwork:
     breaks: every node is Ready, and some of the traffic between pods does not arrive
     stepTimeout: 2m
+    skipRestart: *same-machines
     cases:
       - name: pi3 cannot reach pi2
         inject: {use: network.partition, from: pi3, to: pi2, oneWay: true}
