@@ -1,3 +1,5 @@
+import Runbooks
+
 /// The error with which psql's output ends; its very last line is often only a `^`.
 struct PsqlError {
     let message: String
@@ -14,11 +16,11 @@ struct PsqlError {
         (message, inputLine) = (String(match.2.prefix(400)), match.1.flatMap { Int($0) })
     }
 
-    /// The runbook's line, if the step gives one here-document to psql.
-    func line(in step: ShellStep) -> Int? {
-        let lines = step.script.split(separator: "\n", omittingEmptySubsequences: false)
+    /// The runbook's line, if the block gives one here-document to psql.
+    func line(in block: Block) -> Int? {
+        let lines = block.script.split(separator: "\n", omittingEmptySubsequences: false)
         let openings = lines.indices.filter { lines[$0].contains(/psql.*[^<]<<[^<]/) }
         guard let inputLine, openings.count == 1 else { return nil }
-        return min(step.firstLine + openings[0] + inputLine, step.lastLine)
+        return min(block.firstLine + openings[0] + inputLine, block.lastLine)
     }
 }

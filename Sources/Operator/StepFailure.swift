@@ -10,7 +10,6 @@ struct StepFailure: Sendable, Equatable {
     /// - Parameter turn: The human's turn, whose unanswered prompt explains a deadline.
     static func of(_ step: ShellStep, _ result: ShellStepResult, turn: HumanTurn?) -> StepFailure? {
         guard var failure = judged(step, result, turn: turn) else { return nil }
-        if let line = PsqlError(in: said(result, turn))?.line(in: step) { failure.line = line }
         if let rule = WallRule.named(by: said(result, turn)), telling.contains(rule) {
             failure.reason += "; \(rule.hint)"
         }
@@ -26,7 +25,7 @@ struct StepFailure: Sendable, Equatable {
     ///
     /// When a pipeline's first command ends the shell with an unset variable, bash may add `.driver: line 25: wait_for: No
     /// record of process 40`.
-    private static func said(_ result: ShellStepResult, _ turn: HumanTurn?) -> String {
+    static func said(_ result: ShellStepResult, _ turn: HumanTurn?) -> String {
         (turn == nil ? result.stderr.text : result.terminal.text)
             .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
             .filter { !$0.contains("/\(ShellDriver.name): line ") && !StatusNote.isOne($0) }.joined(

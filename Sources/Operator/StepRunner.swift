@@ -166,6 +166,9 @@ struct StepRunner {
             let line = task.isStrict ? notes.last?.line : nil
             failure = StepFailure(line: line ?? step.position, reason: "on \(host): \(local.reason)")
         }
+        if let block = step.block, let line = PsqlError(in: StepFailure.said(result, turn))?.line(in: block) {
+            failure?.line = line
+        }
         var record = StepRecord(step, script: transcript(of: step), result, turn: turn, failure: failure)
         if let block = step.block { record.account(for: step, block: block, notes: notes) }
         record.stdout = values.redacted(record.stdout)

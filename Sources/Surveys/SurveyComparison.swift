@@ -9,6 +9,8 @@ package struct SurveyComparison: Sendable {
         /// The entries of `mayDiffer` that would allow it.
         let declarations: [String]
         let item: LabSurvey.Item
+        /// Whether it is only that a service does not run, which may still be starting.
+        let mayPass: Bool
     }
 
     /// What is not as it was, the gravest first.
@@ -26,6 +28,7 @@ package struct SurveyComparison: Sendable {
     /// How many were compared, by the noun for them, such as `table` or `row`.
     package private(set) var compared: [String: Int] = [:]
     private let patterns: [String]
+    private static let notStarted = ["no longer runs", "no longer listens", "no longer has a ready pod"]
 
     /// Compares two surveys.
     ///
@@ -59,10 +62,10 @@ package struct SurveyComparison: Sendable {
     }
 
     /// Whether waiting may end a difference, because a service that is missing may still be starting.
-    package var mayPass: Bool { isIncomplete || differences.contains { $0.item.kind.starts } }
+    package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
 
     /// Whether all that differs is such a service.
-    package var mayAllPass: Bool { differences.allSatisfy(\.item.kind.starts) }
+    package var mayAllPass: Bool { differences.allSatisfy(\.mayPass) }
 
     /// The line of a case that would allow all the differences.
     ///
@@ -119,7 +122,8 @@ package struct SurveyComparison: Sendable {
     ) {
         let whereabouts = item.within.isEmpty || item.name.hasPrefix("/") ? "" : " (\(item.within))"
         let difference = Difference(
-            words: "\(item.label) \(words)\(whereabouts)", declarations: entries ?? [item.label], item: item)
+            words: "\(item.label) \(words)\(whereabouts)", declarations: entries ?? [item.label], item: item,
+            mayPass: item.kind.starts && Self.notStarted.contains(words))
         if isDeclared || allows(item) { declared.append(difference) } else { differences.append(difference) }
     }
 

@@ -3,6 +3,7 @@
 import importlib
 import json
 import os
+import threading
 
 from place import KUBERNETES, Json, Place
 from rows import DATABASE_KINDS
@@ -22,14 +23,26 @@ READERS = {
     "claims": ("folders.read_claims", FILE_KINDS, KUBERNETES),
     "sqlite": ("sqlite.read", ("database",), None),
 }
+# These mostly wait for another program. The others share the room for rows and files, so their order must be fixed.
+INDEPENDENT = ("units", "ports", "kubernetes", "vault")
+
+
+def read(place: Place, name: str) -> None:
+    reader, kinds, home = READERS[name]
+    module, function = reader.split(".")
+    with place.reading(name, *kinds, place=home):
+        getattr(importlib.import_module(module), function)(place)
 
 
 def main(request: Json) -> None:
     os.chdir("/")
     place = Place(request)
+    threads = [threading.Thread(target=read, args=(place, name)) for name in request["readers"] if name in INDEPENDENT]
+    for thread in threads:
+        thread.start()
     for name in request["readers"]:
-        reader, kinds, home = READERS[name]
-        module, function = reader.split(".")
-        with place.reading(name, *kinds, place=home):
-            getattr(importlib.import_module(module), function)(place)
+        if name not in INDEPENDENT:
+            read(place, name)
+    for thread in threads:
+        thread.join()
     print(json.dumps(place.survey, separators=(",", ":")))

@@ -14,8 +14,15 @@ FIRST_RANDOM_PORT = 32768
 
 
 def read_units(place: Place) -> None:
+    # Describing every unit would take systemd most of a second.
+    running = place.ask("systemctl", "list-units", "--plain", "--no-legend", "--state=running,waiting")
+    names = {line.split()[0] for line in running.splitlines()}
+    names |= {os.path.basename(link) for link in glob.glob("/etc/systemd/system/*.wants/*")}
+    asked = sorted(
+        name for name in names if re.search(r"[^@]\.(service|timer|socket)$", name) and not PASSING.match(name)
+    )
     wanted = "--property=Id,ActiveState,UnitFileState,Type,TriggeredBy,MainPID,FragmentPath,Job"
-    shown = place.ask("systemctl", "show", "--all", wanted, "*.service", "*.timer", "*.socket", "multi-user.target")
+    shown = place.ask("systemctl", "show", "--all", wanted, "--", "multi-user.target", *asked)
     for block in shown.split("\n\n"):
         unit = dict(line.partition("=")[::2] for line in block.splitlines())
         if unit["Id"] == "multi-user.target":
@@ -24,11 +31,8 @@ def read_units(place: Place) -> None:
             continue
         is_enabled = unit["UnitFileState"] == "enabled"
         is_on_demand = bool(unit["TriggeredBy"]) or unit.get("Type") == "dbus"
-        # A unit without a process has only set something up, which a play may have done in another way.
-        runs = unit["ActiveState"] in ("active", "reloading") and (is_enabled or unit.get("MainPID") != "0")
-        if PASSING.match(unit["Id"]) or unit["UnitFileState"] == "transient":
-            continue
-        if is_enabled or (runs and not is_on_demand):
+        runs = unit["ActiveState"] in ("active", "reloading")
+        if is_enabled or (runs and not is_on_demand and unit["UnitFileState"] != "transient"):
             states = ["runs" if runs else None, "starts at boot" if is_enabled else None]
             about = {"file": unit["FragmentPath"], "pid": unit.get("MainPID", "0")}
             place.add("timer" if unit["Id"].endswith(".timer") else "unit", unit["Id"], states, about=about)
