@@ -56,14 +56,14 @@ class Project:
         assert file.read_text().count(old) == 1, f"{path}: {old}"
         file.write_text(file.read_text().replace(old, new))
 
-    def start(self, *arguments, **variables):
+    def start(self, *arguments, stdin=subprocess.DEVNULL, **variables):
         """Starts a command, whose output and errors come through one pipe."""
         own = ("DRILL_PROFILE", "DRILL_PROVIDER", "DRILL_ROOT", "DRILL_EVIDENCE", "CLUSTER_RECOVERY", "KEEP")
         return subprocess.Popen(
             [os.environ["DRILLCTL"], *arguments],
             cwd=self.folder,
             env={name: value for name, value in os.environ.items() if name not in own} | {"CI": "true"} | variables,
-            stdin=subprocess.DEVNULL,
+            stdin=stdin,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,

@@ -75,6 +75,6 @@ extension CaseRun {
 
 extension SurveyComparison {
     fileprivate var advice: String {
-        "If the recovery is meant to change this, add to the case: \(declaration)"
+        "If the differences from before the fault are intended, add to the case: \(declaration)"
     }
 }

@@ -13,12 +13,13 @@ struct AllowedLoss {
     /// Whether the writes between the fault and the restore may be lost.
     let discards: Bool
 
-    /// When the last write that may be lost, and is, was answered; nil if there is none.
+    /// When the allowed loss ends: at the fault, or at the last lost write after it; nil if no such write is lost.
     ///
-    /// The allowed span ends there, because the writes that come after a restore are kept, and are no gap in a backup.
+    /// It ends no later, because the writes that follow a restore are kept, and must not look like a gap in the backup.
     func end(of lost: [WriteHistory.Write]) -> Double? {
         guard since != nil || discards else { return nil }
-        return lost.filter { $0.sent <= (discards ? followed : confirmed) }.map(\.ended).max()
+        return lost.filter { $0.sent <= (discards ? followed : confirmed) }.map { max($0.ended, injected) }
+            .max()
     }
 
     /// How many writes are lost, from when, and why that is not allowed.
