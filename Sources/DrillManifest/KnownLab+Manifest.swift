@@ -1,15 +1,5 @@
-package import Runbooks
+import Runbooks
 import StrictYAML
-
-extension ProfileManifest.Schema {
-    /// The least weight of a finding of `runbook check` that stops a run.
-    package var stoppingWeight: Finding.Weight {
-        self == .three ? .warning : refusesEveryFinding ? .undrillable : .blocking
-    }
-
-    /// Whether a section starts at the top of the repository, if that is the manifest's `root`.
-    package var startsInRepository: Bool { self == .three }
-}
 
 extension KnownLab {
     /// Adds what a manifest says; a file with a `runbook` key alone says nothing.

@@ -94,7 +94,7 @@ public struct ProfileManifest: Sendable {
         (self.folder, self.files, self.document) = (folder, files, document)
         let base = try BuiltInBase(namedIn: keys)
         gitOps = try base.map { _ in try keys.require("gitops") }
-        if base != nil, schema.rawValue < Schema.three.rawValue {
+        if base != nil, !schema.mayLeavePartsOut {
             throw number.error("a `base` needs schema 3")
         }
         /// The base's value of a key, and then the manifest's own.
@@ -118,7 +118,7 @@ public struct ProfileManifest: Sendable {
         let side = try keys["operator"].map { try OperatorSide($0, files: files) } ?? OperatorSide()
         operatorSide = try base?.completing(side, files: files) ?? side
         let hasRunbook =
-            keys["runbook"] != nil || (schema.rawValue < Schema.three.rawValue && keys["drills"] != nil)
+            keys["runbook"] != nil || (!schema.mayLeavePartsOut && keys["drills"] != nil)
             || FileManager.default.fileExists(atPath: "\(files.folder)/\(RunbookSettings().path)")
         self.hasRunbook = hasRunbook
         runbook = try hasRunbook ? files.runbook(keys["runbook"], near: document) : RunbookSettings()

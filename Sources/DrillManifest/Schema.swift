@@ -1,3 +1,5 @@
+package import Runbooks
+
 extension ProfileManifest {
     /// A manifest's `schema`, and every way in which the schemas differ (docs/profiles.md has the same table).
     ///
@@ -54,5 +56,19 @@ extension ProfileManifest {
 
         /// Whether sshd has Debian's own settings: logins go through PAM, and there are three host keys.
         package var hasStockSSHServer: Bool { self == .three }
+
+        /// The least weight of a finding of `runbook check` that stops a run.
+        package var stoppingWeight: Finding.Weight {
+            self == .three ? .warning : refusesEveryFinding ? .undrillable : .blocking
+        }
+
+        /// Whether a section starts at the top of the repository, if that is the manifest's `root`.
+        package var startsInRepository: Bool { self == .three }
+
+        /// Whether `validate` counts k3s on containers, a removed SSH key or a source for Ubuntu as a mistake.
+        package var refusesWhatMustFail: Bool { self == .three }
+
+        /// Whether a manifest may name a built-in `base`, and have drills without a runbook.
+        var mayLeavePartsOut: Bool { self == .three }
     }
 }

@@ -2,11 +2,6 @@ import Boundary
 import DrillComponents
 import DrillManifest
 
-extension ProfileManifest.Schema {
-    /// Whether `validate` counts k3s on containers, a removed SSH key or a source for Ubuntu as a mistake.
-    fileprivate var refusesWhatMustFail: Bool { self == .three }
-}
-
 extension PlayCheck {
     /// Names all at once what builds would find one after the other.
     mutating func checkNeeds(of tasks: [PlayTask], in playbooks: [PlayReading.Playbook], onVMs: Bool) {
