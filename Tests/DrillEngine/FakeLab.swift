@@ -72,6 +72,7 @@ struct FakeLab: SurveyedSystem, Baseline {
         plan.production = ["192.0.2.1/32"]
         let claim = try await Claim.take(
             runs: .open(environment: ["DRILL_RUNS": "\(folder)/runs"]), plan: plan, purpose: "a test",
+            project: folder,
             demand: Demand(memoryMB: 1, cores: 0),
             progress: BringUp(timings: Timings(folder: folder)) { _ in })
         let request = SiteRequest(
