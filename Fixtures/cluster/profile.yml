@@ -325,7 +325,8 @@ drills:
       # Git changes after the snapshot, so Argo CD has one object to prune and one to bring back.
       - name: its log damaged
         backup: &snapshot
-          - {run: bash faults/deliver-notice.sh before-snapshot}
+          # The backup runs again after the recovery, and must then leave Git alone.
+          - {run: kubectl -n erp get configmap after-snapshot || bash faults/deliver-notice.sh before-snapshot}
           - {run: systemctl start backup@etcd, on: pi1}
         prepare: &change-git {run: bash faults/deliver-notice.sh after-snapshot}
         inject:
