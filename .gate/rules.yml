@@ -36,6 +36,7 @@ rules:
       - "Sources/DrillRunner/**"
       - "Sources/DrillTesting/**"
       - "Sources/Operator/**"
+      - "Sources/Surveys/**"
       - "Sources/ledger-client/**"
     classes: [recovery]
     decided: true

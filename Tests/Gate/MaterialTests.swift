@@ -10,7 +10,7 @@ import Testing
     private static let counting = [
         "Boundary", "CCMark", "CCurl", "CPQ", "DrillKit", "DrillTesting", "Evidence", "Ledger",
         "Machines", "Operator", "Runbooks", "keyless", "ledger-client", "StrictYAML", "DrillManifest",
-        "QEMUProvider", "ContainerProvider", "DrillEngine", "DrillComponents", "DrillRunner",
+        "QEMUProvider", "ContainerProvider", "DrillEngine", "DrillComponents", "DrillRunner", "Surveys",
     ]
     private static let lab = ProfileMaterials(profile: "lab", hasManifest: false)
     private static let sources = CorpusEntry.folder.deletingLastPathComponent().deletingLastPathComponent()

@@ -180,7 +180,7 @@ package struct ManifestProfile: DownloadingProfile {
     package func plan(for row: RecoveryMap.Row, case name: String, on provider: any Provider) throws
         -> DrillPlan
     {
-        try refuseUnfinished()
+        try refuseUnfinished(ofDrills: true)
         let drill = try drill(named: row.drill)
         var plan = DrillPlan(
             drill: drill.name, caseName: name,
@@ -199,7 +199,7 @@ package struct ManifestProfile: DownloadingProfile {
     package func builder(
         on provider: any Provider, cache: Cache, runs: RunFolders, progress: BringUp
     ) async throws -> CheckpointBuilder {
-        try refuseUnfinished(except: ["probes", "stores", "drills"])
+        try refuseUnfinished(ofDrills: false)
         guard needs.isSubset(of: provider.capabilities) else {
             throw DrillError(
                 "profile \(name) needs \(needs.map(\.rawValue).sorted().joined(separator: ", ")), which \(provider.name) lack",
@@ -235,14 +235,15 @@ package struct ManifestProfile: DownloadingProfile {
             base: ManifestLab(base, snapshot: snapshot), profile: self, gitOps: gitOps, progress: progress)
     }
 
-    /// Throws for the first TODO that is not below one of these keys.
-    private func refuseUnfinished(except keys: [String] = []) throws {
+    /// Throws for the first TODO among the keys that only drills need, or among the others.
+    private func refuseUnfinished(ofDrills: Bool) throws {
         let all = try manifest.document.anyMapping()
-        let excepted = Set(keys.flatMap { all[$0]?.leaves ?? [] }.map(\.line))
-        guard let first = manifest.unfinished.first(where: { !excepted.contains($0.line ?? 0) }) else {
+        let lines = Set(["probes", "stores", "drills"].flatMap { all[$0]?.leaves ?? [] }.map(\.line))
+        guard let first = manifest.unfinished.first(where: { lines.contains($0.line ?? 0) == ofDrills })
+        else {
             return
         }
-        let offer = keys.isEmpty ? ", or run `drillctl up` and then `drillctl init`" : ""
+        let offer = ofDrills ? ", or run `drillctl up` and then `drillctl init`" : ""
         throw DrillError("\(first)", next: "fill it in\(offer); `drillctl validate` lists all that is left")
     }
 

@@ -19,13 +19,13 @@ struct RunbookProject {
               web: {replaces: [203.0.113.7]}
               db: {}
             runbook: {\(settings)}
+            afterBoot: {run: "TODO: this keeps any lab from being built"}
             probes:
               site: {run: "true"}
             stores:
               orders: {use: postgres, address: "db:5432", database: shop, user: ledger, passwordFile: /safe/ledger}
             drills:
               Down:
-                breaks: "TODO: this keeps any lab from being built"
                 cases:
                   - {name: stopped, inject: {run: "true"}, confirm: {run: "true"}}
             """,
@@ -42,11 +42,6 @@ struct RunbookProject {
 
     /// The plan of its case, as a drill gets it.
     func plan() async throws -> DrillPlan {
-        // A manifest with a TODO gets no plan.
-        let file = "drills/shop/profile.yml"
-        let manifest = try String(contentsOfFile: "\(program.ownCheckout)/\(file)", encoding: .utf8)
-        try program.write([file: manifest.replacing("TODO: ", with: "")])
-        defer { try? program.write([file: manifest]) }
         let checkout = Checkout(path: program.ownCheckout)
         let environment = try DrillEnvironment(
             checkout: checkout, profile: checkout.profile(named: "shop", environment: [:]),
