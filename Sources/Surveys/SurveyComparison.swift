@@ -59,6 +59,11 @@ package struct SurveyComparison: Sendable {
             }
         }
         findSecondPrimaries(from: before, to: after)
+        // A reason has room for few differences, and lost data matters more than a lost grant.
+        let isLoss = { (one: Difference) in
+            now[one.item.id].map { ($0.count ?? 0) < (one.item.count ?? 0) } ?? true
+        }
+        differences = differences.filter(isLoss) + differences.filter { !isLoss($0) }
     }
 
     /// Whether waiting may end a difference, because a service that is missing may still be starting.

@@ -87,7 +87,7 @@ struct ComparisonTests {
             lab(users([1, 1, 1]), file("a[1]"), file("b")), lab(users([1, 1, 2]), file("b"))
         )
         let line = SurveyComparison(from: before, to: after).declaration
-        #expect(line == #"mayDiffer: ["db: column users.seen", "db: file /srv/a[1]"]"#)
+        #expect(line == #"mayDiffer: ["db: file /srv/a[1]", "db: column users.seen"]"#)
         let patterns = try JSONDecoder().decode([String].self, from: Data(line.drop { $0 != "[" }.utf8))
         let allowed = SurveyComparison(from: before, to: after, allowing: patterns)
         #expect(allowed.differences.isEmpty && allowed.declared.count == 2)
