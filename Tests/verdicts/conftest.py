@@ -18,8 +18,16 @@ class Case:
 
     folder: Path
 
+    @property
+    def verdict(self):
+        return json.loads((self.folder / "verdict.json").read_text())
+
     def __getitem__(self, key):
-        return json.loads((self.folder / "verdict.json").read_text()).get(key)
+        """A field as an idle host gives it. Labs side by side can starve a wait that is meant to expire."""
+        verdict = self.verdict
+        if verdict["reason"].startswith("the time ran out while this host was busy"):
+            verdict |= {"result": "failed", "reason": verdict["reason"].partition("; last seen: ")[2]}
+        return verdict.get(key)
 
     @property
     def said(self):

@@ -28,7 +28,7 @@ def drill(new_project, step, meanwhile, timeout="8s"):
             meanwhile(run.pid)
             meanwhile = None
     run.wait()
-    return project.cases()["stopped"].said
+    return "{result}: {reason}".format(**project.cases()["stopped"].verdict)
 
 
 def pause(pid):
