@@ -30,7 +30,7 @@ components:
     cannotShow:
       - k3s's installer, its upgrades, its own datastore and the way to restore that
       - Flannel and ServiceLB; pods are routed statically
-      - resource limits and evictions, since the kubelet has no cgroup controllers
+      - evictions, and resource limits on machines without cgroup controllers
     changeClasses: [kubernetes]
   - component: Kubernetes' waits
     prod: not documented; by default a node is NotReady after 50 s, its pods are evicted 300 s later, and restarts back off to 300 s

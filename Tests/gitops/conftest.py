@@ -44,10 +44,10 @@ class Project:
     def __init__(self, top, world):
         self.top, self.world = top, world
 
-    def run(self, *command, **options):
+    def run(self, *command, status=0, **options):
         """Runs a command in the world's network."""
         result = subprocess.run([*self.world.entering(self.top), *command], capture_output=True, text=True, **options)
-        assert result.returncode == 0, result.stdout + result.stderr
+        assert result.returncode == status, result.stdout + result.stderr
         return result.stdout
 
     def on_node(self, script, **options):
@@ -93,11 +93,21 @@ def make_project(folder, world):
 
 
 @pytest.fixture(scope="session")
-def project(tmp_path_factory):
+def world(tmp_path_factory):
     world = World(tmp_path_factory.mktemp("world"))
-    # A project at the path of an earlier one would have its pulled images.
-    yield make_project(tmp_path_factory.mktemp(f"repositories-{time.time_ns()}"), world)
+    yield world
     world.process.communicate()
+
+
+@pytest.fixture(scope="session")
+def new_folder(tmp_path_factory):
+    # A project at the path of an earlier one would have its pulled images.
+    return lambda: tmp_path_factory.mktemp(f"repositories-{time.time_ns()}")
+
+
+@pytest.fixture(scope="session")
+def project(new_folder, world):
+    return make_project(new_folder(), world)
 
 
 @pytest.fixture(scope="module")

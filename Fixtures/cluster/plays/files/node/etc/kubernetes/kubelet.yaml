@@ -16,7 +16,7 @@ featureGates:
 crashLoopBackOff: {maxContainerRestartPeriod: 2s}
 nodeLeaseDurationSeconds: 12
 
-# A container machine has no cgroup controllers, and shares its disk with the host.
+# A container machine may have no cgroup controllers, and shares its disk with the host.
 cgroupDriver: cgroupfs
 cgroupsPerQOS: false
 enforceNodeAllocatable: []
