@@ -48,6 +48,7 @@
         creates: /etc/systemd/system/{{ 'k3s' if is_server else 'k3s-agent' }}.service
       environment:
         INSTALL_K3S_VERSION: "{{ k3s_version }}"
+        INSTALL_K3S_SKIP_START: "{{ 'false' if k3s_start | default(true) else 'true' }}"
     - name: Give the operator the token and the kubeconfig
       when: is_server
       no_log: true
