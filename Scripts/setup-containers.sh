@@ -1,7 +1,7 @@
 #!/bin/bash
 # setup-containers.sh [--check] [--only-ids]: gives this user what container machines need: subordinate ids, a cgroup of
-# his own, and enough inotify instances. It says what it changes, and prints nothing if nothing is missing. Changes take
-# root or sudo.
+# his own with the host's controllers, and enough inotify instances. It says what it changes, and prints nothing if
+# nothing is missing. Changes take root or sudo. Machines work without controllers, so their lack is never an error.
 # --check changes nothing, prints the commands for root, and exits 1 if something is missing.
 # --only-ids stops after the ids, which building any image needs.
 set -euo pipefail
@@ -21,13 +21,22 @@ done
 
 uid=$(id -u) user=$(id -un)
 ids=65536
-commands=()
+controllers=(cpu cpuset memory pids)
+purpose="k3s and memory limits need the cgroup controllers ${controllers[*]}"
+# A cgroup with processes cannot pass controllers on, so they wait in a child. ControlGroup.leaf has this name too.
+leaf_name=drills-processes
+commands=() is_required=''
 
 # needs WHAT COMMAND...: notes the shell commands with which root provides something.
 needs() {
     say "the lab's machines need $1"
     shift
-    commands+=("$@")
+    commands+=("$@") is_required=yes
+}
+
+# has_controllers CGROUP
+has_controllers() {
+    for controller in "${controllers[@]}"; do grep -qsw "$controller" "$1/cgroup.controllers" || return; done
 }
 
 has_ids() {
@@ -66,19 +75,39 @@ want_cgroup() {
     hierarchy=$(findmnt --noheadings --first-only --types cgroup2 --output TARGET) ||
         die "this host has no cgroup2 file system: boot it with systemd.unified_cgroup_hierarchy=1"
     own=$hierarchy$(sed -n 's/^0:://p' /proc/self/cgroup)
-    if [ -w "$own" ] && [ -w "$own/cgroup.procs" ]; then
-        :
-    elif [ "$uid" = 0 ]; then
-        die "$own is read-only: run on the host, or in a container that may make cgroups"
+    if [ "$uid" = 0 ]; then
+        [ -w "$own/cgroup.procs" ] || die "$own is read-only: run on the host, or in a container that may make cgroups"
     elif own_systemd_answers; then
         # The user's own systemd hands a cgroup to each run that asks for one.
-        :
-    else
-        cgroup=$hierarchy/recovery-drills-$uid
-        needs "a cgroup of $user's; this shell is moved there, and another login needs that again" \
-            "mkdir -p $cgroup" "chown $uid $cgroup $cgroup/cgroup.procs"
-        # A caller that has ended by the time that root runs this is no error.
-        for pid in $(own_callers); do commands+=("[ ! -d /proc/$pid ] || echo $pid >$cgroup/cgroup.procs"); done
+        want_delegation
+    elif [ ! -w "$own" ] || [ ! -w "$own/cgroup.procs" ]; then
+        needs "a cgroup of $user's; this shell is moved there, and another login needs that again"
+        make_cgroup
+    elif has_controllers "$hierarchy" && [ "${own##*/}" != "$leaf_name" ]; then
+        say "$purpose; this shell is moved to a cgroup that has them"
+        make_cgroup
+    fi
+}
+
+make_cgroup() {
+    local cgroup=$hierarchy/recovery-drills-$uid
+    local leaf=$cgroup/$leaf_name
+    commands+=("mkdir -p $leaf"
+        "chown $uid $cgroup $cgroup/cgroup.procs $cgroup/cgroup.subtree_control $leaf $leaf/cgroup.procs")
+    # The top of a container's hierarchy refuses this while it has processes.
+    ! has_controllers "$hierarchy" || commands+=("echo ${controllers[*]/#/+} >$hierarchy/cgroup.subtree_control || true")
+    # A caller that has ended by the time that root runs this is no error.
+    for pid in $(own_callers); do commands+=("[ ! -d /proc/$pid ] || echo $pid >$leaf/cgroup.procs"); done
+}
+
+want_delegation() {
+    local unit=user@$uid.service
+    local drop_in=/etc/systemd/system/$unit.d/60-recovery-drills.conf
+    if has_controllers "$hierarchy" && ! has_controllers "$hierarchy/user.slice/user-$uid.slice/$unit"; then
+        say "$purpose"
+        # The user's systemd looks for its controllers only when it starts, and that signal starts it again in place.
+        commands+=("mkdir -p ${drop_in%/*}" "printf '[Service]\\nDelegate=${controllers[*]}\\n' >$drop_in"
+            "systemctl daemon-reload" "systemctl kill --kill-who=main --signal=SIGRTMIN+25 $unit")
     fi
 }
 
@@ -103,5 +132,5 @@ script=$(printf '%s\n' "${commands[@]}")
 if [ -n "$check" ] || ! "${as_root[@]}" sh -ec "$script"; then
     say "have root run this:"
     printf '    %s\n' "${commands[@]}" >&2
-    exit 1
+    [ -z "$is_required" ] || exit 1
 fi

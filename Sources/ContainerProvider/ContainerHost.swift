@@ -59,7 +59,7 @@ enum ContainerHost {
     }
 
     private static func tryControlGroup() async throws -> String {
-        let own = try await ControlGroup.delegated()
+        let own = try await ControlGroup.delegated(withControllers: ResourceLimits.obstacle == nil)
         let trial = own["drill-\(UUID().uuidString)"]
         try trial.make()
         defer { rmdir(trial.path) }

@@ -10,6 +10,8 @@ actor ContainerMachine: DisklessMachine {
     private let scripts: Scripts
     /// Holds `system`, which the machine's systemd owns, and `commands`, for those of the harness.
     private let cgroup: ControlGroup
+    /// Whether it has cgroup controllers, and is held to its memory.
+    private let isLimited: Bool
     /// The current boot; nil once it was ended from here.
     private var process: NamespaceProcess?
     /// Boots the machine again when it asks for that.
@@ -24,13 +26,19 @@ actor ContainerMachine: DisklessMachine {
     private static let powerOff: Int32 = 38
     private static let outputLimit = 16 << 20
 
-    init(spec: MachineSpec, site: Site, layers: [CacheEntry], cgroup: ControlGroup) {
+    init(spec: MachineSpec, site: Site, layers: [CacheEntry], cgroup: ControlGroup, isLimited: Bool) {
         self.spec = spec
         self.site = site
         self.files = MachineFiles(layers: layers, disk: "\(site.folder)/machines/\(spec.name)")
         self.scripts = Scripts(in: site.folder)
         self.cgroup = cgroup
+        self.isLimited = isLimited
     }
+
+    nonisolated var hasRunOutOfMemory: Bool { cgroup.hasRunOutOfMemory }
+
+    /// Whether k3s has made its folder.
+    var hasK3s: Bool { exists("\(files.disk)/plain/var/lib/rancher/k3s") }
 
     // MARK: Power
 
@@ -123,8 +131,14 @@ actor ContainerMachine: DisklessMachine {
         struct Hardware: Encodable { let memoryMB: Int, cpus: Int }
     }
 
-    private func launch() async throws {
+    private func makeControlGroup() throws {
         try cgroup["commands"].make()
+        // The kernel counts what is on a small disk as memory.
+        if isLimited { try cgroup.limit(memoryMB: spec.memoryMB + smallDisks.sizeMB) }
+    }
+
+    private func launch() async throws {
+        try makeControlGroup()
         // Commands that were running when the last boot ended may have left processes outside the machine.
         try cgroup.kill()
         try await cgroup.waitUntilEmpty()
@@ -136,7 +150,7 @@ actor ContainerMachine: DisklessMachine {
 
     /// Takes all the steps of a boot that come before systemd; these need no image.
     func tryBoot() async throws {
-        try cgroup["commands"].make()
+        try makeControlGroup()
         let result = try await site.namespace.runSupervisor(
             command("try-boot"), title: ["boot", name], deadline: .seconds(60))
         guard result.succeeded else { throw MachineError(result.lastWords) }

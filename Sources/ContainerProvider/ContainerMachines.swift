@@ -6,13 +6,22 @@ public struct ContainerMachines: Provider {
     public let name = "containers"
     /// None: kernel, clock and disk are the host's.
     public let capabilities: Set<Capability> = []
-    /// What a container cannot represent.
-    public let limits = [
-        "Machines share the host's kernel: they cannot mount block devices, NFS or iSCSI, and memory and processors are not limited.",
-        "Machines share the host's page cache: a power cut loses no unflushed write, and no disk can be slowed.",
-        "Machines share the host's clock, which is never set, and have no console.",
-        "Files get a new ctime and inode when a lab is restored, so a first incremental backup may contain them all.",
-    ]
+    /// What a container cannot represent; a checkpoint's own list also depends on the host and the lab.
+    public let limits: [String] = ContainerMachines.limits(enforcingMemory: false)
+
+    static func limits(enforcingMemory: Bool) -> [String] {
+        let unlimited = enforcingMemory ? "processors" : "memory and processors"
+        return [
+            "Machines share the host's kernel: they cannot mount block devices, NFS or iSCSI, and \(unlimited) are not limited.",
+            "Machines share the host's page cache: a power cut loses no unflushed write, and no disk can be slowed.",
+            "Machines share the host's clock, which is never set, and have no console.",
+            "Files get a new ctime and inode when a lab is restored, so a first incremental backup may contain them all.",
+        ]
+    }
+
+    /// How k3s differs here from k3s on a server; see `server.sh` and ``MachineFiles/plain``.
+    static let suppliedToK3s =
+        "The sandbox gives k3s a mount at /var/lib/rancher, and the kubelet's feature gate KubeletInUserNamespace by a drop-in."
 
     /// Makes the provider; the host is not looked at before it is used.
     public init() {}
@@ -55,7 +64,7 @@ public struct ContainerMachines: Provider {
     /// The digest of all that goes into a checkpoint.
     package static func key(over image: [CacheEntry], for builder: CheckpointBuilder) throws -> CacheKey {
         var key = try builder.provisionedKey(over: image)
-        key.add("layout", string: "containers/3")
+        key.add("layout", string: "containers/4")
         return key
     }
 }

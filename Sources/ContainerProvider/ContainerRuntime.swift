@@ -8,16 +8,28 @@ struct ContainerRuntime: Runtime {
     let acceleration: AcceleratorChoice? = nil
     private let files: ContainerImage
     private let cgroup: ControlGroup
+    /// Whether its machines have cgroup controllers, and are held to their memory.
+    private let enforcesLimits: Bool
+
+    /// The file that marks a checkpoint in which a machine has k3s.
+    private static let k3sMark = "has-k3s"
 
     /// Finds a cgroup first, so that a host without one fails before an image is built.
     init(for builder: CheckpointBuilder) async throws {
-        cgroup = try await ControlGroup.delegated()
+        enforcesLimits = provider.enforcesLimits(limitsContainers: builder.plan.limitsContainers)
+        cgroup = try await ControlGroup.delegated(withControllers: enforcesLimits)
         files = try await ContainerImage(for: builder)
     }
 
     init(files: ContainerImage) async throws {
-        cgroup = try await ControlGroup.delegated()
+        enforcesLimits = provider.enforcesLimits(limitsContainers: true)
+        cgroup = try await ControlGroup.delegated(withControllers: enforcesLimits)
         self.files = files
+    }
+
+    func limits(ofCheckpointIn folder: String) -> [String] {
+        ContainerMachines.limits(enforcingMemory: enforcesLimits)
+            + (exists("\(folder)/\(Self.k3sMark)") ? [ContainerMachines.suppliedToK3s] : [])
     }
 
     var image: [CacheEntry] { files.entries }
@@ -44,7 +56,7 @@ struct ContainerRuntime: Runtime {
     func machine(_ spec: MachineSpec, at site: Site) -> ContainerMachine {
         ContainerMachine(
             spec: spec, site: site, layers: image,
-            cgroup: cgroup(of: site.namespace.layout.id)["machine-\(spec.name)"])
+            cgroup: cgroup(of: site.namespace.layout.id)["machine-\(spec.name)"], isLimited: enforcesLimits)
     }
 
     func start(_ spec: MachineSpec, at site: Site, from source: BootSource) async throws -> any Machine {
@@ -65,6 +77,7 @@ struct ContainerRuntime: Runtime {
             for case let machine as ContainerMachine in machines {
                 group.addTask {
                     try await machine.switchOff(within: .seconds(180))
+                    if await machine.hasK3s { try save(true, at: "\(folder)/\(Self.k3sMark)") }
                     try await machine.freezeFiles(into: folder)
                 }
             }

@@ -54,7 +54,9 @@ package struct MachineFiles: Encodable, Sendable {
     /// The folder with all that it writes.
     let disk: String
     /// Folders that are no overlay: container runtimes keep the upper layers of their own overlays there.
-    let plain = ["/var/lib/containerd", "/var/lib/kubelet", "/var/lib/docker"]
+    ///
+    /// k3s's is the parent of its data folder, because runbooks remove that one, and nobody can remove a mount.
+    let plain = ["/var/lib/containerd", "/var/lib/kubelet", "/var/lib/docker", "/var/lib/rancher"]
 
     /// The files of a machine over the layers that cache entries hold, the lowest first.
     package init(layers: [CacheEntry], disk: String) {

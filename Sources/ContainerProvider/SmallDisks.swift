@@ -8,6 +8,8 @@ import Machines
 struct SmallDisks: Sendable {
     /// Where they are mounted in that namespace; `machine.py` shows them as `/dev/small-disk-N`.
     private(set) var folders: [String] = []
+    /// Their sizes together, in mebibytes.
+    private(set) var sizeMB = 0
     private var holder: NamespaceProcess?
 
     /// What makes a command of the supervisor start in that namespace.
@@ -32,7 +34,7 @@ struct SmallDisks: Sendable {
             return next.commandProcessID.flatMap(HostProcesses.program) == "sleep" ? () : nil
         }
         await holder?.kill()
-        return SmallDisks(folders: folders + [folder], holder: next)
+        return SmallDisks(folders: folders + [folder], sizeMB: self.sizeMB + sizeMB, holder: next)
     }
 
     /// Gives their memory back, once the machine is off.

@@ -57,6 +57,9 @@ extension ProfileManifest {
         /// Whether sshd has Debian's own settings: logins go through PAM, and there are three host keys.
         package var hasStockSSHServer: Bool { self == .three }
 
+        /// Whether a container machine gets cgroup controllers and is held to its `memory`, if the host allows that.
+        package var limitsContainers: Bool { self == .three }
+
         /// The least weight of a finding of `runbook check` that stops a run.
         package var stoppingWeight: Finding.Weight {
             self == .three ? .warning : refusesEveryFinding ? .undrillable : .blocking
@@ -65,7 +68,7 @@ extension ProfileManifest {
         /// Whether a section starts at the top of the repository, if that is the manifest's `root`.
         package var startsInRepository: Bool { self == .three }
 
-        /// Whether `validate` counts k3s on containers, a removed SSH key or a source for Ubuntu as a mistake.
+        /// Whether `validate` counts k3s without controllers, a removed SSH key or a source for Ubuntu as a mistake.
         package var refusesWhatMustFail: Bool { self == .three }
 
         /// Whether a manifest may name a built-in `base`, and have drills without a runbook.

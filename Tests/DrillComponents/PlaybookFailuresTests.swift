@@ -48,6 +48,8 @@ struct PlaybookFailuresTests {
         ("Could not find the requested service systemd-resolved: host", "`image.packages`"),
         ("'vault_password' is undefined", "`vars`"), ("Permission denied (publickey).", "`ansible.leaveOut`"),
         ("Could not resolve host: example.org", "`downloads`"),
+        ("level=fatal msg=\"failed to find cpu cgroup (v2)\"", "k3s needs cgroup controllers"),
+        ("error gathering device information while adding custom device \"/dev/dri\"", "no devices"),
         ("Destination /a does not exist", "fix the play"),
     ])
     func blamesThePlayOnlyIfTheSandboxIsNotTheCause(error: String, remedy: String) {

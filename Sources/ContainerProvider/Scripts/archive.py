@@ -28,8 +28,8 @@ from typing import BinaryIO, TypedDict
 LARGE = 1 << 20
 #: The folders of a disk that have the machine's files.
 PARTS = ("upper", "plain")
-#: Where container runtimes keep images, whose files never change.
-IMAGES = re.compile(r"plain/var/lib/(containerd|docker/overlay2)/")
+#: Where container runtimes keep images, and k3s its own programs. These files never change.
+IMAGES = re.compile(r"plain/var/lib/(containerd|docker/overlay2|rancher/k3s/(data|agent/containerd))/")
 LIBRARY = re.compile(r"\.so(\.\d+)*$")
 TAR = ["tar", "--numeric-owner", "--xattrs", "--xattrs-include=*", "--blocking-factor=512"]
 

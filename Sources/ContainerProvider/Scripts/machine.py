@@ -51,7 +51,7 @@ class Files(TypedDict):
 
 
 class Hardware(TypedDict):
-    """What a machine is said to have; nothing here limits it to that."""
+    """What a machine is said to have; a limit is the business of the cgroup above its own."""
 
     memoryMB: int
     cpus: int

@@ -12,6 +12,17 @@ if [ "${3-}" = --stock-sshd ]; then
     ln -s /dev/null root/etc/tmpfiles.d/systemd-nologin.conf
 fi
 
+# A kubelet in a user namespace needs this gate, and k3s sets it only for --rootless. The file is written at each start,
+# because k3s's uninstall script removes its folder. `k3s-.service.d` applies to k3s-agent.service and the like.
+for unit in k3s k3s-; do
+    mkdir "root/usr/lib/systemd/system/$unit.service.d"
+    cat >"root/usr/lib/systemd/system/$unit.service.d/sandbox.conf" <<'END'
+[Service]
+ExecStartPre=/bin/sh -ec 'systemd-detect-virt --quiet --private-users || exit 0; mkdir -p /etc/rancher/k3s/config.yaml.d; \
+    echo "kubelet-arg+: [feature-gates=KubeletInUserNamespace=true]" >/etc/rancher/k3s/config.yaml.d/zz-sandbox.yaml'
+END
+done
+
 cd root/etc/systemd/system
 # shutdown(8), and so Ansible's `reboot`, asks logind.
 rm systemd-logind.service

@@ -88,6 +88,14 @@ struct AnsiblePlaybook: Provisioner {
             return "a container has no kernel of its own: add the task to `ansible.leaveOut`, "
                 + "or use VMs with `needs: [own-kernel]`"
         }
+        if error.contains(/(?i)failed to find \w+ cgroup|pids cgroup (controller|support) not found/) {
+            return "k3s needs cgroup controllers: \(ResourceLimits.obstacle?.remedy ?? "set `schema: 3`"), "
+                + "or use VMs with `needs: [own-kernel]`"
+        }
+        if error.contains("while adding custom device") {
+            return "a container machine has no devices of its own: use VMs with `needs: [own-kernel]`, "
+                + "or let the device be a link to /dev/null, by a file in /etc/tmpfiles.d"
+        }
         if error.contains(
             /must be installed|You need to install|Unable to encrypt nor hash|resolve module\/action/)
         {

@@ -7,7 +7,9 @@ struct AccessLog {
 
     /// - Parameter unresolved: Names that the sandbox's resolver refused, each with the rule that applies to it.
     init(_ text: String, unresolved: [(name: String, rule: DownloadRule)] = []) {
-        let text = unresolved.map { "\($1.rawValue) 0 0 \(DownloadRule.dnsPort) \($0)\n" }.joined() + text
+        // CoreDNS looks for loops with a name of two random numbers. No host has a name without letters.
+        let names = unresolved.filter { $0.name.contains(where: \.isLetter) }
+        let text = names.map { "\($1.rawValue) 0 0 \(DownloadRule.dnsPort) \($0)\n" }.joined() + text
         var entries: [DownloadRecord.Entry] = []
         var places: [String: Int] = [:]
         // The last line may still be being written.

@@ -23,7 +23,7 @@ struct ManifestCase: Sendable {
     /// Decodes a case of a drill; `shared` are the capabilities that every case of the profile needs.
     init(
         _ entry: ProfileManifest.CaseEntry, drill: String, needs shared: Set<Capability>,
-        components: Components
+        schema: ProfileManifest.Schema, components: Components
     ) throws {
         self.entry = entry
         backup = try entry.backup.map(components.action)
@@ -61,6 +61,7 @@ struct ManifestCase: Sendable {
             details: details.filter { !$1.isEmpty }.map { $0 + $1.joined(separator: ", ") },
             healsItself: entry.healsItself != nil)
         (declared.needsLimits, declared.readsRealBackups) = (needsLimits, !realBackups.isEmpty)
+        declared.limitsContainers = schema.limitsContainers
         self.declared = declared
     }
 }

@@ -28,6 +28,7 @@ struct ManifestLab: ServedLab {
             diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0), forwards: [])
         plan.folderEntry = snapshot
         plan.isBounded = profile.manifest.schema.boundsMachines
+        plan.limitsContainers = profile.manifest.schema.limitsContainers
         plan.playsNeedVMs = !profile.needs.isEmpty
         plan.hasStockServers = profile.manifest.schema.hasStockServers
         plan.hasStockSSHServer = profile.manifest.schema.hasStockSSHServer

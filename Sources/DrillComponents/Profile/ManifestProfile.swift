@@ -75,7 +75,8 @@ package struct ManifestProfile: DownloadingProfile {
         stores = try manifest.stores.map { try StoreClientPlan($0, components, user: manifest.image.user) }
         cases = try manifest.drills.flatMap { drill in
             try drill.cases.map {
-                try ManifestCase($0, drill: drill.name, needs: needs, components: components)
+                try ManifestCase(
+                    $0, drill: drill.name, needs: needs, schema: manifest.schema, components: components)
             }
         }
         gateComponents = try manifest.gates.reduce(into: [:]) { $0[$1.key] = try components.gate($1) }

@@ -64,6 +64,7 @@ struct CaseFrame: Sendable {
         if verdict.result == .failed, let excuse = host.excuse {
             (verdict.result, verdict.reason) = (.unproven, "\(excuse); last seen: \(verdict.reason)")
         }
+        for shortage in system.sandbox.memoryShortages { verdict.note("\(shortage).") }
         learnSecrets()
         if verdict.result != .passed, !isCutOff, draft.refusal == nil, keepingLogs { await explain(&verdict) }
         // Plays and scripts are read from the checkout while the drill runs, so an edit since the run began may have

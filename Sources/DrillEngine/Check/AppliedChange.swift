@@ -98,7 +98,8 @@ extension CheckRun {
         try await clients.end()
         try judge(
             await clients.readBack().accounts(since: applied), allowing: change.allowedOutage)
-        guard holds, !system.sandbox.provider.capabilities.contains(.ownKernel) else { return }
+        let (provider, plan) = (system.sandbox.provider, system.sandbox.plan)
+        guard holds, !provider.enforcesLimits(limitsContainers: plan.limitsContainers) else { return }
         let limited =
             try await MemoryLimits.lowered(from: before, to: services(since: applied))
             + change.filesWithLowerMemoryLimits

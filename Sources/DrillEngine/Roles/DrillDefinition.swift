@@ -36,6 +36,8 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     public let relapse: String?
     /// Whether it also needs machines that enforce limits of memory and processes.
     package var needsLimits = false
+    /// Whether its lab asks for those limits on containers too.
+    package var limitsContainers = false
     /// Whether its section restores files of production, so that nothing may leave its sandbox.
     package var readsRealBackups = false
 
@@ -57,7 +59,8 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
 
     /// The names of the capabilities that it needs and a provider lacks, sorted.
     public func missing(from provider: any Provider) -> [String] {
-        let limits = needsLimits && !provider.enforcesLimits ? [ResourceLimits.name] : []
+        let lacksLimits = needsLimits && !provider.enforcesLimits(limitsContainers: limitsContainers)
+        let limits = lacksLimits ? [ResourceLimits.name] : []
         return (needs.subtracting(provider.capabilities).map(\.rawValue) + limits).sorted()
     }
 }

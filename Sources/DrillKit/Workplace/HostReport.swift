@@ -40,6 +40,7 @@ public struct HostReport: Sendable {
             finding.remedy.map { HostCheck.missing(finding.name, finding.seen, remedy: $0) }
                 ?? .good(finding.name, finding.seen)
         }
+        let limits = profile.plan.limitsContainers && !profile.plan.playsNeedVMs ? [controllers] : []
         let (hasResolver, hasDownloads) = (profile.plan.hasResolver, profile.manifest.downloads != nil)
         let servers = [
             hasResolver ? ("dnsmasq", "the lab's names") : nil, hasDownloads ? ("squid", "downloads") : nil,
@@ -48,8 +49,18 @@ public struct HostReport: Sendable {
         return HostReport(
             checks: host.programs(
                 HostLook.neededByManifests + servers + (usesVMs ? HostLook.neededByVMs : []))
-                + [await host.namespaces(withTap: usesVMs)] + ofProvider
+                + [await host.namespaces(withTap: usesVMs)] + ofProvider + limits
                 + (usesVMs ? [host.tunnels, host.acceleration] : []) + host.resources + [host.checkpoint])
+    }
+
+    /// Only a note if they are missing, since most labs work without them.
+    private static var controllers: HostCheck {
+        let name = "cgroup controllers"
+        guard let obstacle = ResourceLimits.obstacle else {
+            return .good(name, ResourceLimits.controllers.joined(separator: ", "))
+        }
+        return .note(
+            name, "\(obstacle), so k3s and memory limits need VMs", remedy: obstacle.remedy)
     }
 
     /// Looks at this host; it opens a namespace for a moment and changes nothing.

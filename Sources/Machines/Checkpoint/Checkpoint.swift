@@ -42,7 +42,7 @@ public struct Checkpoint: Sendable {
     public var capabilities: Set<Capability> { runtime.provider.capabilities }
 
     /// What its machines cannot represent, in sentences.
-    public var limits: [String] { runtime.provider.limits }
+    public var limits: [String] { runtime.limits(ofCheckpointIn: entry.path) }
 
     /// What runs the instructions of its virtual machines, and why; nil if its machines are containers.
     public var virtualization: AcceleratorChoice? { runtime.acceleration }

@@ -32,6 +32,8 @@ public struct LabPlan: Sendable {
     package var hasStockSSHServer = false
     /// Whether containers are held to ``diskMB`` too.
     package var isBounded = false
+    /// Whether containers get cgroup controllers and are held to their memory, if the host allows that.
+    package var limitsContainers = false
     /// The ports of machines that the harness reaches through a Unix socket.
     public var forwards: [Forward]
 

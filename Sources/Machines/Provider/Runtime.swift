@@ -9,6 +9,9 @@ package protocol Runtime: Sendable {
     /// What runs the guests' instructions, and why; nil if they are processes of the host.
     var acceleration: AcceleratorChoice? { get }
 
+    /// What the machines of a checkpoint in this folder cannot represent, in sentences.
+    func limits(ofCheckpointIn folder: String) -> [String]
+
     /// The processor cores that a drill of this lab keeps busy, on average.
     func busyCores(of plan: LabPlan) -> Double
 
@@ -22,4 +25,9 @@ package protocol Runtime: Sendable {
     func freeze(
         _ machines: [any Machine], as strength: CheckpointStrength, into folder: String, at site: Site
     ) async throws
+}
+
+extension Runtime {
+    /// Those of its provider.
+    package func limits(ofCheckpointIn folder: String) -> [String] { provider.limits }
 }

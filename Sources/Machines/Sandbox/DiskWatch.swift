@@ -81,9 +81,9 @@ package final class DiskWatch: Sendable {
 }
 
 extension Sandbox {
-    /// The error that the sandbox ends with: the given one, unless the host's disk explains it.
+    /// The error that the sandbox ends with: the given one, unless the host's disk or a machine's memory explains it.
     func explaining(_ error: any Error) -> any Error {
-        guard let reason = diskWatch.reason, !(error is CancellationError) else {
+        guard let reason = diskWatch.reason ?? memoryShortages.first, !(error is CancellationError) else {
             return Disk.explaining(error, at: folder)
         }
         return MachineError(reason, lastSeen: "\(error)")

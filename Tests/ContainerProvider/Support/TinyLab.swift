@@ -9,6 +9,7 @@ import Testing
 final class TinyLab: LabProfile {
     /// A program of a container image, large enough to be shared with the checkpoint.
     static let sharedProgram = "/var/lib/containerd/snapshot/program"
+    static let k3sProgram = "/var/lib/rancher/k3s/data/1/bin/program"
     /// Where the plays leave a ``MixedFile``.
     static let mixedFile = "/srv/data/image"
 
@@ -27,6 +28,7 @@ final class TinyLab: LabProfile {
         rm -f /etc/issue.net
         head -c 2M /dev/zero | tr '\\0' p >\(sharedProgram)
         chmod 755 \(sharedProgram)
+        install -D \(sharedProgram) \(k3sProgram)
         head -c 2M /dev/zero | tr '\\0' d >/var/lib/containerd/meta.db
         \(MixedFile.script(making: mixedFile))
         """

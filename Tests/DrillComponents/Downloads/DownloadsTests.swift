@@ -106,6 +106,12 @@ struct DownloadsTests {
             ])
     }
 
+    @Test func nobodyIsToldToDownloadFromCoreDNSsTestForLoops() {
+        let names = ["4547991504243258144.3688648895315093531", "1password.test"]
+        let log = AccessLog("", unresolved: names.map { ($0, .unlisted) })
+        #expect(log.record.entries.map(\.host) == ["1password.test"])
+    }
+
     @Test func theKeyDecidesTheCheckpointOnlyWhereItIs() throws {
         let without = try ProfileFixture().load().manifest
         #expect(try Downloads(of: without).configuration == nil)

@@ -1,0 +1,69 @@
+import Boundary
+import Foundation
+
+/// How this process comes by a cgroup for its sandboxes.
+extension ControlGroup {
+    /// A cgroup with processes cannot pass controllers on, so they wait in a child of this name.
+    ///
+    /// `setup-containers.sh` knows the name too.
+    static let leaf = "drills-processes"
+
+    /// A cgroup below which this process may make others.
+    ///
+    /// If its own is not this user's, as in a login by SSH, or cannot pass on the controllers, systemd is asked to move
+    /// the process to a new one.
+    ///
+    /// - Parameter withControllers: Whether its children must have those of ``ResourceLimits``.
+    /// - Throws: `BoundaryError.hostLacks` if there is no such cgroup.
+    package static func delegated(withControllers: Bool = false) async throws -> ControlGroup {
+        let own = try own()
+        var found = withControllers ? own.distributor : [own.aboveLeaf].first(where: \.isWritable)
+        if found == nil { found = await scope() }
+        guard let found else {
+            throw BoundaryError.hostLacks(
+                what: "this user may not make cgroups in \(own.path)", remedy: SubordinateIDs.setup)
+        }
+        if withControllers { try await found.emptyAndPassOnControllers() }
+        return found
+    }
+
+    private var aboveLeaf: ControlGroup { name == Self.leaf ? parent : self }
+
+    /// The cgroup that can pass controllers on while this process is in this one; nil if there is none.
+    ///
+    /// Only the kernel's root may do so with processes of its own, and only that one has no type.
+    var distributor: ControlGroup? {
+        (name == Self.leaf || !exists("\(path)/cgroup.type")) && aboveLeaf.isWritable ? aboveLeaf : nil
+    }
+
+    /// Does for this running process what `systemd-run --scope -p Delegate=yes` does for a new one.
+    private static func scope() async -> ControlGroup? {
+        let unit = "recovery-drills-\(getpid()).scope"
+        let call = [
+            "busctl", geteuid() == 0 ? "--system" : "--user", "call", "org.freedesktop.systemd1",
+            "/org/freedesktop/systemd1", "org.freedesktop.systemd1.Manager", "StartTransientUnit",
+            "ssa(sv)a(sa(sv))", unit, "fail", "3", "PIDs", "au", "1", "\(getpid())", "Delegate", "b", "true",
+            "TasksMax", "t", "\(UInt64.max)", "0",
+        ]
+        let said = try? await HostCommand.run(
+            call, environment: ["XDG_RUNTIME_DIR": "/run/user/\(geteuid())"], deadline: .seconds(20))
+        // Another task of this process may have asked a moment ago.
+        guard let said, said.succeeded || said.errorText.contains("already") else { return nil }
+        return try? await eventually("systemd has moved this process", within: .seconds(10)) {
+            try [own().aboveLeaf].first { $0.name == unit && $0.isWritable }
+        }
+    }
+
+    /// It tries again, because a process may start another one while it is moved.
+    private func emptyAndPassOnControllers() async throws {
+        try await eventually("\(path) passes its controllers on", within: .seconds(10)) {
+            if exists("\(path)/cgroup.type") {
+                try self[Self.leaf].make()
+                for process in words(in: "cgroup.procs") {
+                    try self[Self.leaf].write(process, to: "cgroup.procs")
+                }
+            }
+            try passOnControllers()
+        }
+    }
+}

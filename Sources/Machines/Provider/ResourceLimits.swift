@@ -1,0 +1,103 @@
+import Boundary
+import Foundation
+
+/// The capability to limit memory and the number of processes: of a machine, and of a unit or container in it.
+///
+/// A VM has it by its kernel, and a container by cgroup controllers of the host. It is no case of ``Capability``,
+/// because that is public and may get no new one.
+package enum ResourceLimits {
+    /// Why containers cannot have it on a host.
+    package enum Obstacle: Equatable, Sendable, CustomStringConvertible {
+        /// The host has these controllers in cgroup v1, or not at all.
+        case notOnHost([String])
+        /// The host has these controllers, and keeps them from this user.
+        case notDelegated([String])
+
+        /// What is missing, in words.
+        package var description: String {
+            switch self {
+            case .notOnHost(let names): "this host's cgroup v2 lacks \(names.joined(separator: ", "))"
+            case .notDelegated(let names): "this user's cgroup lacks \(names.joined(separator: ", "))"
+            }
+        }
+
+        /// What removes it.
+        package var remedy: String {
+            switch self {
+            case .notOnHost: "boot the host with systemd.unified_cgroup_hierarchy=1 cgroup_enable=memory"
+            case .notDelegated: "run `drillctl setup`"
+            }
+        }
+    }
+
+    /// Its name in manifests and messages.
+    package static let name = "resource-limits"
+
+    /// The controllers that a container gets; k3s does not start without one of them.
+    package static let controllers = ["cpu", "cpuset", "memory", "pids"]
+
+    /// Why containers cannot have it on this host; nil if they can. Nothing is changed to find that out.
+    package static let obstacle: Obstacle? = {
+        guard let own = try? ControlGroup.own() else { return .notOnHost(controllers) }
+        return obstacle(in: own, user: geteuid(), hasSystemd: exists("/run/systemd/system"))
+    }()
+
+    static func obstacle(in own: ControlGroup, user: uid_t, hasSystemd: Bool) -> Obstacle? {
+        let top = own.top
+        guard top.missingControllers.isEmpty else { return .notOnHost(top.missingControllers) }
+        let manager = user == 0 ? top : top["user.slice/user-\(user).slice/user@\(user).service"]
+        let missing = (own.distributor ?? (hasSystemd ? manager : nil))?.missingControllers ?? controllers
+        return missing.isEmpty ? nil : .notDelegated(missing)
+    }
+}
+
+extension ControlGroup {
+    /// The number of process ids that the kernel gives a small server.
+    private static let mostProcesses = 32768
+
+    fileprivate var missingControllers: [String] {
+        let present = words(in: "cgroup.controllers")
+        return ResourceLimits.controllers.filter { !present.contains($0) }
+    }
+
+    func passOnControllers() throws {
+        try write(
+            ResourceLimits.controllers.map { "+\($0)" }.joined(separator: " "), to: "cgroup.subtree_control")
+    }
+
+    /// Holds all that is in it to this much memory without swap, and gives its children the controllers.
+    ///
+    /// Its parent must be the child of a cgroup from ``delegated(withControllers:)``, and neither may have processes.
+    package func limit(memoryMB: Int) throws {
+        try parent.passOnControllers()
+        try passOnControllers()
+        try write("\(memoryMB << 20)", to: "memory.max")
+        try write("\(Self.mostProcesses)", to: "pids.max")
+        if exists("\(path)/memory.swap.max") { try write("0", to: "memory.swap.max") }
+    }
+
+    /// Whether its own limit of memory, and not one below it, has made the kernel look for a process to kill.
+    package var hasRunOutOfMemory: Bool {
+        let events = words(in: "memory.events.local")
+        return zip(events, events.dropFirst()).contains { $0 == "oom" && $1 != "0" }
+    }
+}
+
+extension Provider {
+    /// Whether its machines have ``ResourceLimits`` on this host.
+    ///
+    /// - Parameter limitsContainers: Whether the lab asks for them on containers too.
+    package func enforcesLimits(limitsContainers: Bool) -> Bool {
+        capabilities.contains(.ownKernel) || limitsContainers && ResourceLimits.obstacle == nil
+    }
+}
+
+extension Sandbox {
+    /// One sentence for each container that has used all of its memory.
+    package var memoryShortages: [String] {
+        machines.values.filter { ($0 as? any DisklessMachine)?.hasRunOutOfMemory == true }.map {
+            "\($0.name) has used all of its \($0.spec.memoryMB) MiB, so the kernel killed a process; "
+                + "if production's machine has more, raise its `memory`"
+        }.sorted()
+    }
+}
