@@ -76,6 +76,10 @@ package struct NewProject: Sendable {
             files.append((draft.standInsFile, draft.standIns))
             result.notes.append("\(draft.standInsFile) has made-up values for \(lab.secrets.inWords)")
         }
+        if let script = draft.preparation.script {
+            files.append((draft.preparationFile, script))
+            result.notes.append("\(draft.preparationFile) makes Debian fit for your plays; it runs before them")
+        }
         if found == nil {
             files.append((page, ProjectDraft.emptyRunbook))
             result.notes.append("no runbook was found; write yours in \(page), or name it with --runbook")

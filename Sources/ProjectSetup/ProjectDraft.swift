@@ -13,11 +13,14 @@ struct ProjectDraft {
     var folder: String { "drills/\(name)" }
     var inventoryFile: String { "\(folder)/inventory.yml" }
     var standInsFile: String { "\(folder)/stand-ins.yml" }
+    var preparationFile: String { "\(folder)/prepare.sh" }
+    var preparation: Preparation { Preparation(for: lab.tasks, on: lab.system.release) }
     /// The addresses that are known to be production's.
     var networks: [String] { hosts.compactMap(\.address) + lab.neighbours }
 
     private var hosts: [ProductionInventory.Host] { lab.inventory.production.hosts }
-    private var needsVMs: Bool { lab.installs.k3s || lab.installs.longhorn }
+    private var needsVMs: Bool { lab.installs.longhorn }
+    private var hasCluster: Bool { lab.installs.k3s || lab.installs.longhorn }
 
     static let firstCase = "first case"
 
@@ -75,7 +78,7 @@ struct ProjectDraft {
 
             \(ansible)
 
-            provision:
+            provision:\(preparationSteps)
               - ansible:
                   inventory: \(inventoryFile)
             \(playbooks)
@@ -95,6 +98,11 @@ struct ProjectDraft {
             drills:
             \(Self.openDrill(drill, on: first))
             """
+    }
+
+    private var preparationSteps: String {
+        guard preparation.script != nil else { return "" }
+        return hosts.map { "\n  - {on: \($0.machine), script: \(preparationFile)}" }.joined()
     }
 
     private var production: String {
@@ -117,7 +125,7 @@ struct ProjectDraft {
     }
 
     private var machines: String {
-        let size = needsVMs ? "cpus: 2, memory: \(lab.installs.longhorn ? 4 : 2)GiB" : nil
+        let size = hasCluster ? "cpus: 2, memory: \(lab.installs.longhorn ? 4 : 2)GiB" : nil
         let entries = hosts.map { host in
             let keys = [
                 host.aliases.isEmpty ? nil : "aliases: \(Self.list(host.aliases))",
@@ -125,8 +133,7 @@ struct ProjectDraft {
             ]
             return "  \(host.machine): {\(keys.compactMap(\.self).joined(separator: ", "))}"
         }
-        let needs =
-            "needs: [own-kernel]  # VMs, since \(lab.installs.longhorn ? "Longhorn" : "k3s") needs a kernel of its own."
+        let needs = "needs: [own-kernel]  # VMs, since only a kernel can mount Longhorn's volumes."
         return """
             # They get the addresses 10.77.0.1, .2 and so on. Names of production among their aliases lead to them,
             # and the address that a machine replaces is replaced in the sandbox's copy of your files.
@@ -142,7 +149,7 @@ struct ProjectDraft {
             "debian: \(lab.system.release)  # If you change it, change parity.yml too.",
             "user: \(lab.users.count == 1 ? lab.users[0] : Self.list(lab.users))",
         ]
-        if needsVMs { lines.append("disk: 16GiB") }
+        if hasCluster { lines.append("disk: 16GiB") }
         lines.append(
             "# Debian packages that apt finds in the sandbox. They are installed where and when a play does so."
         )
@@ -161,7 +168,10 @@ struct ProjectDraft {
     }
 
     private var downloads: String {
-        let found = DownloadedHosts(by: lab.tasks, images: lab.images, installsK3s: lab.installs.k3s)
+        // An air-gap installation brings k3s and its images along.
+        let isAirGapped = lab.tasks.contains { $0.runs && $0["dest"].contains { $0.contains("k3s/agent/images") } }
+        let found = DownloadedHosts(
+            by: lab.tasks, images: lab.images, installsK3s: lab.installs.k3s && !isAirGapped)
         let others = found.others.filter { !hosts.flatMap(\.aliases).contains($0) }
         var lines = ["# Plays reach nothing outside the sandbox, unless you list it here."]
         lines +=
@@ -190,14 +200,16 @@ struct ProjectDraft {
             key("config", lab.configuration, else: "ansible.cfg"),
             key("requirements", lab.project.requirements.first, else: "requirements.yml"),
         ]
-        if !lockouts.isEmpty {
-            lines.append(
-                "leaveOut: \(Self.list(lockouts))  # These tasks would remove the sandbox's SSH key.")
+        let leftOut = (lockouts + preparation.replaced).distinct
+        if !lockouts.isEmpty { lines.append("# \(lockouts.inWords) would remove the sandbox's SSH key.") }
+        if !preparation.replaced.isEmpty {
+            lines.append("# \(preparationFile) takes the place of \(preparation.replaced.inWords).")
         }
+        if !leftOut.isEmpty { lines.append("leaveOut: \(Self.list(leftOut))") }
         if !forKernels.isEmpty, !needsVMs {
             lines.append(
                 "# These tasks need a kernel. Leave them out, or run on VMs with `needs: [own-kernel]`.")
-            lines.append("# leaveOut: \(Self.list(lockouts + forKernels))")
+            lines.append("# leaveOut: \(Self.list(leftOut + forKernels))")
         }
         return Self.mapping("ansible", lines)
     }

@@ -154,15 +154,24 @@ struct DraftTests {
     }
 
     @Test(arguments: [("k3s", 2048), ("longhorn", 4096)])
-    func k3sAndLonghornGetVMs(role: String, memoryMB: Int) async throws {
+    func onlyLonghornGetsVMs(role: String, memoryMB: Int) async throws {
         let repository = try UsersRepository(with: [
             "site.yml": "- hosts: all\n  roles: [\(role)]\n",
             "roles/\(role)/tasks/main.yml": "- command: swapoff -a\n",
         ])
         try await repository.initialize()
         let profile = try repository.profile()
-        #expect(profile.plan.playsNeedVMs && profile.manifest.machines.map(\.memoryMB) == [memoryMB])
+        #expect(profile.plan.playsNeedVMs == (role == "longhorn"))
+        #expect(profile.manifest.machines.map(\.memoryMB) == [memoryMB])
         #expect(profile.manifest.downloads?.hosts.map(\.host) == (role == "k3s" ? HostSet.k3s.hosts : nil))
-        #expect(try await repository.check().problems == [])
+        #expect(try await repository.check().problems.isEmpty == (role == "longhorn"))
+    }
+
+    @Test func anAirGapInstallationOfK3sDownloadsNothing() async throws {
+        let repository = try UsersRepository(
+            tasks: "copy: {src: images.tar, dest: /var/lib/rancher/k3s/agent/images/}", and: ["images.tar": ""])
+        try await repository.initialize()
+        let manifest = try repository.profile().manifest
+        #expect(manifest.downloads == nil && manifest.machines.map(\.memoryMB) == [2048])
     }
 }

@@ -11,6 +11,7 @@ struct FirstBuildTests {
     @Test(arguments: [
         "apt_repository: {repo: 'deb https://a.example/ubuntu {{ ansible_facts.distribution_release }} main'}",
         "apt_repository: repo=ppa:acme/tools",
+        "apt_repository: {repo: 'deb [arch={{ a.stdout }}] https://a.example/ubuntu {{ ansible_distribution_release }} main'}",
     ])
     func aSourceForUbuntuIsNamed(task: String) async throws {
         let repository = try UsersRepository(tasks: "apt: {name: jq}", task)
@@ -19,6 +20,24 @@ struct FirstBuildTests {
         #expect(
             try await repository.check().problems.first?.hasPrefix("site.yml:4: this source is for Ubuntu")
                 == true)
+    }
+
+    @Test func dockersSourceForUbuntuIsReplacedByTheOneForDebian() async throws {
+        let repository = try UsersRepository(
+            tasks: "{name: Add it, apt_repository: {repo: "
+                + "'deb https://download.docker.com/linux/ubuntu {{ ansible_distribution_release }} stable'}}")
+        try await repository.initialize()
+        let manifest = try repository.profile().manifest
+        #expect(manifest.ansible.leaveOut == ["Add it"] && manifest.provision.count == 2)
+        #expect(try repository.text("drills/sandbox/prepare.sh").contains("/linux/debian $VERSION_CODENAME"))
+        #expect(try await repository.check().problems == [])
+    }
+
+    @Test(arguments: [("pip: {name: a}", 2), ("pip: {name: a, virtualenv: /opt/a}", 1)])
+    func pipMayWorkOutsideAVirtualEnvironment(task: String, steps: Int) async throws {
+        let repository = try UsersRepository(tasks: task)
+        try await repository.initialize()
+        #expect(try repository.profile().manifest.provision.count == steps)
     }
 
     @Test(arguments: [("ubuntu", "Ubuntu", "systemd-resolved"), ("pi", "Raspberry Pi OS", "avahi-daemon")])
@@ -64,15 +83,21 @@ struct FirstBuildTests {
         (
             "debug: {msg: no k3s here}",
             "get_url: {url: 'https://github.com/k3s-io/k3s/releases/k3s', dest: /a}"
-        ),
+        ), ("file: {path: /etc/k3s-notes, state: touch}", "systemd: {name: k3s-agent, state: started}"),
     ])
-    func onlyInstallingK3sNeedsVMs(mention: String, installation: String) async throws {
+    func onlyInstallingK3sNeedsControllers(mention: String, installation: String) async throws {
         let repository = try UsersRepository(tasks: mention)
         try await repository.initialize()
         #expect(try !repository.profile().plan.playsNeedVMs && repository.profile().manifest.downloads == nil)
         try repository.write("- hosts: all\n  tasks:\n    - \(installation)\n", to: "site.yml")
+        let problem = try await repository.check().problems.first ?? ""
         #expect(
-            try await repository.check().problems.first?.hasPrefix("site.yml:3: k3s needs a kernel") == true)
+            problem.hasPrefix("site.yml:3: k3s needs cgroup controllers") == (ResourceLimits.obstacle != nil))
+        try repository.editManifest("schema: 3", to: "schema: 2")
+        #expect(
+            try await repository.check().notes.contains(
+                "site.yml:3: k3s needs cgroup controllers; set `schema: 3`, or run on VMs with `needs: [own-kernel]`"
+            ))
     }
 
     @Test(arguments: [

@@ -24,7 +24,7 @@ struct DownloadedHosts {
         "copy", "lineinfile", "blockinfile", "replace", "debug", "fail", "assert",
     ]
 
-    init(by all: [PlayTask], images: [String], installsK3s: Bool) {
+    init(by all: [PlayTask], images: [String], installsK3s: Bool = false) {
         let tasks = all.filter { $0.runs && !Self.writing.contains($0.shortModule) }
         var named = tasks.flatMap(Self.hosts(of:)) + images.compactMap(Self.registry)
         // A Compose file that could not be read most likely has images of Docker Hub.

@@ -1,14 +1,14 @@
 import Boundary
 import DrillComponents
 import DrillManifest
+import Machines
 
 extension PlayCheck {
     /// Names all at once what builds would find one after the other.
     mutating func checkNeeds(of tasks: [PlayTask], in playbooks: [PlayReading.Playbook], onVMs: Bool) {
         var failures = tasks.compactMap { TargetSystem.objection(to: $0, on: manifest.image.debian) }
-        if !onVMs, let task = tasks.first(where: { $0.installs("get.k3s.io") || $0.installs("k3s-io/k3s") }) {
-            failures.append(
-                "\(task.place): k3s needs a kernel of its own; run on VMs with `needs: [own-kernel]`")
+        if !onVMs, let task = tasks.first(where: \.installsK3s), let lack = lackOfK3s {
+            failures.append("\(task.place): k3s needs \(lack), or run on VMs with `needs: [own-kernel]`")
         }
         failures += tasks.filter { $0.locksOut(manifest.image.users) }.map {
             "\($0.place): this removes the sandbox's SSH key, so nobody could log in; "
@@ -38,6 +38,16 @@ extension PlayCheck {
         }
     }
 
+    /// What k3s would lack on container machines of this host, and what provides it.
+    private var lackOfK3s: String? {
+        guard manifest.schema.limitsContainers else { return "cgroup controllers; set `schema: 3`" }
+        if let obstacle = ResourceLimits.obstacle {
+            return "cgroup controllers, and \(obstacle); \(obstacle.remedy)"
+        }
+        // Without it, a pod's answer from a Service on the same node is lost.
+        return exists("/proc/sys/net/bridge") ? nil : "a module of the host; run `sudo modprobe br_netfilter`"
+    }
+
     private var declaredCollections: String {
         let file = manifest.ansible.requirements.flatMap { HostFiles.text("\(manifest.files.folder)/\($0)") }
         return ([file ?? ""] + OwnCollection.all(of: manifest).flatMap(\.dependencies.keys)).joined(
@@ -45,7 +55,7 @@ extension PlayCheck {
     }
 
     private func unlistedHosts(of tasks: [PlayTask], images: [String]) -> [String] {
-        let found = DownloadedHosts(by: tasks, images: images, installsK3s: false)
+        let found = DownloadedHosts(by: tasks, images: images)
         let sources = manifest.downloads.map { $0.hosts + $0.mirrors } ?? []
         let known = sources.map(\.host) + manifest.machines.flatMap(\.aliases)
         return (found.wellKnown + found.others).filter { name in

@@ -83,6 +83,9 @@ struct PlayTask: Decodable {
     var place: String { "\(file):\(line)" }
     var shortModule: String { Self.short(module) }
 
+    /// The values of all its arguments, each with a space after it.
+    var text: String { arguments.values.joined().map { $0 + " " }.joined() }
+
     /// How `ansible.leaveOut` can name it.
     var label: String { names.first ?? shortModule }
 

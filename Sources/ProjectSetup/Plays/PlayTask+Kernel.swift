@@ -42,6 +42,13 @@ extension PlayTask {
         return texts.contains { $0.lowercased().contains(program) }
     }
 
+    /// Whether it runs k3s's installer, fetches its program, or starts its unit.
+    var installsK3s: Bool {
+        let marks = ["get.k3s.io", "k3s-io/k3s", "k3s-install", "install-k3s", "install_k3s_"]
+        return runs
+            && (marks.contains(where: installs) || units(made: "started").contains { $0.hasPrefix("k3s") })
+    }
+
     private static func kernelWork(of command: Substring) -> String? {
         let words = command.split(whereSeparator: \.isWhitespace).drop {
             ["sudo", "then", "do"].contains($0)

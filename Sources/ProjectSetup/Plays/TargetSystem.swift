@@ -1,3 +1,5 @@
+import Runbooks
+
 /// The operating system that plays were written for, and the Debian that stands in for it.
 struct TargetSystem {
     /// A system that is made from Debian.
@@ -45,8 +47,9 @@ struct TargetSystem {
 
     /// Why a task cannot work on a release of Debian, if it adds a source of packages that only Ubuntu can use.
     static func objection(to task: PlayTask, on release: String) -> String? {
-        let text = task.arguments.values.joined().joined(separator: " ") + " "
-        let isForUbuntu = text.contains("ppa:") || text.contains("/ubuntu ") && text.contains(release)
+        // A text with a part that only a run can tell is not filled in at all, so it may still name the fact.
+        let hasOwnRelease = task.text.has(anyOf: [release, "distribution_release", "codename", "lsb_release"])
+        let isForUbuntu = task.text.contains("ppa:") || task.text.contains("/ubuntu ") && hasOwnRelease
         guard task.addsPackageSource, isForUbuntu else { return nil }
         return
             "\(task.place): this source is for Ubuntu, and has no packages for the machines' Debian \(release); "

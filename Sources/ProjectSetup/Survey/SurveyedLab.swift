@@ -180,8 +180,6 @@ struct SurveyedLab {
         if inventory.production.isLocal {
             choices.append("machines: `server` stands for the computer that the plays run on")
         }
-        if installs.k3s || installs.longhorn {
-            choices.append("machines: VMs (the plays install \(installs.longhorn ? "Longhorn" : "k3s"))")
-        }
+        if installs.longhorn { choices.append("machines: VMs (the plays install Longhorn)") }
     }
 }
