@@ -175,7 +175,7 @@ let package = Package(
             swiftSettings: strict),
         .testTarget(
             name: "BoundaryTests", dependencies: ["Boundary", "wall-trial", "Runbooks", subprocess],
-            path: "Tests/Boundary", exclude: ["Traces"], swiftSettings: strict),
+            path: "Tests/Boundary", exclude: ["Traces", "Hostile/COUPLINGS.md"], swiftSettings: strict),
         tests("Machines", ["Boundary", "ContainerProvider", subprocess]),
         tests("ContainerProvider", ["Boundary", "Machines", "QEMUProvider"]),
         tests("QEMUProvider", ["Boundary", "Machines", nio, nioPosix]),

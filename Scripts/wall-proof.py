@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""wall-proof.py EVENTS [MODULE...]: whether every test that docs/isolation-boundary.md names ran and passed in the run
+"""wall-proof.py EVENTS [MODULE...]: whether every test that Tests/Boundary/Hostile/COUPLINGS.md names ran and passed in the run
 whose event stream EVENTS is (`swift test --event-stream-output-path`); tests of the MODULEs named are of another run."""
 import json
 import pathlib
 import re
 import sys
 
-page = pathlib.Path(__file__).parent.parent / "docs/isolation-boundary.md"
+page = pathlib.Path(__file__).parent.parent / "Tests/Boundary/Hostile/COUPLINGS.md"
 rows = [line for line in page.read_text().splitlines() if line.startswith("|")]
 named = {name for row in rows for name in re.findall(r"`(\w+\.\w+/\w+\([^`]*\))`", row)}
 others = {name for name in named if name.split(".")[0] in sys.argv[2:]}
@@ -34,4 +34,4 @@ if not ended:
 if missing or not ended or not named - others:
     sys.exit(1)
 left = f", {len(others)} are of another run" if others else ""
-print(f"wall: {len(named - others)} tests of docs/isolation-boundary.md ran and passed{left}")
+print(f"wall: {len(named - others)} tests of the isolation ran and passed{left}")

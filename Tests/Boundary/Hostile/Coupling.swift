@@ -14,7 +14,7 @@ struct Coupling: CustomTestStringConvertible, Sendable {
         case sandbox
     }
 
-    /// Its name in docs/isolation-boundary.md.
+    /// Its name in COUPLINGS.md.
     let name: String
     /// The control that stops it.
     let rule: WallRule

@@ -4,15 +4,14 @@ import Testing
 
 @testable import Runbooks
 
-/// docs/isolation-boundary.md and the tests agree, row by row and in both directions.
+/// docs/isolation-boundary.md, COUPLINGS.md and the tests agree, row by row and in both directions.
 @Suite("The page on the wall") struct IsolationPageTests {
     static let checkout = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent()
 
     /// The cells of each row of the table with these columns.
-    private func rows(_ columns: [String]) throws -> [[String]] {
-        let text = try String(
-            contentsOf: Self.checkout.appending(path: "docs/isolation-boundary.md"), encoding: .utf8)
+    private func rows(_ columns: [String], in page: String) throws -> [[String]] {
+        let text = try String(contentsOf: Self.checkout.appending(path: page), encoding: .utf8)
         let document = MarkdownDocument(parsing: text)
         let tables = document.nodes.indices.filter { document.nodes[$0].kind == .table }
         for table in tables {
@@ -26,11 +25,15 @@ import Testing
     }
 
     private func couplings() throws -> [[String]] {
-        try rows(["coupling", "attempts of the hostile suite", "rules", "test"])
+        try rows(
+            ["coupling", "attempts of the hostile suite", "rules", "test"],
+            in: "Tests/Boundary/Hostile/COUPLINGS.md")
     }
 
     @Test func describesEveryRule() throws {
-        let named = try rows(["rule", "what it keeps", "where"]).map { $0[0] }
+        let named = try rows(["rule", "what it keeps", "where"], in: "docs/isolation-boundary.md").map {
+            $0[0]
+        }
         #expect(Set(named) == Set(WallRule.allCases.map(\.rawValue)))
     }
 
