@@ -5,19 +5,6 @@ import Testing
 
 /// Whatever the Markdown, nothing crashes, and every line of a script has its right line number.
 @Suite struct WeirdDocumentTests {
-    /// SplitMix64, so that a failing document can be reproduced from its seed.
-    private struct Dice: RandomNumberGenerator {
-        var state: UInt64
-
-        mutating func next() -> UInt64 {
-            state &+= 0x9E37_79B9_7F4A_7C15
-            var z = state
-            z = (z ^ (z >> 30)) &* 0xBF58_476D_1CE4_E5B9
-            z = (z ^ (z >> 27)) &* 0x94D0_49BB_1331_11EB
-            return z ^ (z >> 31)
-        }
-    }
-
     private static let starts = [
         "", "", "", "  ", "    ", "\t", "> ", ">", "- ", "1. ", "10) ", "   - ", "> - ", "     ", "* [ ] ",
         "  > ",
