@@ -17,6 +17,8 @@ actor ContainerMachine: DisklessMachine {
     /// Boots the machine again when it asks for that.
     private var rebooter: Task<Void, Never>?
     private var smallDisks = SmallDisks()
+    /// The folder from which its files were restored, and whose large ones they still share.
+    private var origin: String?
     private var isFrozen = false
     private(set) var isPluggedIn = true
 
@@ -270,13 +272,17 @@ actor ContainerMachine: DisklessMachine {
 
     // MARK: Checkpoints
 
-    func restoreFiles(from checkpoint: String) async throws { try await archive("restore", checkpoint) }
+    func restoreFiles(from checkpoint: String) async throws {
+        try await archive("restore", checkpoint)
+        origin = checkpoint
+    }
 
     func freezeFiles(into checkpoint: String) async throws { try await archive("freeze", checkpoint) }
 
     private func archive(_ verb: String, _ checkpoint: String) async throws {
+        let command = scripts.archive(verb, files.disk, checkpoint, name) + [origin].compactMap(\.self)
         let said = try await site.namespace.runSupervisor(
-            scripts.archive(verb, files.disk, checkpoint, name), title: [verb, name], deadline: .seconds(900))
+            command, title: [verb, name], deadline: .seconds(900))
         guard said.succeeded else {
             throw MachineError(
                 "\(name): cannot \(verb) its files", lastSeen: String(said.errorText.suffix(400)),

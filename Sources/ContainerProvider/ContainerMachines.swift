@@ -40,7 +40,7 @@ public struct ContainerMachines: Provider {
             kind: "checkpoint", key: key, progress: builder.progress.note, timings: builder.progress.timings
         ) {
             staging in
-            try await builder.provision(with: runtime, into: staging)
+            try await builder.provisionInSteps(with: runtime, layout: Self.layout, into: staging)
             try builder.mustBeStill(key, Self.key(over: runtime.image, for: builder))
             var image = CacheKey()
             for layer in runtime.image { image.add(layer.key, string: "") }
@@ -61,10 +61,13 @@ public struct ContainerMachines: Provider {
         try await builder.boot(ContainerRuntime(for: builder), from: .image, purpose: purpose)
     }
 
+    /// The format of frozen machines.
+    private static let layout = "containers/4"
+
     /// The digest of all that goes into a checkpoint.
     package static func key(over image: [CacheEntry], for builder: CheckpointBuilder) throws -> CacheKey {
         var key = try builder.provisionedKey(over: image)
-        key.add("layout", string: "containers/4")
+        key.add("layout", string: layout)
         return key
     }
 }

@@ -1,5 +1,5 @@
 import Foundation
-import StrictYAML
+package import StrictYAML
 
 extension ProfileFiles {
     /// A seeded clone on this host.
@@ -69,6 +69,16 @@ extension ProfileFiles {
 
     /// The clone that has a file or folder, which is named as `~/lab` has it.
     package func clone(having path: String) -> Clone? { clones.first { $0.ownPath(of: path) != nil } }
+
+    /// The path that a node names among its own files or those of a clone.
+    package func pathInLab(_ node: YAMLNode) throws -> String {
+        let written = try node.string()
+        guard clone(having: written) != nil else { return try path(node) }
+        guard FileManager.default.fileExists(atPath: hostPath(of: written)) else {
+            throw node.error("`\(written)` does not exist")
+        }
+        return written
+    }
 
     /// Where a file or folder of `~/lab` is on this host.
     package func hostPath(of path: String) -> String {

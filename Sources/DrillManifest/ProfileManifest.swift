@@ -71,6 +71,8 @@ public struct ProfileManifest: Sendable {
     public let changes: [ChangeEntry]
     /// The keys that decide what a provisioned lab is, without comments and layout; the others may change freely.
     public let provisioningKeys: String
+    /// Those of them that decide what the machines and the operator's side are before any step.
+    package let machineKeys: String
     /// The values that begin with `TODO`: `drillctl init` has left them to be filled in.
     public let unfinished: [YAMLError]
     /// All of it, as it was read.
@@ -142,8 +144,11 @@ public struct ProfileManifest: Sendable {
         changes =
             try keys["changes"]?.list().map { try ChangeEntry($0, probes: probeNames, files: files) } ?? []
         let optional = ["downloads", "ansible"].filter { base == nil && keys[$0] != nil }
-        provisioningKeys = (["machines", "image", "tools", "provision", "afterBoot", "operator"] + optional)
-            .map { "\($0): \(keys[$0]?.canonicalText ?? "")" }.joined(separator: "\n")
+        func text(_ names: String...) -> String {
+            (names + optional).map { "\($0): \(keys[$0]?.canonicalText ?? "")" }.joined(separator: "\n")
+        }
+        provisioningKeys = text("machines", "image", "tools", "provision", "afterBoot", "operator")
+        machineKeys = text("machines", "image", "tools", "operator")
     }
 
     /// The probes of the base and of the manifest; without any, a drill could not fail.

@@ -169,7 +169,9 @@ struct ProjectDraft {
 
     private var downloads: String {
         // An air-gap installation brings k3s and its images along.
-        let isAirGapped = lab.tasks.contains { $0.runs && $0["dest"].contains { $0.contains("k3s/agent/images") } }
+        let isAirGapped = lab.tasks.contains {
+            $0.runs && $0["dest"].contains { $0.contains("k3s/agent/images") }
+        }
         let found = DownloadedHosts(
             by: lab.tasks, images: lab.images, installsK3s: lab.installs.k3s && !isAirGapped)
         let others = found.others.filter { !hosts.flatMap(\.aliases).contains($0) }

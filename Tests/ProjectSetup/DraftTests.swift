@@ -169,7 +169,8 @@ struct DraftTests {
 
     @Test func anAirGapInstallationOfK3sDownloadsNothing() async throws {
         let repository = try UsersRepository(
-            tasks: "copy: {src: images.tar, dest: /var/lib/rancher/k3s/agent/images/}", and: ["images.tar": ""])
+            tasks: "copy: {src: images.tar, dest: /var/lib/rancher/k3s/agent/images/}",
+            and: ["images.tar": ""])
         try await repository.initialize()
         let manifest = try repository.profile().manifest
         #expect(manifest.downloads == nil && manifest.machines.map(\.memoryMB) == [2048])

@@ -25,7 +25,8 @@ struct FirstBuildTests {
     @Test func dockersSourceForUbuntuIsReplacedByTheOneForDebian() async throws {
         let repository = try UsersRepository(
             tasks: "{name: Add it, apt_repository: {repo: "
-                + "'deb https://download.docker.com/linux/ubuntu {{ ansible_distribution_release }} stable'}}")
+                + "'deb https://download.docker.com/linux/ubuntu {{ ansible_distribution_release }} stable'}}"
+        )
         try await repository.initialize()
         let manifest = try repository.profile().manifest
         #expect(manifest.ansible.leaveOut == ["Add it"] && manifest.provision.count == 2)

@@ -1,11 +1,12 @@
 """Freezes the files of a machine that is off into a checkpoint, and makes a machine's files of them again.
 
-    archive.py freeze DISK CHECKPOINT NAME
+    archive.py freeze DISK CHECKPOINT NAME [ORIGIN]
     archive.py restore DISK CHECKPOINT NAME [--copy]
 
 A checkpoint holds only plain files of the user: `NAME.tar`, and the large programs of container images in `large/`,
 which `NAME.json` lists. A restore links those, unless --copy is given. They stay the user's, whose id does not exist in
-a machine: it can run and delete them, but not change them.
+a machine: it can run and delete them, but not change them. If the machine was restored from ORIGIN, the new checkpoint
+shares them with that one.
 
 Holes stay holes, and written zeros stay written. Both read the same, but a program may ask which is which: in a
 Longhorn replica, a hole means "read the older snapshot".
@@ -13,6 +14,7 @@ Longhorn replica, a hole means "read the older snapshot".
 It must be started as machine.py is.
 """
 
+import contextlib
 import errno
 import hashlib
 import json
@@ -103,14 +105,45 @@ def store(path: str, mode: int, pool: int) -> str:
     return name
 
 
-def freeze(disk: str, checkpoint: str, name: str) -> None:
+def index_of(checkpoint: str, name: str) -> tuple[list[Large], list[Padded]]:
+    with open(f"{checkpoint}/{name}.json", "rb") as listing:
+        index = json.load(listing)
+    return [file for file in index if "stored" in file], [file for file in index if "size" in file]
+
+
+def link(source: str, target: str, folder: int | None = None) -> bool:
+    try:
+        os.link(source, target, dst_dir_fd=folder, follow_symlinks=False)
+    except OSError as error:
+        if error.errno not in (errno.EXDEV, errno.EMLINK):
+            raise
+        return False
+    return True
+
+
+def store_again(path: str, earlier: Large, pool: int) -> None:
+    """Adds a file that is still the link which a restore has made."""
+    with contextlib.suppress(FileExistsError):
+        if not link(path, earlier["stored"], pool):
+            store(path, earlier["mode"], pool)
+
+
+def freeze(disk: str, checkpoint: str, name: str, origin: str | None = None) -> None:
     folder = os.open(checkpoint, os.O_DIRECTORY)
     os.makedirs(f"{checkpoint}/large", 0o700, exist_ok=True)
     pool = os.open("large", os.O_DIRECTORY | os.O_NOFOLLOW, dir_fd=folder)
     index: list[Large | Padded] = []
+    linked: dict[tuple[int, int], Large] = {}
+    for large in index_of(origin, name)[0] if origin else []:
+        status = os.lstat(f"{origin}/large/{large['stored']}")
+        linked[status.st_dev, status.st_ino] = large
     for path, status in regular_files(disk):
         file, mode = f"{disk}/{path}", stat.S_IMODE(status.st_mode)
-        if hides_holes(file, status):
+        if earlier := linked.get((status.st_dev, status.st_ino)):
+            store_again(file, earlier, pool)
+            index.append(Large(path=path, stored=earlier["stored"], mode=mode, owner=earlier["owner"]))
+            os.unlink(file)
+        elif hides_holes(file, status):
             index.append(Padded(path=path, size=status.st_size, modified=status.st_mtime_ns))
             os.truncate(file, status.st_blocks * 512 + LARGE)
         elif status.st_size >= LARGE and can_be_shared(path, mode) and not (os.listxattr(file) or has_holes(file)):
@@ -124,24 +157,11 @@ def freeze(disk: str, checkpoint: str, name: str) -> None:
         subprocess.run(as_machine_root(disk, command), stdout=archive, check=True)
 
 
-def link(source: str, target: str) -> bool:
-    try:
-        os.link(source, target, follow_symlinks=False)
-    except OSError as error:
-        if error.errno not in (errno.EXDEV, errno.EMLINK):
-            raise
-        return False
-    return True
-
-
 def restore(disk: str, checkpoint: str, name: str, copy: bool) -> None:
     with open(f"{checkpoint}/{name}.tar", "rb") as archive:
         command = [*TAR, "--extract", "--same-owner", "--same-permissions"]
         subprocess.run(as_machine_root(disk, command), stdin=archive, check=True)
-    with open(f"{checkpoint}/{name}.json", "rb") as listing:
-        index = json.load(listing)
-    padded: list[Padded] = [file for file in index if "size" in file]
-    large: list[Large] = [file for file in index if "stored" in file]
+    large, padded = index_of(checkpoint, name)
     for one in padded:
         os.truncate(f"{disk}/{one['path']}", one["size"])
         os.utime(f"{disk}/{one['path']}", ns=(one["modified"], one["modified"]))
@@ -155,8 +175,8 @@ def restore(disk: str, checkpoint: str, name: str, copy: bool) -> None:
 
 def main() -> None:
     match sys.argv[1:]:
-        case ["freeze", disk, checkpoint, name]:
-            freeze(disk, checkpoint, name)
+        case ["freeze", disk, checkpoint, name, *origin]:
+            freeze(disk, checkpoint, name, *origin)
         case ["restore", disk, checkpoint, name, *options]:
             restore(disk, checkpoint, name, copy=options == ["--copy"])
         case _:

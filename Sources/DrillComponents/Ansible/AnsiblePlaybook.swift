@@ -40,7 +40,23 @@ struct AnsiblePlaybook: Provisioner {
     /// The arguments of `ansible-playbook`.
     var arguments: [String] { ["--inventory", inventory] + options + [playbook] }
 
-    var summary: String { "run \(playbook)" }
+    /// The files that it names, and the folders of variables that Ansible reads beside them.
+    var ownFiles: [String] {
+        let beside = [playbook, inventory].flatMap { path in
+            ["group_vars", "host_vars"].map { name in
+                (path.split(separator: "/").dropLast().map(String.init) + [name]).joined(separator: "/")
+            }
+        }
+        return [playbook, inventory] + beside
+            + options.compactMap { $0.wholeMatch(of: /--extra-vars=@(.+)/).map { String($0.1) } }
+    }
+
+    /// Its playbook with its tags, since two steps may run parts of one.
+    var title: String {
+        ([playbook] + options.filter { !$0.hasPrefix("--extra-vars") }).joined(separator: " ")
+    }
+
+    var summary: String { "run \(title)" }
 
     /// Runs it, and reports each play when it begins.
     func provision(_ testbed: Testbed, progress: BringUp) async throws {

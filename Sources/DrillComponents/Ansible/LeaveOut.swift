@@ -26,11 +26,11 @@ struct LeaveOut {
     func keep(in testbed: Testbed, progress: BringUp) throws {
         guard !entries.isEmpty else { return }
         let file = SharedPath("\(testbed.root.home)/\(Self.record)")
-        var seen: Set<Substring> = []
-        let tasks = try (file.exists() ? file.text() : "").split(separator: "\n").filter {
-            seen.insert($0).inserted
-        }
-        let leftOut = LeftOutTasks(entries: entries, tasks: tasks.map(String.init))
+        let ofSavedSteps = try LeftOutTasks(inSafe: testbed.sandbox.safe)?.tasks ?? []
+        let new = try (file.exists() ? file.text() : "").split(separator: "\n").map(String.init)
+        var seen: Set<String> = []
+        let leftOut = LeftOutTasks(
+            entries: entries, tasks: (ofSavedSteps + new).filter { seen.insert($0).inserted })
         progress.note(leftOut.sentence)
         try leftOut.save(in: testbed.sandbox)
     }

@@ -13,7 +13,7 @@ struct ManifestChange: Sendable {
 
     init(_ entry: ProfileManifest.ChangeEntry, components: Components) throws {
         self.entry = entry
-        steps = try entry.apply.flatMap(components.provisioners)
+        steps = try entry.apply.flatMap { try components.provisioners($0) }
         logs = try entry.logs.map { try ShellCommand($0.mapping(keys: ShellCommand.keys), components) }
     }
 }

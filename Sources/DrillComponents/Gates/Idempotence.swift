@@ -46,7 +46,7 @@ struct Idempotence: GateComponent {
         var secrets = try Redactor(store.secrets())
         for mode in Mode.allCases {
             for playbook in playbooks {
-                let name = "\(playbook.playbook) \(mode.rawValue)"
+                let name = "\(playbook.title) \(mode.rawValue)"
                 run.say(name)
                 let (exit, log) = try await playbook.run(with: mode.options, in: testbed)
                 // A play that is not idempotent may have made new secrets, and a diff has both the old and the new.

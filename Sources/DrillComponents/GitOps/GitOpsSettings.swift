@@ -69,15 +69,9 @@ struct GitOpsSettings: Sendable, Encodable {
                 : YAMLNode(parsing: "", file: file))
     }
 
-    /// A file or folder of the project or of a clone.
+    /// The same as a path of `~/lab`, but it may be the top itself.
     private static func path(_ node: YAMLNode, among files: ProfileFiles) throws -> String {
-        let written = try node.string()
-        guard written != "." else { return written }
-        guard files.clone(having: written) != nil else { return try files.path(node) }
-        guard FileManager.default.fileExists(atPath: files.hostPath(of: written)) else {
-            throw node.error("`\(written)` does not exist")
-        }
-        return written
+        try node.string() == "." ? "." : files.pathInLab(node)
     }
 }
 

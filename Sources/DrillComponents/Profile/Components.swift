@@ -90,11 +90,11 @@ struct Components {
         return try type.init(node.mapping(keys: type.keys + more + ["use"]), self)
     }
 
-    func provisioners(_ node: YAMLNode) throws -> [any Provisioner] {
+    func provisioners(_ node: YAMLNode, alsoTaking more: [String] = []) throws -> [any Provisioner] {
         let keys = try node.anyMapping()
         if keys["ansible"] != nil {
             return try AnsiblePlaybook.all(
-                in: node.mapping(keys: ["ansible"]).require("ansible"), files: files)
+                in: node.mapping(keys: ["ansible"] + more).require("ansible"), files: files)
         }
         if keys["git"] != nil {
             return [
@@ -102,9 +102,8 @@ struct Components {
                     node.mapping(keys: ["git"]).require("git"), self)
             ]
         }
-        return [
-            try ShellCommand(node.mapping(keys: ShellCommand.keys + ["timeout", "ansible", "git"]), self)
-        ]
+        let known = ShellCommand.keys + ["timeout", "ansible", "git"] + more
+        return [try ShellCommand(node.mapping(keys: known), self)]
     }
 
     func machine(_ node: YAMLNode) throws -> String { try node.choice("machine", among: machines) }

@@ -5,7 +5,7 @@ import Foundation
 import Machines
 
 /// How a manifest's machines are made, provisioned and brought back after a boot.
-struct ManifestLab: ServedLab {
+struct ManifestLab: ServedLab, SteppedLab {
     let profile: ManifestProfile
     let plan: LabPlan
     private var manifest: ProfileManifest { profile.manifest }
@@ -55,14 +55,31 @@ struct ManifestLab: ServedLab {
         try await Downloads(of: manifest).serve(at: site)
     }
 
+    func savedSteps() throws -> [String] { try profile.digestsOfSavedSteps() }
+
     func provision(_ sandbox: Sandbox, progress: BringUp) async throws {
+        try await provision(sandbox, with: profile.provisioners.indices, progress: progress)
+    }
+
+    func provision(_ sandbox: Sandbox, step number: Int, progress: BringUp) async throws {
+        let ends = (0..<profile.savedSteps.count).map { profile.steps[...$0].flatMap(\.provisioners).count }
+        let bounds = [0] + ends + [profile.provisioners.count]
+        try await provision(sandbox, with: bounds[number]..<bounds[number + 1], progress: progress)
+    }
+
+    /// Runs some of the profile's provisioners; after the last of all, the lab must become healthy.
+    private func provision(_ sandbox: Sandbox, with part: Range<Int>, progress: BringUp) async throws {
         let testbed = try profile.testbed(in: sandbox)
         try await OperatorHome.fill(in: testbed)
-        try await profile.operatorSide.introduceAll(in: testbed)
+        if part.lowerBound == 0 { try await profile.operatorSide.introduceAll(in: testbed) }
         try WayIn.leave(to: profile.system(in: sandbox))
         // The wait for a healthy lab is included, because images are still being pulled when the plays end.
         try await Downloads(of: manifest).offer(in: testbed, progress: progress) { testbed in
-            try await runSteps(after: ProvisioningRecord(), in: testbed, progress: progress)
+            if part.lowerBound > 0 { try await waitUntilBooted(testbed) }
+            try await run(part, in: testbed, progress: progress)
+            guard part.upperBound == profile.provisioners.count else {
+                return try await OperatorHome.keep(in: testbed)
+            }
             try await ProgramList(of: manifest).record(in: testbed)
             try await OperatorHome.keep(in: testbed)
             try await testbed.output(of: ["chmod", "-R", "u=rwX,go=", "/safe"])
@@ -76,8 +93,10 @@ struct ManifestLab: ServedLab {
         try WayIn.leave(to: profile.system(in: sandbox))
         try await Downloads(of: manifest).offer(in: profile.testbed(in: sandbox), progress: progress) {
             testbed in
-            try await runSteps(
-                after: .read(in: sandbox) ?? ProvisioningRecord(), in: testbed, progress: progress)
+            let earlier = ProvisioningRecord.read(in: sandbox) ?? ProvisioningRecord()
+            let skipped = try earlier.stepsToSkip(of: .complete(for: profile))
+            for step in profile.provisioners[..<skipped] { progress.note("\(step.summary): done before") }
+            try await run(skipped..<profile.provisioners.count, in: testbed, progress: progress)
             if afterBoot { try await awaken(sandbox, progress: progress) }
             // Somebody is waiting, and the lab has had its minutes already: `settle` is enough.
             try await waitUntilHealthy(sandbox, within: .zero, progress: progress)
@@ -85,22 +104,39 @@ struct ManifestLab: ServedLab {
         }
     }
 
-    /// Runs the steps of `provision` that are left, and records how far they get.
-    private func runSteps(after earlier: ProvisioningRecord, in testbed: Testbed, progress: BringUp)
-        async throws
-    {
+    /// Runs some of the profile's provisioners, and records how far they get.
+    private func run(_ part: Range<Int>, in testbed: Testbed, progress: BringUp) async throws {
         let complete = try ProvisioningRecord.complete(for: profile)
-        let (skipped, view) = (earlier.stepsToSkip(of: complete), try profile.viewOfPlays(in: testbed))
-        for (index, step) in profile.provisioners.enumerated() {
-            guard index >= skipped else {
-                progress.note("\(step.summary): done before")
-                continue
-            }
-            try ProvisioningRecord(done: Array(complete.done.prefix(index))).write(in: testbed.sandbox)
-            try await progress.step(step.summary) { try await step.provision(view, progress: progress) }
+        // Nil stands for what comes before the manifest's own steps.
+        let owners: [ProvisioningStep?] = profile.steps.flatMap { step in step.provisioners.map { _ in step }
         }
-        try complete.write(in: testbed.sandbox)
+        let steps = Array(repeating: nil, count: profile.provisioners.count - owners.count) + owners
+        for index in part {
+            let (provisioner, step) = (profile.provisioners[index], steps[index])
+            try ProvisioningRecord(done: Array(complete.done.prefix(index))).write(in: testbed.sandbox)
+            let view = try profile.viewOfPlays(in: testbed, for: step)
+            do {
+                try await progress.step(provisioner.summary) {
+                    try await provisioner.provision(view, progress: progress)
+                }
+            } catch let error as DrillError {
+                throw step?.explaining(
+                    error, among: ProvisioningInputs(of: profile).all + profile.filesOfClones)
+                    ?? error
+            }
+        }
+        if part.upperBound == profile.provisioners.count { try complete.write(in: testbed.sandbox) }
         try LeaveOut(of: manifest).keep(in: testbed, progress: progress)
+    }
+
+    /// A step after a saved one expects the services that the earlier ones have left running.
+    private func waitUntilBooted(_ testbed: Testbed) async throws {
+        try await testbed.sandbox.everyMachine { machine in
+            // A unit that has failed, or that waits for a later step, is for the health check to judge.
+            _ = try await testbed.run(
+                ["timeout", "120", "systemctl", "is-system-running", "--wait"], on: machine.name,
+                timeout: .seconds(150))
+        }
     }
 
     private func waitUntilHealthy(_ sandbox: Sandbox, within deadline: Duration, progress: BringUp)

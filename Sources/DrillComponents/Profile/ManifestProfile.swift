@@ -21,6 +21,8 @@ package struct ManifestProfile: DownloadingProfile {
     let networks: [String]
     /// The capabilities that its plays need, and so all its cases.
     let needs: Set<Capability>
+    let steps: [ProvisioningStep]
+    /// All that those steps run, after what makes the machines' further disks.
     let provisioners: [any Provisioner]
     let afterBoot: [any Action]
     private(set) var health: HealthCheck
@@ -64,9 +66,11 @@ package struct ManifestProfile: DownloadingProfile {
         let needs = Set(try manifest.needs.map { try $0.choice("capability", of: Capability.self) })
             .union(withDisks.isEmpty ? [] : [.ownKernel])
         self.needs = needs
+        steps = try manifest.provision.map {
+            try ProvisioningStep($0, components, configuration: manifest.ansible.configuration)
+        }
         provisioners =
-            try (withDisks.isEmpty ? [] : [LoopDisks(machines: withDisks)])
-            + manifest.provision.flatMap(components.provisioners)
+            (withDisks.isEmpty ? [] : [LoopDisks(machines: withDisks)]) + steps.flatMap(\.provisioners)
         afterBoot = try manifest.afterBoot.map(components.action)
         health = HealthCheck(probes: try manifest.probes.map { ($0.key, try components.probe($0.value)) })
         baseline = try manifest.baseline.map {

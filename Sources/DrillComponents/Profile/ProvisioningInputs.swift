@@ -1,12 +1,12 @@
 import Boundary
 import DrillManifest
+import Evidence
 import Foundation
 import Runbooks
 
 /// What decides whether a profile must be provisioned again: everything that its plays could read.
 ///
-/// What only drills and people read is left out, so that an edit of the runbook or of a fault costs no provisioning.
-/// Such a file counts after all if a play names it. The others are ``hidden`` from plays.
+/// `LabFiles` says which of the profile's files those are. The others are ``hidden`` from plays.
 struct ProvisioningInputs {
     /// Files and folders of this host, by name.
     private(set) var paths: [String: String]
@@ -14,42 +14,20 @@ struct ProvisioningInputs {
     private(set) var settings: String
     /// The profile's files, whether they are left out or not.
     let all: [String]
-
-    /// Files that would be left out, but that plays name.
-    private var named: Set<String> = []
-    /// Files that provisioning does not read, and folders with all that is in them.
-    private let excluded: Set<String>
-    private let isWorkingTree: Bool
-
-    /// The folders beside a manifest that are for drills, fidelity gates and changes, unless provisioning names a
-    /// file there.
-    private static let reserved = ["faults", "gates", "changes"]
+    private let rebuilding: LabFiles.Rebuilding
 
     init(of profile: ManifestProfile) {
         let manifest = profile.manifest
         (paths, settings) = (["guard": profile.operatorSide.collections], manifest.provisioningKeys)
+        // The built-in base reads no file of the project.
+        all = profile.gitOps == nil ? manifest.files.tree?.paths ?? Self.files(below: manifest.folder) : []
+        rebuilding = Self.labFiles(all, of: profile).rebuilding(
+            besides: [manifest.runbook.path, manifest.operatorSide.manualSteps].compactMap(\.self)
+                + profile.gateComponents.values.flatMap(\.plannedOnly))
         guard profile.gitOps == nil else {
-            // The built-in base reads no file of the project.
-            (all, excluded, isWorkingTree) = ([], [], true)
             paths.merge(GitOps.provisioningInputs) { $1 }
             return
         }
-        let own = manifest.folder.dropFirst(manifest.files.folder.count + 1)
-        func beside(_ name: String) -> String { own.isEmpty ? name : "\(own)/\(name)" }
-        let forDrills: [[String]] = [
-            [ProfileManifest.fileName, "parity.yml"].map(beside),
-            Self.reserved.map(beside).filter { !manifest.provisioningKeys.contains("\($0)/") },
-            [manifest.runbook.path, manifest.operatorSide.manualSteps].compactMap(\.self),
-            profile.gateComponents.values.flatMap(\.plannedOnly),
-        ]
-        excluded = Set(forDrills.joined())
-        isWorkingTree = manifest.files.tree != nil
-        all = manifest.files.tree?.paths ?? Self.files(below: manifest.folder)
-        let words = Self.fileNames(in: all.filter(includes), of: manifest)
-        named = Set(
-            all.filter {
-                $0 != beside(ProfileManifest.fileName) && words.contains(Self.name(of: $0)) && !includes($0)
-            })
         if manifest.schema.hidesDrillFilesFromPlays { settings += "\nthe other files are hidden" }
         if let tree = manifest.files.tree {
             add(tree.keeping(tree.paths.filter(includes)), as: "profile")
@@ -65,17 +43,21 @@ struct ProvisioningInputs {
     var hidden: [String] { all.filter { !includes($0) }.sorted() }
 
     /// Whether provisioning could read a file, whose path is relative to the profile's files.
-    func includes(_ path: String) -> Bool {
-        guard !named.contains(path) else { return true }
-        guard !excluded.contains(where: { path == $0 || path.hasPrefix("\($0)/") }) else { return false }
-        guard !isWorkingTree else {
-            // The tools are part of the image's key, and the first run writes their lock file.
-            guard !path.hasPrefix(".gate/"), !path.hasSuffix("tools.lock") else { return false }
-            return !path.hasSuffix(".md")
-                || path.split(separator: "/").contains { $0 == "files" || $0 == "templates" }
+    func includes(_ path: String) -> Bool { rebuilding.includes(path) }
+
+    private static func labFiles(_ paths: [String], of profile: ManifestProfile) -> LabFiles {
+        let (manifest, top) = (profile.manifest, profile.manifest.files.folder)
+        let name = URL(filePath: manifest.folder).standardizedFileURL.lastPathComponent
+        let materials =
+            manifest.files.tree == nil
+            ? ProfileMaterials(folder: "Fixtures/\(name)", hasManifest: true)
+            : ProfileMaterials(named: name, coversRepository: !top.hasSuffix("/drills/\(name)"))
+        let links = paths.reduce(into: [String: String]()) {
+            $0[$1] = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(top)/\($1)")
         }
-        let top = path.prefix { $0 != "/" }
-        return top != "mine" && !top.hasPrefix(".") && !top.hasSuffix("~") && !top.hasSuffix(".md")
+        return LabFiles(
+            of: materials, manifest: manifest.document, paths: paths.filter { links[$0] == nil }, links: links
+        ) { HostFiles.text("\(top)/\($0)") }
     }
 
     private mutating func add(folder: String) {
@@ -85,7 +67,7 @@ struct ProvisioningInputs {
             if !below.isEmpty, !below.contains(where: { includes("\(name)/\($0)") }) { continue }
             paths["profile/\(name)"] = "\(folder)/\(name)"
         }
-        for path in named { paths["profile/\(path)"] = "\(folder)/\(path)" }
+        for path in rebuilding.named { paths["profile/\(path)"] = "\(folder)/\(path)" }
     }
 
     private mutating func add(_ tree: WorkingTree, as name: String) {
@@ -106,27 +88,5 @@ struct ProvisioningInputs {
         ((try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []).filter {
             !$0.hasPrefix("mine/") && !HostFiles.isFolder("\(folder)/\($0)")
         }
-    }
-
-    private static func name(of path: String) -> Substring { path.split(separator: "/").last ?? "" }
-
-    /// The words that may be names of files: in `provision`, in YAML files outside their comments, and in links.
-    private static func fileNames(in files: [String], of manifest: ProfileManifest) -> Set<Substring> {
-        let texts = files.compactMap { path in
-            let file = "\(manifest.files.folder)/\(path)"
-            if let target = try? FileManager.default.destinationOfSymbolicLink(atPath: file) { return target }
-            return [".yml", ".yaml"].contains(where: path.hasSuffix) ? HostFiles.text(file) : nil
-        }
-        let separators = Set(" \t\r\"'/=:,[]{}()".utf8)
-        var words: Set<Substring> = []
-        for line in (texts + [manifest.provisioningKeys]).lazy.flatMap({
-            $0.utf8.split(separator: UInt8(ascii: "\n"))
-        }) {
-            let code = line.split(whereSeparator: separators.contains).prefix {
-                $0.first != UInt8(ascii: "#")
-            }
-            words.formUnion(code.filter { $0.contains(UInt8(ascii: ".")) }.map(Substring.init))
-        }
-        return words
     }
 }

@@ -41,8 +41,25 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
     package init(entries: [Entry]) { self.entries = entries }
 
     /// Leaves it in the secret store, the one folder that every checkpoint has as plain files.
+    ///
+    /// It is added to what is there, which is the record of the saved steps.
     package func save(in sandbox: Sandbox) throws {
-        try SharedPath("\(sandbox.safe)/.\(Self.fileName)").replace(with: EvidenceJSON.pretty.encode(self))
+        let file = SharedPath("\(sandbox.safe)/.\(Self.fileName)")
+        var all = (try? JSONDecoder().decode(Self.self, from: file.data()))?.entries ?? []
+        for entry in entries {
+            let same = all.firstIndex {
+                ($0.host, $0.port, $0.outcome, $0.rule ?? "") == (
+                    entry.host, entry.port, entry.outcome, entry.rule ?? ""
+                )
+            }
+            guard let same else {
+                all.append(entry)
+                continue
+            }
+            all[same].requests += entry.requests
+            all[same].bytes += entry.bytes
+        }
+        try file.replace(with: EvidenceJSON.pretty.encode(Self(entries: all)))
     }
 
     /// Adds a checkpoint's record, if it has one, to the evidence of a run that uses it.

@@ -7,7 +7,7 @@ package struct LeftOutTasks: Codable, Sendable {
     /// The manifest's names of tasks and modules.
     private let entries: [String]
     /// The tasks that they matched, in their order.
-    private let tasks: [String]
+    package let tasks: [String]
 
     private static let fileName = ".left-out.json"
 
@@ -15,8 +15,11 @@ package struct LeftOutTasks: Codable, Sendable {
     package init(entries: [String], tasks: [String]) { (self.entries, self.tasks) = (entries, tasks) }
 
     /// Reads a checkpoint's record; nil if its manifest leaves nothing out.
-    init?(of checkpoint: Checkpoint) throws {
-        let saved = SharedPath("\(checkpoint.safe)/\(Self.fileName)")
+    init?(of checkpoint: Checkpoint) throws { try self.init(inSafe: checkpoint.safe) }
+
+    /// Reads the record in a secret store; nil if there is none.
+    package init?(inSafe safe: String) throws {
+        let saved = SharedPath("\(safe)/\(Self.fileName)")
         guard try saved.exists() else { return nil }
         self = try JSONDecoder().decode(Self.self, from: saved.data())
     }

@@ -48,7 +48,7 @@ public struct CacheKey: Sendable {
     }
 
     /// Whether Python, vim or Emacs left the file there: compiled code, a swap file, a lock or a backup.
-    private static func isLeftByATool(_ path: String) -> Bool {
+    package static func isLeftByATool(_ path: String) -> Bool {
         let name = path.split(separator: "/").last ?? ""
         return path.contains("__pycache__/") || name.hasPrefix(".#") || name.hasSuffix("~")
             || (name.hasPrefix(".") && name.hasSuffix(".swp"))

@@ -4,10 +4,7 @@ import Boundary
 extension CheckpointBuilder {
     /// The digest of all that goes into provisioned machines.
     package func provisionedKey(over image: [CacheEntry]) throws -> CacheKey {
-        var key = CacheKey()
-        // The key covers the image as built, not its inputs: what lies over it depends on these exact bytes.
-        for entry in image { try key.add(entry.kind, file: entry.manifest) }
-        key.add("plan", string: "\(plan.machines.map(\.name)) \(plan.hosts.sorted(by: <)) \(plan.diskMB)")
+        var key = try blankKey(over: image)
         key.add("settings", string: profile.provisioningSettings)
         for (name, path) in profile.provisioningInputs {
             try key.add("input \(name)", fileOrFolder: path)
@@ -15,17 +12,66 @@ extension CheckpointBuilder {
         return key
     }
 
+    private func blankKey(over image: [CacheEntry]) throws -> CacheKey {
+        var key = CacheKey()
+        // The key covers the image as built, not its inputs: what lies over it depends on these exact bytes.
+        for entry in image { try key.add(entry.kind, file: entry.manifest) }
+        key.add("plan", string: "\(plan.machines.map(\.name)) \(plan.hosts.sorted(by: <)) \(plan.diskMB)")
+        return key
+    }
+
     /// Boots blank machines, has the profile configure them, and freezes their disks and the safe into a folder.
     package func provision(with runtime: any Runtime, into folder: String) async throws {
-        let sandbox = try await boot(runtime, from: .image, freezeInto: folder)
-        try await attempt(on: sandbox, isProvisioned: false) {
-            try await profile.provision(sandbox, progress: progress)
+        try await build(with: runtime, from: .image, into: folder) {
+            try await profile.provision($0, progress: progress)
         }
+    }
+
+    /// The same, but from the last saved step whose inputs are unchanged; the steps after that one are saved too.
+    ///
+    /// - Parameter layout: Names the runtime's format. What it freezes must need no earlier step.
+    package func provisionInSteps(with runtime: any Runtime, layout: String, into folder: String) async throws
+    {
+        guard let lab = profile as? any SteppedLab else {
+            return try await provision(with: runtime, into: folder)
+        }
+        func key(of number: Int) throws -> CacheKey {
+            var key = try blankKey(over: runtime.image)
+            key.add(layout, string: try lab.savedSteps().dropFirst(number).first ?? "")
+            return key
+        }
+        func run(_ number: Int, into folder: String) async throws {
+            var source = BootSource.image
+            if number > 0 {
+                let (earlier, wanted) = (number - 1, try key(of: number - 1))
+                let entry = try await cache.entry(
+                    kind: "step", key: wanted, progress: progress.note, timings: progress.timings
+                ) { staging in
+                    try await run(earlier, into: staging)
+                    try mustBeStill(wanted, key(of: earlier))
+                }
+                CacheEntry.noteUse(ofStages: [entry])
+                progress.note("starting from the lab as it was saved after step \(number)")
+                source = .provisioned(entry)
+            }
+            try await build(with: runtime, from: source, into: folder) {
+                try await lab.provision($0, step: number, progress: progress)
+            }
+        }
+        try await run(lab.savedSteps().count, into: folder)
+    }
+
+    private func build(
+        with runtime: any Runtime, from source: BootSource, into folder: String,
+        by steps: (Sandbox) async throws -> Void
+    ) async throws {
+        let sandbox = try await boot(runtime, from: source, freezeInto: folder)
+        try await attempt(on: sandbox, isProvisioned: false) { try await steps(sandbox) }
         guard BuildVisit(in: sandbox.folder).exclude() else {
             progress.note(
                 "\(sandbox.id) was entered while it was built, so the checkpoint gets a build of its own")
             await sandbox.close()
-            return try await provision(with: runtime, into: folder)
+            return try await build(with: runtime, from: source, into: folder, by: steps)
         }
         try await sandbox.closing { sandbox in
             try await progress.step("shut the machines down") {

@@ -6,9 +6,10 @@ struct Preparation {
 
     init(for all: [PlayTask], on release: String) {
         let tasks = all.filter(\.runs)
-        replaced = tasks.filter {
-            TargetSystem.objection(to: $0, on: release) != nil && $0.text.contains("download.docker.com")
-        }.map(\.label).distinct
+        replaced =
+            tasks.filter {
+                TargetSystem.objection(to: $0, on: release) != nil && $0.text.contains("download.docker.com")
+            }.map(\.label).distinct
         if !replaced.isEmpty {
             parts.append(
                 """
@@ -20,7 +21,8 @@ struct Preparation {
                 apt-get update
                 """)
         }
-        if let task = tasks.first(where: { $0.shortModule == "pip" && $0["virtualenv", "executable"].isEmpty }) {
+        if let task = tasks.first(where: { $0.shortModule == "pip" && $0["virtualenv", "executable"].isEmpty }
+        ) {
             parts.append(
                 """
                 # \(task.place) uses pip outside a virtual environment. Older systems allow that, and Debian 12 does not.
