@@ -67,7 +67,10 @@ tools:
       file: plugins/registry.terraform.io/cloudflare/cloudflare/2.9.0/linux_arm64/{program}_v2.9.0
 
 provision:
-  - ansible: {playbook: plays/site.yml, inventory: inventory/sandbox/hosts.yml}
+  # The lab is saved after Kubernetes and the images, so a change of a policy or a chart does not repeat them.
+  - ansible: {playbook: plays/site.yml, inventory: inventory/sandbox/hosts.yml, skipTags: apps}
+    reads: [plays, bootstrap/values.yaml]
+  - ansible: {playbook: plays/site.yml, inventory: inventory/sandbox/hosts.yml, tags: apps}
 afterBoot: {script: hooks/after-boot.sh, timeout: 5m}
 
 operator:

@@ -53,6 +53,7 @@
 
 - name: Seed Gitea
   hosts: localhost
+  tags: apps
   gather_facts: false
   pre_tasks:
     - name: Refuse prod
