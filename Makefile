@@ -45,25 +45,25 @@ endif
 $(foreach switch,ARM64 NEW,$(if $(filter-out 0 1,$($(switch))),$(error $(switch)='$($(switch))' is neither 1 nor 0)))
 
 # What `make controls` says when nothing was looked at.
-no_control = no control matches FILTER='$(FILTER)', so nothing was looked at
+no_control = no control matches FILTER='$(FILTER)', so nothing was checked
 no_step = no step that $(if $(FILTER),the controls of FILTER='$(FILTER)' remove or swap,a control removes or swaps) holds STEP='$$STEP', \
-  so nothing was looked at; the words must stand in a step's first paragraph in $(runbook)
+  so nothing was checked; the words must appear in a step's first paragraph in $(runbook)
 runbook = $(or $(CLUSTER_RECOVERY),Fixtures/$(or $(DRILL_PROFILE),lab)/CLUSTER_RECOVERY.md)
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST))
-	@printf '\n  make drill PROFILE=cluster     another profile than lab, or than the one of `drillctl use`\n'
+	@printf '\n  make drill PROFILE=cluster     use this profile instead of lab or the one set by `drillctl use`\n'
 	@printf '  make drill PROVIDER=qemu       on VMs instead of containers\n'
 	@printf '  make drill ARCH=arm64          profile lab on emulated arm64 machines\n'
-	@printf '  make drill FILTER=VaultSeal    only the drills that this regular expression names\n'
+	@printf '  make drill FILTER=VaultSeal    only the drills that match this regular expression\n'
 	@printf '  make drill STALE=1             only those whose section has not passed since its last edit\n'
-	@printf '  make drill TRACE=../trace.txt  record all sockets, and see that none outside a sandbox speaks IP\n'
-	@printf '  make controls FILTER=DoNothing CASES='"'"'folder lost'"'"'           only these cases with nothing done\n'
-	@printf '  make controls FILTER=NodeKillControls STEP='"'"'Unseal each'"'"'       only without the step with these words, or with it in another place\n'
-	@printf '  make drill KEEP=1              hold the lab at the step that failed\n'
+	@printf '  make drill TRACE=../trace.txt  record all sockets, and check that none outside a sandbox uses IP\n'
+	@printf '  make controls FILTER=DoNothing CASES='"'"'folder lost'"'"'           only these cases, with no recovery step\n'
+	@printf '  make controls FILTER=NodeKillControls STEP='"'"'Unseal each'"'"'       only the controls that remove or move the step with these words\n'
+	@printf '  make drill KEEP=1              keep the lab at the step that failed\n'
 	@printf '  make drill CLUSTER_RECOVERY=path/to/your/CLUSTER_RECOVERY.md\n'
 
-setup: ## install what this host lacks, and say so first
+setup: ## list what this host lacks, then install it
 	@Scripts/setup.sh $(for) $(if $(filter 1,$(ARM64))$(filter arm64,$(DRILL_ARCH)),--arm64)
 
 # The marks have the times at which the last build began and ended, so what is edited during a build counts as newer than the
@@ -72,15 +72,15 @@ build: setup ## build everything, tests and drills included
 	@mkdir -p .build; begun=$$(mktemp .build/begun.XXXXXX) && trap 'rm -f "$$begun"' EXIT && \
 	  swift build $(native) --build-tests && mv "$$begun" .build/debug/begun && touch .build/debug/ended
 
-up: build ## bring the lab up and leave it up, to try things in
+up: build ## start the lab and leave it running, for experiments
 	@$(drillctl) up
 
 # This does not build first: a build would wait for running drills, and these may be waiting for this lab to end.
-down: ## end that lab
+down: ## stop and delete that lab
 	@drillctl=$(drillctl); [ -x "$$drillctl" ] || \
 	  { echo 'down: error: drillctl is not built: make build' >&2; exit 2; }; "$$drillctl" down
 
-test: build ## set up, build, run every test that needs no lab, and see that those of the isolation ran and passed
+test: build ## set up, build, run every test that needs no lab, and check that the isolation tests ran and passed
 	@Scripts/test-guard.sh
 	@Scripts/test-mac.sh
 	@Scripts/test-longhorn-runbook.sh
@@ -89,7 +89,7 @@ test: build ## set up, build, run every test that needs no lab, and see that tho
 drill: build ## set up, build, run the drills, and print their verdicts
 	@Scripts/drill.sh
 
-controls: build ## drill what must not pass: wrong sections, wrong shares, a fault that is switched off
+controls: build ## run the drills that must not pass: wrong sections, wrong shares, a fault that is switched off
 	@$(drillctl) explain --cases "$$CASES" >/dev/null || exit $$?; \
 	events=$$(mktemp); trap 'rm -f "$$events"' EXIT; \
 	$(if $(filter 1,$(ARM64)),ARM64=1) swift test $(native) --skip-build --disable-xctest \
@@ -98,15 +98,15 @@ controls: build ## drill what must not pass: wrong sections, wrong shares, a fau
 	grep -qE '"kind":"testEnded".*"testID":"Controls\.[^"]*\(' "$$events" || \
 	  { echo "controls: error: $(if $(STEP),$(no_step),$(no_control))" >&2; exit 1; }
 
-soak: build ## drill RUNS times over (20), every case passing each time; or KILLS=20 to kill them at random moments
+soak: build ## run the drills RUNS times (20), and require every case to pass; or KILLS=20 to kill them at random moments
 	@FILTER='$(FILTER)' Scripts/soak.sh $(if $(KILLS),kills $(KILLS),runs $(or $(RUNS),20))
 
-gameday: build ## run every drill of every profile (or of PROFILE), sum up, and write one report; goes on where it was stopped
+gameday: build ## run every drill of every profile (or of PROFILE), print a summary, and write one report; resumes if it was stopped
 	@$(drillctl) gameday $(if $(filter 1,$(NEW)),--new) \
 	  $(if $(filter command line,$(origin PROFILE)),--profile $(PROFILE))
 
 # The test of a forwarded port is left out, since it listens on the host's loopback on purpose.
-wall-trace: build ## record the sockets of the modules that drive the lab, and see that none outside a sandbox speaks IP
+wall-trace: build ## record the sockets of the modules that drive the lab, and check that none outside a sandbox uses IP
 	@trace=$$(mktemp) && trap 'rm -f "$$trace"' EXIT && Scripts/wall-trace.sh "$$trace" \
 	    swift test $(native) --skip-build --disable-xctest --no-parallel --filter '^(Boundary|Operator)Tests\.' \
 	    --skip '\.(PlayGuard|GuardLint|SocketTrace|ReplicaJudge|HumanAtTerminal)Tests' --skip aForwardedPortLives
@@ -115,7 +115,7 @@ report-check: build ## install Chromium if it is missing, and look at a report i
 	@Scripts/setup.sh --browser
 	@REPORT_CHECK=1 swift test $(native) --skip-build --disable-xctest --filter '^ReportTests\.BrowserTests'
 
-lint: ## find what is wrong without running anything
+lint: ## run the linters
 	@Scripts/lint.sh
 
 api-check: setup ## compare the public API with each release's
@@ -128,7 +128,7 @@ bench: build ## measure restores, cases and changes; DRILLS='A B' chooses the dr
 	@$(drillctl) bench $(addprefix --drill ,$(DRILLS)) $(addprefix --against ,$(AGAINST)) \
 	  $(if $(filter 1,$(CHANGES)),--changes)
 
-doctor: ## say what this host lacks for the lab, and the command that fixes it
+doctor: ## check this host, and print the command that fixes what is missing
 	@Scripts/setup.sh --check $(for)
 	@swift run $(native) drillctl doctor
 

@@ -6,7 +6,7 @@ umask 022
 
 [ $# = 2 ] || { echo 'usage: install.sh BUILD PREFIX' >&2; exit 64; }
 build=$(realpath "$1") prefix=$2
-case $prefix in /*) ;; *) echo "install: error: PREFIX=$prefix is no absolute path" >&2; exit 64 ;; esac
+case $prefix in /*) ;; *) echo "install: error: PREFIX=$prefix is not an absolute path" >&2; exit 64 ;; esac
 root=${DESTDIR-}$prefix
 lib=$root/lib/recovery-drills share=$root/share/recovery-drills
 cd "$(dirname "$0")/.."

@@ -7,7 +7,7 @@ status=0
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 say() { printf 'lint: %s\n' "$*" >&2; }
-have() { command -v "$1" >/dev/null || { say "$1 is not installed; its part is left out"; return 1; }; }
+have() { command -v "$1" >/dev/null || { say "$1 is not installed; its check is skipped"; return 1; }; }
 
 say "swift format"
 swift format lint --strict --parallel --recursive Sources Tests Drills Package.swift || status=1
@@ -56,7 +56,7 @@ if /usr/bin/python3 -c 'import jsonschema, yaml' 2>/dev/null; then
     say "the manifests against their JSON Schema"
     git ls-files -z '*/profile.yml' | xargs -0 Scripts/check-schema.py || status=1
 else
-    say "python3-jsonschema is not installed; its part is left out"
+    say "python3-jsonschema is not installed; its check is skipped"
 fi
 say "ruff and mypy"
 Scripts/lint-python.sh || status=1

@@ -7,7 +7,7 @@ die() { printf 'python-venv: error: %s\n' "$*" >&2; exit 1; }
 
 [ $# = 2 ] || die "usage: python-venv.sh NAME REQUIREMENTS"
 cache=${DRILL_CACHE:-${HOME:?is not set, so there is no place for the cache: set DRILL_CACHE}/.cache/recovery-drills}
-case $cache in /*) ;; *) die "DRILL_CACHE=$cache is a relative path: give it an absolute one" ;; esac
+case $cache in /*) ;; *) die "DRILL_CACHE=$cache is a relative path: set it to an absolute path" ;; esac
 digest=$({ python3 -VV && cat "$2"; } | sha256sum)
 venv=$cache/tools/$1-${digest:0:12}
 

@@ -54,7 +54,7 @@ soak_runs() {
         start Scripts/drill.sh
         wait "$running" || bad=$((bad + 1))
         running=
-        [ -s "$DRILL_RUN_NOTE" ] || die "run $n drilled nothing, as told above"
+        [ -s "$DRILL_RUN_NOTE" ] || die "run $n drilled nothing; see the error above"
     done
     sum_up
     [ "$bad" = 0 ] || die "$bad of $times runs did not pass"
@@ -113,8 +113,8 @@ soak_kills() {
     rm -rf "$DRILL_RUNS"
     runs=
     "$drillctl" cache verify --deep >"$scratch/verify" 2>&1 || { cat "$scratch/verify" >&2; die "the cache is damaged"; }
-    say "the cache is as it was written"
-    [ "$most" -gt 0 ] || die "no kill found a lab standing, so that nothing was shown"
+    say "the cache is intact"
+    [ "$most" -gt 0 ] || die "no kill hit a running lab, so this test proves nothing"
     [ "$bad" = 0 ] || die "$bad of $times kills left something behind"
     say "$times of $times kills left nothing behind"
 }

@@ -26,7 +26,7 @@ send_backups() {
 
     vm_pipe /dev/null "$scratch/patterns" "${guest[@]}" patterns "$project" || die "cannot read the manifests in the VM"
     (cd "$folder" && while IFS= read -r -d '' pattern; do newest_match "$pattern" || exit; done) \
-        <"$scratch/patterns" >"$scratch/backups" || die "cannot read $folder, as told above"
+        <"$scratch/patterns" >"$scratch/backups" || die "cannot read $folder; see the error above"
     # An empty archive is all zeros.
     head -c 10240 /dev/zero >"$scratch/backups.tar"
     if [ -s "$scratch/backups" ]; then
@@ -34,6 +34,6 @@ send_backups() {
         tar -cf "$scratch/backups.tar" --no-xattrs -C "$folder" --null -T "$scratch/backups" || die "cannot pack the files of $folder"
     fi
     vm_pipe "$scratch/backups.tar" "$scratch/reply" "${guest[@]}" receive "$job_id" "$output" ||
-        die "the VM could not take the backups, as told above"
+        die "the VM could not receive the backups; see the error above"
     rm "$scratch/backups.tar"
 }

@@ -11,7 +11,7 @@ top_of() {
     top=$(git -C "$1" rev-parse --show-toplevel) ||
         die "$1 is not in a git repository, and git decides what the VM may see"
     case $(cd && here)/ in
-        "${top%/}"/*) die "the git repository $top holds your home folder, which the VM must not see" ;;
+        "${top%/}"/*) die "the git repository $top contains your home folder, which the VM must not see" ;;
     esac
     printf '%s\n' "$top"
 }

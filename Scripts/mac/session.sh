@@ -101,7 +101,7 @@ ask() {
     local step=$1 in=$2 out=$3
     shift 3
     vm_pipe "$in" "$out" "${agent[@]}" "$step" "$@" ||
-        die "the step '$step' failed in the VM $vm_name, as told above. What the VM holds is kept for the next command"
+        die "the step '$step' failed in the VM $vm_name; see the error above. The VM's data is kept for the next command"
 }
 
 # pack FOLDER: writes FOLDER.tar.
@@ -111,14 +111,14 @@ pack() { tar -cf "$1.tar" --no-xattrs -C "$1" . || die "cannot write $1.tar: is 
 fit_vm() {
     local state=$1 setting=$2 name=$3 size
     [ -n "${!name}" ] || return 0
-    size=$(vm_size "$setting") || die "$DRILL_VM cannot tell the $setting of the VM $vm_name"
+    size=$(vm_size "$setting") || die "$DRILL_VM cannot read the $setting of the VM $vm_name"
     [ "$size" != "${!name}" ] || return 0
     # Stopping it here would end the labs and commands that run in it.
     [ "$state" = Stopped ] ||
         die "$name=${!name}, but the VM $vm_name has $size, and only a stopped VM can be resized." \
             "When no lab is needed, run \`$vm_stop_command\`, and then this command again"
     say "changing the $setting of the VM $vm_name from $size to $name=${!name}"
-    vm_resize "$setting" "${!name}" </dev/null >&2 || die "$DRILL_VM could not resize the VM $vm_name, as told above"
+    vm_resize "$setting" "${!name}" </dev/null >&2 || die "$DRILL_VM could not resize the VM $vm_name; see the error above"
 }
 
 # open_session FOLDER: starts the VM and sends it the repository that holds FOLDER, with all that it names.
@@ -142,7 +142,7 @@ open_session() {
     state=$(vm_state) || exit 2
     if [ -z "$state" ]; then
         say "creating the VM $vm_name with $DRILL_VM: $vm_cpus cores, $vm_memory GiB of memory, up to $vm_disk GiB of disk"
-        vm_create </dev/null >&2 || die "$DRILL_VM could not create the VM $vm_name, as told above"
+        vm_create </dev/null >&2 || die "$DRILL_VM could not create the VM $vm_name; see the error above"
         state=$(vm_state) || exit 2
     else
         fit_vm "$state" cpus DRILL_VM_CPUS
@@ -150,13 +150,13 @@ open_session() {
     fi
     if [ "$state" != Running ]; then
         say "starting the VM $vm_name"
-        vm_start </dev/null >&2 || die "$DRILL_VM could not start the VM $vm_name, which was $state, as told above"
+        vm_start </dev/null >&2 || die "$DRILL_VM could not start the VM $vm_name, which was $state; see the error above"
     fi
 
     tar -cf "$scratch/guest.tar" --no-xattrs -C "$scripts" guest || die "cannot pack $scripts/guest"
     vm_pipe "$scratch/guest.tar" "$scratch/reply" \
         sh -c 'mkdir -p -m 700 "$1" && tar -xmf - -C "$1" && shift && exec "$@"' sh "$vm_folder" \
-        "${agent[@]}" prepare "$vm_dns" "$(date +%s)" || die "the VM $vm_name could not be set up, as told above"
+        "${agent[@]}" prepare "$vm_dns" "$(date +%s)" || die "the VM $vm_name could not be set up; see the error above"
     [ ! -s "$scratch/reply" ] || rescue_key "$scratch/reply"
     send_repository "$top"
     [ -n "$project" ] || set_project "$top"

@@ -46,7 +46,7 @@ send_tree() {
     shift 2
     rm -rf "$offer" "$update"
     mkdir "$offer" "$update"
-    (cd "$root" && write_offer "$@") || die "cannot read the files of the git repository $root, as told above"
+    (cd "$root" && write_offer "$@") || die "cannot read the files of the git repository $root; see the error above"
     if [ "$root" = "$copy" ]; then
         cat "$offer.paths" >>"$scratch/sent"
         list_worktrees "$root" >"$offer/worktrees"
@@ -55,9 +55,9 @@ send_tree() {
     ask compare "$offer.tar" "$scratch/reply" "$copy"
 
     { IFS= read -r -d '' known && cat >"$scratch/wanted"; } <"$scratch/reply" || die "the VM's answer was cut off"
-    (cd "$root" && write_history "$update" "$known") || die "cannot read the history of $root, as told above"
+    (cd "$root" && write_history "$update" "$known") || die "cannot read the history of $root; see the error above"
     [ ! -s "$scratch/wanted" ] || (cd "$root" && tar -cf "$update/files.tar" --no-xattrs --null -T "$scratch/wanted") ||
-        die "cannot pack the files of $root, as told above"
+        die "cannot pack the files of $root; see the error above"
     pack "$update"
     ask receive "$update.tar" "$scratch/reply" "$copy"
 }
@@ -86,7 +86,7 @@ name_beside() {
 # apply_change ROOT PATH BEFORE AFTER: takes over one file from `incoming`, unless the Mac's is no longer as BEFORE.
 apply_change() {
     local file=$1/$2 before=$3 after=$4 now
-    case /$2/ in //* | */../* | */.[Gg][Ii][Tt]/*) die "the VM sent '$2', which is no file of the working tree" ;; esac
+    case /$2/ in //* | */../* | */.[Gg][Ii][Tt]/*) die "the VM sent '$2', which is not a file of the working tree" ;; esac
     now=$(fingerprint "$file")
     [ "$now" != "$after" ] || return 0
     if [ -z "$after" ]; then
@@ -95,7 +95,7 @@ apply_change() {
     fi
     if [ -n "$now" ] && [ "$now" != "$before" ]; then
         file=$(name_beside "$file")
-        say "the command wrote $2, but yours is not the one that it saw. Yours is kept; its version is $file"
+        say "the command wrote $2, but your copy has changed in the meantime. Yours is kept; the command's version is $file"
         conflicts=$((conflicts + 1))
     fi
     # mv would follow a link to a folder, such as evidence/latest.
@@ -117,7 +117,7 @@ fetch_changes() {
         apply_change "$1" "$path" "$before" "$after" || die "cannot write $1/$path; the next command tries again"
     done <"$incoming/changes"
     [ ! -f "$incoming/evidence.bundle" ] || take_evidence "$1" "$incoming/evidence.bundle" ||
-        die "cannot update the branch drill-evidence, as told above; the next command tries again"
+        die "cannot update the branch drill-evidence (see the error above); the next command tries again"
     ask confirm /dev/null "$scratch/reply" "$1"
     exit_on_signals
 }

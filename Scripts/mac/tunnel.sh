@@ -21,7 +21,7 @@ hold_tunnel() {
 
 # tunnel_port forward|cancel -L|-R PORT: joins or parts this port of the two loopbacks. With -L the Mac listens.
 tunnel_port() {
-    case $3 in '' | *[!0-9]*) die "the VM sent '$3', which is no port" ;; esac
+    case $3 in '' | *[!0-9]*) die "the VM sent '$3', which is not a port" ;; esac
     tunnel -O "$1" "$2" "127.0.0.1:$3:127.0.0.1:$3" </dev/null >/dev/null 2>&1
 }
 

@@ -2,7 +2,7 @@
 # Sends each save to the VM while `drillctl watch` runs there. Part of session.sh.
 
 # note_files TOP: comes before a repository is sent, so that a save during that time is not missed.
-note_files() { perl "$scripts/saves.pl" note "$scratch" "$1" || die "cannot read the files of $1, as told above"; }
+note_files() { perl "$scripts/saves.pl" note "$scratch" "$1" || die "cannot read the files of $1; see the error above"; }
 
 # follow_saves PROCESS: sends saves until the process has ended. What could not be sent is tried again.
 follow_saves() {

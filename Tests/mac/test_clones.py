@@ -38,7 +38,7 @@ def test_a_clone_brings_the_project_that_its_base_names(mac):
 def test_a_manifest_cannot_name_the_home_folder(mac):
     infra = mac.project("provision: [{git: {from: ../..}}]")
     mac.git(mac.home, "init")
-    assert "holds your home folder" in mac.run(mac.drillctl, "run", cwd=infra, status=2).stderr
+    assert "contains your home folder" in mac.run(mac.drillctl, "run", cwd=infra, status=2).stderr
     assert not mac.copy_of(mac.home / ".gitconfig").exists()
 
 

@@ -201,7 +201,7 @@ def test_a_wrong_setting_is_named_before_a_vm_is_made(mac, variables, message):
 
 def test_a_repository_of_the_whole_home_folder_is_refused(mac):
     mac.git(mac.home, "init")
-    assert "holds your home folder" in mac.run(mac.drillctl, "run", cwd=mac.home, status=2).stderr
+    assert "contains your home folder" in mac.run(mac.drillctl, "run", cwd=mac.home, status=2).stderr
 
 
 def test_a_project_below_the_top_of_its_repository_is_refused(mac):

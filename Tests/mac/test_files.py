@@ -81,7 +81,7 @@ def test_what_a_command_writes_comes_back_but_never_over_an_edit(mac):
         write(infra, {"RECOVERY_MAP.md": "edited meanwhile", "RECOVERY_MAP.md.from-vm": "older"})
         _, errors = drillctl.communicate("\n", timeout=DEADLINE)
     assert drillctl.returncode == 2
-    assert f"its version is {infra}/RECOVERY_MAP.md.from-vm-2" in errors
+    assert f"command's version is {infra}/RECOVERY_MAP.md.from-vm-2" in errors
     expected = {
         "RECOVERY_MAP.md": "edited meanwhile",
         "RECOVERY_MAP.md.from-vm": "older",

@@ -12,7 +12,7 @@ swift=6.3.1
 # "Swift 6.x Release Signing Key"
 swift_signer=52BB7E3DE28A71BE22EC05FFEF80A866B47A981F
 
-grep -qx VERSION_CODENAME=bookworm /etc/os-release || die "this VM is not Debian 12: delete it, and the next command makes one"
+grep -qx VERSION_CODENAME=bookworm /etc/os-release || die "this VM is not Debian 12: delete it, and the next command creates a new one"
 # Its first boot may still be installing packages. It ends with a status other than 0 after mere warnings.
 cloud-init status --wait >/dev/null || true
 
