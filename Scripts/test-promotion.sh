@@ -105,7 +105,7 @@ cd "$scratch/pages"
 change together 'Welcome, with an edit of the shop'
 (cd ../shop && git switch --quiet --create unmerged && echo '# An edit.' >>site.yml && commit Unmerged)
 git -C ../shop push --quiet origin unmerged
-expect 1 'shop is not as origin/main has it' "$drillctl" gate --run
+expect 1 'shop differs from origin/main' "$drillctl" gate --run
 expect 0 'RedisIsDown / first case .* passed' "$drillctl" run
 # Going back to the first change, which lacks nothing, takes all evidence so far to the server.
 git -C ../shop switch --quiet main

@@ -25,7 +25,7 @@ public enum BoundaryError: Error, Sendable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .hostLacks(let what, let remedy):
-            "this host cannot hold a sandbox: \(what); fix it with: \(remedy)"
+            "this host cannot run a sandbox: \(what); fix it with: \(remedy)"
         case .notOpened(let id, let seen):
             "namespace \(id) did not open; its first process last said: \(seen)"
         case .closed(let id, let seen):
@@ -41,8 +41,8 @@ public enum BoundaryError: Error, Sendable, CustomStringConvertible {
             "the name \(name) would lead to \(address), which is prod's \(prod); "
                 + "give it an address of the sandbox's segment; \(WallRule.addresses.explanation)"
         case .link(let path):
-            "\(path) has become a link, and it is not followed; restore a new sandbox, and look for what in this one "
-                + "put it there; \(WallRule.links.explanation)"
+            "\(path) has become a link, and it is not followed; restore a new sandbox, and find out "
+                + "what created the link in this one; \(WallRule.links.explanation)"
         case .notShared(let path, let reason, _):
             "\(path), where a sandbox can write, cannot be used: \(reason)"
         case .badNetwork(let path, let line, let text, let why):

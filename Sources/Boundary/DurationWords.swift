@@ -2,7 +2,7 @@ extension Duration {
     /// The duration for a person to read, such as `35 ms`, `0.7 s`, `30 s` or `4 min 05 s`.
     ///
     /// Errors and progress messages of Boundary, Machines, Operator and DrillKit use it. Evidence, which cannot import
-    /// this room, has `asTime`, which writes `30.0 s` for columns and reports.
+    /// this module, has `asTime`, which writes `30.0 s` for columns and reports.
     public var inWords: String {
         let milliseconds = Int((self / .milliseconds(1)).rounded())
         if milliseconds < 100 { return "\(milliseconds) ms" }

@@ -47,7 +47,7 @@ public struct SharedPath: Sendable, CustomStringConvertible {
             let file = try folder.open(name, access.flags | O_NONBLOCK)
             guard file.kind == S_IFREG else {
                 close(file.descriptor)
-                throw BoundaryError.notShared(path: description, reason: "it is no file")
+                throw BoundaryError.notShared(path: description, reason: "it is not a file")
             }
             return FileHandle(fileDescriptor: file.descriptor, closeOnDealloc: true)
         }
@@ -121,7 +121,7 @@ public struct SharedPath: Sendable, CustomStringConvertible {
             let file = try folder.open(name, SharedFolder.pathOnly)
             guard file.kind == S_IFSOCK else {
                 close(file.descriptor)
-                throw BoundaryError.notShared(path: description, reason: "it is no socket")
+                throw BoundaryError.notShared(path: description, reason: "it is not a socket")
             }
             return HeldSocket(file.descriptor)
         }
@@ -131,7 +131,7 @@ public struct SharedPath: Sendable, CustomStringConvertible {
     private func inFolder<Value>(_ body: (SharedFolder, String) throws -> Value) throws -> Value {
         var parts = description.split(separator: "/").map(String.init)
         guard description.hasPrefix("/"), let last = parts.popLast() else {
-            throw BoundaryError.notShared(path: description, reason: "it is no absolute path")
+            throw BoundaryError.notShared(path: description, reason: "it is not an absolute path")
         }
         var folder = try SharedFolder.root(follows: !wall.has(.links))
         for part in parts { folder = try folder.enter(part) }

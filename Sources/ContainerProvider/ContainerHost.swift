@@ -38,7 +38,7 @@ enum ContainerHost {
             let machine = runtime.machine(spec, at: site)
             guard !runtime.image.isEmpty else {
                 try await machine.tryBoot()
-                return "its namespaces, network and mounts were made; there is no image to boot yet"
+                return "its namespaces, network and mounts were created; there is no image to boot yet"
             }
             try await machine.replace(deadline: .seconds(120))
             try await machine.cutPower()
@@ -101,7 +101,7 @@ enum ContainerHost {
         let allowed = Int(text.trimmingCharacters(in: .whitespacesAndNewlines)) ?? 0
         guard allowed < needed else { return HostFinding(name, seen: "\(allowed) for each user") }
         return HostFinding(
-            name, seen: "\(allowed) for each user; labs side by side need \(needed)",
+            name, seen: "\(allowed) for each user; parallel labs need \(needed)",
             remedy: SubordinateIDs.setup)
     }
 }

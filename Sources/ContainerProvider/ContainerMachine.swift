@@ -54,8 +54,8 @@ actor ContainerMachine: DisklessMachine {
         }
         guard exists(files.disk) else {
             throw MachineError(
-                "\(name) does not come on", lastSeen: MachineError.noDisk,
-                next: "put a new machine in its place")
+                "\(name) does not start", lastSeen: MachineError.noDisk,
+                next: "replace it with a new machine")
         }
         try await boot(until: "basic.target", deadline: deadline)
     }
@@ -244,7 +244,7 @@ actor ContainerMachine: DisklessMachine {
             throw failure(.timedOut, "it was still running in the machine, and was killed")
         }
         guard said.succeeded || self.systemd == systemd else {
-            throw failure(.connectionLost, "the machine went down meanwhile")
+            throw failure(.connectionLost, "the machine went down while the command ran")
         }
         guard max(said.stdout.count, said.stderr.count) < Self.outputLimit else {
             throw failure(.malformed, "it wrote more than the 16 MiB that are kept")
@@ -286,7 +286,9 @@ actor ContainerMachine: DisklessMachine {
         guard said.succeeded else {
             throw MachineError(
                 "\(name): cannot \(verb) its files", lastSeen: String(said.errorText.suffix(400)),
-                next: "see that the disk has room (\(Disk.makeRoom)), and run `drillctl cache verify --deep`")
+                next:
+                    "check that the disk has free space (\(Disk.makeRoom)), and run `drillctl cache verify --deep`"
+            )
         }
     }
 }

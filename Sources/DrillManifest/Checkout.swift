@@ -29,7 +29,7 @@ public struct Checkout: Sendable {
             if let project = try ProjectLink.project(namedIn: place.path) {
                 guard Self.kind(of: project) != nil else {
                     throw DrillError(
-                        "\(place.path)/\(ProjectLink.file) names \(project), where no project is",
+                        "\(place.path)/\(ProjectLink.file) names \(project), but there is no project there",
                         next: "clone it there")
                 }
                 place = URL(filePath: project)
@@ -45,7 +45,7 @@ public struct Checkout: Sendable {
             throw DrillError(
                 "no checkout of the drills at \(named.isEmpty ? folder : named)",
                 lastSeen:
-                    "neither drills/NAME/\(ProfileManifest.fileName) nor a Fixtures folder there or above",
+                    "neither drills/NAME/\(ProfileManifest.fileName) nor a Fixtures folder exists there or in a parent folder",
                 next: "run `drillctl init` in your repository, or name a project in DRILL_ROOT")
         }
     }

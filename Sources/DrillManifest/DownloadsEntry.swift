@@ -38,7 +38,7 @@ extension ProfileManifest {
         init(_ node: YAMLNode, production: Production, schema: Schema) throws {
             let keys = try node.mapping(keys: ["hosts", "mirrors", "duringDrills"])
             if let node = keys["duringDrills"], !schema.hasResolver {
-                throw node.error("`duringDrills` needs the sandbox's resolver, and so `schema: 2`")
+                throw node.error("`duringDrills` needs the sandbox's resolver, which needs `schema: 2`")
             }
             func items(_ key: String) -> [YAMLNode] { keys[key]?.oneOrMany() ?? [] }
             func isApt(_ item: YAMLNode) -> Bool {

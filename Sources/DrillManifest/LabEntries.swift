@@ -44,13 +44,13 @@ extension ProfileManifest {
                 // A machine's name is also that of its network interface, which has 15 characters at most.
                 let name = try entry.keyNode.string(
                     matching: /(?!all$)[a-z][a-z0-9-]{0,14}/,
-                    "a host name of at most 15 small letters, digits and hyphens, and not `all`")
+                    "a host name of at most 15 lowercase letters, digits and hyphens, and not `all`")
                 let keys = try entry.value.mapping(keys: ["aliases", "cpus", "memory", "disks", "replaces"])
                 let aliases = try (keys["aliases"]?.oneOrMany() ?? []).map { node in
                     let alias = try node.string(
                         matching: /(?:\*\.)?[A-Za-z0-9][A-Za-z0-9.-]*/, "a host name, or `*.` and a domain")
                     guard schema.hasResolver || !alias.hasPrefix("*") else {
-                        throw node.error("a wildcard needs the sandbox's resolver, and so `schema: 2`")
+                        throw node.error("a wildcard needs the sandbox's resolver, which needs `schema: 2`")
                     }
                     guard taken.insert(alias).inserted else {
                         throw node.error("`\(alias)` is taken already")

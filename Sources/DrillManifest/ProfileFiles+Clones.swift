@@ -42,7 +42,7 @@ extension ProfileFiles {
         files.clones = try SeededClone.all(in: manifest.document, among: own).map { seed in
             let path = copies[seed.name] ?? seed.worktree(from: original ?? folder)
             guard let top = try? WorkingTree.top(around: path) else {
-                throw seed.node.error("no clone is there: clone the repository to \(path)")
+                throw seed.node.error("there is no clone at this path: clone the repository to \(path)")
             }
             guard FileManager.default.fileExists(atPath: "\(path)/.git") else {
                 throw seed.node.error(

@@ -61,7 +61,7 @@ public struct ProfileFiles: Sendable {
             throw node.error("`\(written)` is not inside the profile's folder; name it relative to that")
         }
         guard parts[0] != "mine" || tree != nil else {
-            throw node.error("`\(written)` is in `mine`, which git ignores and drills see empty")
+            throw node.error("`\(written)` is in `mine`, which git ignores and which is empty in drills")
         }
         var place = folder
         for part in parts {
@@ -73,11 +73,13 @@ public struct ProfileFiles: Sendable {
             place += "/" + part
             guard (try? FileManager.default.destinationOfSymbolicLink(atPath: place)) != nil else { continue }
             guard followsLinks else {
-                throw node.error("`\(written)` leads through a link, which a verdict cannot be bound to")
+                throw node.error(
+                    "`\(written)` goes through a symbolic link, and a verdict cannot be bound to a link")
             }
             guard tree?.leadsOutside(parts.joined(separator: "/")) == false else {
                 throw node.error(
-                    "`\(written)` leads through a link out of the repository, which is never followed")
+                    "`\(written)` goes through a symbolic link out of the repository, which is never followed"
+                )
             }
         }
         let path = parts.joined(separator: "/")

@@ -23,7 +23,7 @@ package enum ProjectLink {
         else {
             throw DrillError(
                 "\(base.name) of \(folder) has no \(file), and a change cannot choose its project",
-                next: "bring that file into the base branch first")
+                next: "merge that file into the base branch first")
         }
         return SeededClone.repository(try path(in: text), from: folder)
     }

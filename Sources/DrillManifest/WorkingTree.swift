@@ -133,7 +133,7 @@ package struct WorkingTree: Sendable {
         } catch {
             throw DrillError(
                 "git cannot list the files of \(folder)", lastSeen: error.said,
-                next: "work in a git repository (git init): it says which files a sandbox may see")
+                next: "work in a git repository (git init): git decides which files a sandbox may see")
         }
     }
 }

@@ -49,7 +49,8 @@ package struct RunbookCheckInput {
                 ?? builtIn?.runbookPath
         else {
             throw DrillError(
-                "there is no runbook to check here", next: "name its file, or its profile with --manifest")
+                "there is no runbook to check here",
+                next: "name the runbook's file, or name its profile with --manifest")
         }
         let own = described?.runbookSettings ?? RunbookSettings()
         var tried = beside?.settings

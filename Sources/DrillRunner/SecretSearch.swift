@@ -22,7 +22,7 @@ package struct SecretSearch {
         let empty = zip(places, results).filter { $1.0 == 0 }.map(\.0.path)
         guard empty.isEmpty || !findings.isEmpty else {
             throw DrillError(
-                "there is no file to look into in \(empty.joined(separator: ", "))",
+                "there is no file to search in \(empty.joined(separator: ", "))",
                 next: "name a run's folder or files")
         }
         counts =
@@ -53,7 +53,7 @@ package struct SecretSearch {
         let stores = try stores(in: cache)
         guard !stores.isEmpty else {
             throw DrillError(
-                "there is no checkpoint in \(cache.root), so no secret is known that could be looked for",
+                "there is no checkpoint in \(cache.root), so there are no known secrets to search for",
                 next: "drillctl checkpoint")
         }
         return stores

@@ -10,7 +10,8 @@ enum DecodingProblem {
             return "'\(path(context.codingPath + [key]))' is missing"
         case .typeMismatch(_, let context), .valueNotFound(_, let context), .dataCorrupted(let context):
             let place = path(context.codingPath)
-            return place.isEmpty ? "it is not whole JSON" : "'\(place)': \(context.debugDescription)"
+            return place.isEmpty
+                ? "it is not complete, valid JSON" : "'\(place)': \(context.debugDescription)"
         @unknown default:
             return error.localizedDescription
         }

@@ -45,7 +45,7 @@ public struct EvidenceError: Error, Sendable, Equatable, CustomStringConvertible
             switch number {
             case ENOSPC, EDQUOT, EFBIG: "free some space there"
             case EACCES, EPERM, EROFS: "make it writable"
-            case ENOTDIR, EEXIST, EISDIR: "move away what stands in its place"
+            case ENOTDIR, EEXIST, EISDIR: "move away the file or folder that is in the way"
             default: "fix that"
             }
         return EvidenceError(

@@ -79,7 +79,7 @@ enum Files {
         do {
             return try FileManager.default.attributesOfItem(atPath: path)[.type] as? FileAttributeType
         } catch {
-            throw EvidenceError(.unreadable, "cannot look at \(path): \(error.localizedDescription)")
+            throw EvidenceError(.unreadable, "cannot inspect \(path): \(error.localizedDescription)")
         }
     }
 

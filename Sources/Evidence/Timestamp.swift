@@ -35,7 +35,7 @@ public struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringCo
         guard let parsed = Timestamp(text) else {
             throw DecodingError.dataCorruptedError(
                 in: container,
-                debugDescription: "'\(text)' is no ISO 8601 time such as 2026-06-23T04:05:06.789Z")
+                debugDescription: "'\(text)' is not an ISO 8601 time such as 2026-06-23T04:05:06.789Z")
         }
         self = parsed
     }

@@ -25,7 +25,7 @@ public struct GameDayShelf: Sendable {
         do {
             let state = try JSONDecoder().decode(GameDayState.self, from: Data(contentsOf: file(name)))
             guard state.schema == GameDayState.currentSchema else {
-                throw DrillError("its form is \(state.schema), not \(GameDayState.currentSchema)")
+                throw DrillError("its schema is \(state.schema), not \(GameDayState.currentSchema)")
             }
             return state
         } catch {

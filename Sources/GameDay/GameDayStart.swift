@@ -24,13 +24,13 @@ public struct GameDayStart: Sendable {
         let fresh = GameDayState(binding: binding, started: now)
         guard let last, last.finished == nil else {
             state = fresh
-            reason = last.map { "the game day \($0.id) came to its end, so another begins" }
+            reason = last.map { "the game day \($0.id) has finished, so a new one starts" }
             return
         }
         if let running = last.running, running.isAlive {
             throw DrillError(
                 "the game day \(last.id) still runs as process \(running.pid)",
-                next: "wait for its end, or end it with: kill -INT \(running.pid)")
+                next: "wait until it finishes, or stop it with: kill -INT \(running.pid)")
         }
         let changed = binding.differences(from: last.binding)
         let obstacle: String? =
@@ -48,7 +48,7 @@ public struct GameDayStart: Sendable {
         } else {
             var resumed = last
             resumed.running = nil
-            (state, reason) = (resumed, "going on with the game day \(last.id)")
+            (state, reason) = (resumed, "resuming the game day \(last.id)")
         }
     }
 }

@@ -36,7 +36,7 @@ public struct LedgerJournal: Sendable, Equatable {
             guard let line = try? decoder.decode(LedgerLine.self, from: Data(bytes)) else {
                 guard index == lines.count - 1 else {
                     let text = String(decoding: bytes.prefix(80), as: UTF8.self)
-                    throw LedgerError(line: index + 1, problem: "it is no line of a ledger: \(text)")
+                    throw LedgerError(line: index + 1, problem: "it is not a valid ledger line: \(text)")
                 }
                 isTorn = true
                 break

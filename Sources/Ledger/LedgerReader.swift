@@ -21,7 +21,7 @@ struct LedgerReader {
         case .began:
             let named = try need(line.prefix, "prefix", line)
             guard prefix.isEmpty || prefix == named else {
-                throw Contradiction(words: "it begins \(named), and the journal is \(prefix)'s")
+                throw Contradiction(words: "it begins \(named), but the journal belongs to \(prefix)")
             }
             prefix = named
             listing = line.listing ?? listing
@@ -64,7 +64,8 @@ struct LedgerReader {
 
     private mutating func send(_ number: Int, store: String, at moment: Double) throws {
         guard number > 0, places[store]?[number] == nil else {
-            throw Contradiction(words: "write \(number) of \(store) is sent a second time, or is none")
+            throw Contradiction(
+                words: "write \(number) of \(store) is sent a second time, or has an invalid number")
         }
         // A client numbers its writes without gaps. A gap means that lines were removed, perhaps those of a lost write.
         if let last = stores[store]?.history.writes.last, number - 1 != last.number {
@@ -77,7 +78,7 @@ struct LedgerReader {
     private mutating func answer(_ line: LedgerLine, _ outcome: WriteHistory.Outcome) throws {
         let (store, number) = (try store(line), try number(line))
         guard let place = places[store]?[number] else {
-            throw Contradiction(words: "write \(number) of \(store) is answered and was never sent")
+            throw Contradiction(words: "write \(number) of \(store) is answered but was never sent")
         }
         guard stores[store]?.history.writes[place].answered == nil else {
             throw Contradiction(words: "write \(number) of \(store) is answered a second time")

@@ -15,7 +15,7 @@ extension HumanTable {
             for node in try YAMLNode(parsing: yaml, file: name).list() {
                 let entry = try Entry(node)
                 if let other = entries.first(where: { $0.item == entry.item }) {
-                    throw node.error("this item is in line \(other.line) already; remove one")
+                    throw node.error("this item is already on line \(other.line); remove one")
                 }
                 entries.append(entry)
             }
@@ -34,14 +34,15 @@ extension HumanTable.Entry {
             throw try fields.require("item").error("it must begin with [HUMAN], as in the runbook")
         }
         guard let minutes = fields["minutes"] else {
-            throw node.error("`minutes` is missing: how long a person takes, it counts towards recovery")
+            throw node.error(
+                "`minutes` is missing: give the time that a person needs, which counts as recovery time")
         }
         guard try minutes.double() >= 0 else { throw minutes.error("expected 0 or more") }
         var prompts: [HumanTable.Prompt] = []
         for answer in try fields["answers"]?.list() ?? [] {
             let prompt = try HumanTable.Prompt(answer)
             if let other = prompts.first(where: { $0.text == prompt.text }) {
-                throw answer.error("this prompt is in line \(other.line) already; remove one")
+                throw answer.error("this prompt is already on line \(other.line); remove one")
             }
             prompts.append(prompt)
         }

@@ -22,12 +22,12 @@ public struct SimulatedHuman: Sendable {
             for name in prompt.secretNames where secrets[name] == nil {
                 let held = secrets.keys.sorted().joined(separator: ", ")
                 throw OperatorError(
-                    "\(table.name):\(prompt.line): the safe has no `\(name)`; it has \(held)")
+                    "\(table.name):\(prompt.line): the secret store has no `\(name)`; it has \(held)")
             }
             // A line end would type a second line, a control character might end the program.
             for name in prompt.secretNames where secrets[name]?.contains(where: \.isControl) == true {
                 throw OperatorError(
-                    "\(table.name):\(prompt.line): `\(name)` of the safe is not one plain line")
+                    "\(table.name):\(prompt.line): `\(name)` in the secret store is not one plain line")
             }
         }
         self.table = table

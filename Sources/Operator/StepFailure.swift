@@ -57,12 +57,12 @@ struct StepFailure: Sendable, Equatable {
                 complaint?.line, "bash cannot parse the block: \(complaint?.message ?? "no reason given")")
         case .finished where !result.notes.left.isEmpty:
             let left = result.notes.left.map { "`\($0)`" }.joined(separator: ", ")
-            return at(nil, "the block ended and left processes behind, which were ended: \(left)")
+            return at(nil, "the block ended and left processes behind, which were stopped: \(left)")
         case .finished where result.notes.isBroken:
             return at(
                 step.line(beginningWith: ["return", "break", "continue"]),
-                "the block was left before its end: by `return`, `break` or `continue` outside of a function or a loop, "
-                    + "or by a here-document that never ends")
+                "the block stopped before its end, because of `return`, `break` or `continue` "
+                    + "outside of a function or a loop, or because of an unclosed here-document")
         case .finished(let status):
             guard step.isStrict, status != 0, !step.expectedExits.contains(status) else { return nil }
             let noted = StatusNote.all(in: result, file: step.file).last { $0.status == status }
@@ -74,7 +74,7 @@ struct StepFailure: Sendable, Equatable {
             if let asked = turn?.unanswered {
                 return at(nil, "\(waited): it asked `\(asked)`, for which human.yml has no answer; add one")
             }
-            return at(nil, waited + (lastSaid == nil ? "; it had said nothing" : lastWords))
+            return at(nil, waited + (lastSaid == nil ? "; it had printed nothing" : lastWords))
         case .cancelled:
             return at(nil, "the run was cut off here")
         }
@@ -101,7 +101,7 @@ struct StepFailure: Sendable, Equatable {
                 exit.line,
                 exit.status == 0
                     ? "`exit` ended the operator's shell in the middle of the section; a block must not exit"
-                    : "the block gave up with `exit \(exit.status)`\(lastWords)")
+                    : "the block stopped with `exit \(exit.status)`\(lastWords)")
         }
         // An expansion error, such as an unset variable, ends the shell with a message and runs no trap but EXIT.
         if let exit = result.notes.exit {

@@ -55,18 +55,18 @@ struct StepRunner {
             secrets.append(name)
             if let text = values[value], values.isSpelt(value, in: step), !StepValues.isPlainWord(text) {
                 messages.append(
-                    "the secret `\(name)` is not one plain word, so it cannot stand for \(value.key); make it a variable"
+                    "the secret `\(name)` is not one plain word, so it cannot replace \(value.key); make it a variable"
                 )
             }
         }
         for name in secrets {
             guard let secret = human.secret(named: name) else {
                 messages.append(
-                    "the safe has no `\(name)`; it has \(human.secretNames.joined(separator: ", "))")
+                    "the secret store has no `\(name)`; it has \(human.secretNames.joined(separator: ", "))")
                 continue
             }
             if secret.contains(where: \.isControl) {
-                messages.append("`\(name)` of the safe is not one plain line")
+                messages.append("`\(name)` in the secret store is not one plain line")
             }
         }
         if let action = step.manual?.action, ManualAction(rawValue: action) == nil {

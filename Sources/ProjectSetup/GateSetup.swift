@@ -16,11 +16,12 @@ package struct GateSetup {
             // It is written into a workflow as it is.
             guard url.wholeMatch(of: /https?:\/\/[\w.~:\/?@&=+%,-]+/) != nil else {
                 throw DrillError(
-                    "`\(url)` is no URL", next: "name the package of `make dist` by its http or https URL")
+                    "`\(url)` is not a URL", next: "name the package of `make dist` by its http or https URL")
             }
             guard sha256.wholeMatch(of: /[0-9a-f]{64}/) != nil else {
                 throw DrillError(
-                    "`\(sha256)` is no SHA-256", next: "give the 64 digits that `sha256sum` prints")
+                    "`\(sha256)` is not a SHA-256 digest",
+                    next: "give the 64 hexadecimal digits that `sha256sum` prints")
             }
             (self.url, self.sha256) = (url, sha256)
         }
@@ -123,7 +124,7 @@ package struct GateSetup {
         let shown = Self.path(of: file.path, from: project.path)
         if let there = HostFiles.text(file.path) {
             if there != text {
-                result.notes.append("\(shown) stays as it is; remove it to have it written again")
+                result.notes.append("\(shown) was not changed; remove it to generate it again")
             }
             return
         }

@@ -28,7 +28,7 @@ package struct NewProject: Sendable {
     package init(named name: String, around place: String) throws {
         guard name.wholeMatch(of: /[a-z0-9][a-z0-9-]*/) != nil else {
             throw DrillError(
-                "`\(name)` cannot be a profile's name", next: "use small letters, digits and hyphens")
+                "`\(name)` cannot be a profile's name", next: "use lowercase letters, digits and hyphens")
         }
         tree = try WorkingTree(of: WorkingTree.top(around: place))
         self.name = name
@@ -134,7 +134,7 @@ package struct NewProject: Sendable {
         let copy = "\(folder)/inventory.yml"
         guard HostFiles.text("\(tree.folder)/\(copy)")?.contains(InventorySource.label) != false else {
             throw DrillError(
-                "\(copy) was not written by drillctl, and stays as it is", next: "move it away first")
+                "\(copy) was not written by drillctl, so it was not changed", next: "move it away first")
         }
         let inventory = try await InventoryCopy(
             of: source, configuration: manifest.ansible.configuration, in: tree)
@@ -185,9 +185,9 @@ package struct NewProject: Sendable {
         let own = names.filter { !unedited.contains("\(folder)/\($0)") }.sorted()
         guard !own.isEmpty else { return }
         throw DrillError(
-            "\(folder) is there already, with your own \(own.inWords), and stays as it is",
-            next: "to have its TODOs filled in, run `drillctl up` first; "
-                + "or remove that folder to begin again, or name another profile with --profile")
+            "\(folder) already exists and contains your own \(own.inWords), so it was not changed",
+            next: "to fill in its TODOs, run `drillctl up` first; or remove that folder to start again, or "
+                + "name another profile with --profile")
     }
 
     /// Removes what an earlier `init` has written for this profile, and nobody has edited.
@@ -224,7 +224,7 @@ package struct NewProject: Sendable {
                 guard path == "RECOVERY_MAP.md" else { continue }
                 let rows = text.split(separator: "\n").filter { $0.hasPrefix("| \(name) |") }
                 result.notes +=
-                    ["RECOVERY_MAP.md stays as it is; add these rows to its tables:"] + rows.map(String.init)
+                    ["RECOVERY_MAP.md was not changed; add these rows to its tables:"] + rows.map(String.init)
             }
         }
         try DraftRecord(of: name, in: tree).save(result.written)

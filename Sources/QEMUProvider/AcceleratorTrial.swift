@@ -138,7 +138,7 @@ extension Accelerator {
             if said.text.contains("started 200 programs") { return .finished(seconds: said.seconds) }
             guard said.exit != 128 + SIGKILL else { return .unfinished }
             return .untried(
-                "QEMU ended before a guest had done its work under \(candidate.rawValue): \(said.lastWords)")
+                "QEMU ended before the test guest finished under \(candidate.rawValue): \(said.lastWords)")
         } catch {
             return .untried("QEMU could not be run under \(candidate.rawValue): \(error)")
         }

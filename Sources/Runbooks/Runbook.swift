@@ -45,7 +45,7 @@ public struct Runbook: Sendable {
 
     private init(text: String, name: String, path: String, settings: RunbookSettings) throws(RunbookError) {
         guard !text.allSatisfy(\.isWhitespace) else {
-            throw RunbookError(file: path, "is empty; a runbook has a heading for each disaster")
+            throw RunbookError(file: path, "is empty; a runbook needs a heading for each disaster")
         }
         let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? "."
         builder = try SectionBuilder(text: text, name: name, folder: folder, settings: settings)

@@ -10,14 +10,14 @@ import Runbooks
 struct Drillctl: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "drillctl",
-        abstract: "Recovery drills on a lab that cannot reach prod.",
+        abstract: "Run recovery drills in a lab that cannot reach prod.",
         discussion: """
             Exit status:
-              0    done; or the answer is yes
+              0    success, or the answer is yes
               1    the answer is no: something is missing, not drillable, or not passed
-              2    it could not be done; the line on standard error says why and what next
+              2    error; standard error says why, and what to do next
               64   the command line is wrong
-              130  ended by Ctrl-C and torn down (143: by SIGTERM, 129: with its terminal)
+              130  stopped by Ctrl-C and cleaned up (143: SIGTERM, 129: terminal closed)
             """,
         version: PackageVersion.number,
         groupedSubcommands: [

@@ -10,7 +10,8 @@ struct Overview: ParsableCommand {
             A drill restores a sandbox of your lab, injects a real fault, follows your runbook, and checks what was \
             lost. To begin, run setup, init, validate and run in the git repository of your lab.
 
-            These are the commands of daily use. `drillctl --help-hidden` lists all commands and the exit statuses.
+            These are the most common commands. `drillctl --help-hidden` lists all commands and the exit \
+            statuses.
             """, version: Drillctl.configuration.version,
         groupedSubcommands: [
             CommandGroup(name: "First", subcommands: [Setup.self, Init.self, Validate.self]),

@@ -11,7 +11,7 @@ final class AppClient: StoreClient {
 
     func write(_ number: Int, _ content: String, timeout: Int) -> Answer {
         guard let body = try? JSONEncoder().encode(["slug": "ledger-\(number)", "target": content]) else {
-            return .refused("the write cannot be spelled as JSON")
+            return .refused("the write cannot be encoded as JSON")
         }
         return api.write("POST", "/links", type: "application/json", body, timeout)
     }

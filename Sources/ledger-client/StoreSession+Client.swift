@@ -29,7 +29,7 @@ extension StoreClientPlan {
         guard let secretFile else { return "" }
         guard let text = try? String(contentsOfFile: secretFile, encoding: .utf8) else {
             throw StoreError(
-                "\(secretFile), the secret of store \(name), cannot be read; the plays must leave it")
+                "\(secretFile), the secret of store \(name), cannot be read; the plays must create it")
         }
         return text.trimmingCharacters(in: .whitespacesAndNewlines)
     }

@@ -16,7 +16,7 @@ import Testing
     ])
     func isToldWhatMendsIt(_ said: String, _ remedy: String) {
         let error = HostRequirements.explain("s-test", log: "something before\n\(said)\n")
-        #expect(error.description.hasPrefix("this host cannot hold a sandbox: "))
+        #expect(error.description.hasPrefix("this host cannot run a sandbox: "))
         #expect(error.description.contains(said))
         #expect(error.description.contains("fix it with: ") && error.description.contains(remedy))
         #expect(!error.description.contains("\n"))

@@ -19,14 +19,17 @@ import Testing
     }
 
     @Test(arguments: [
-        ("prod", "is no IPv4 or IPv6 network in plain form; write it like 203.0.113.0/24 or 2001:db8::/48"),
+        (
+            "prod",
+            "is not an IPv4 or IPv6 network in plain form; write it like 203.0.113.0/24 or 2001:db8::/48"
+        ),
         (
             "203.0.113",
-            "is no IPv4 or IPv6 network in plain form; write it like 203.0.113.0/24 or 2001:db8::/48"
+            "is not an IPv4 or IPv6 network in plain form; write it like 203.0.113.0/24 or 2001:db8::/48"
         ),
         (
             "203.0.113.0/24/8",
-            "is no IPv4 or IPv6 network in plain form; write it like 203.0.113.0/24 or 2001:db8::/48"
+            "is not an IPv4 or IPv6 network in plain form; write it like 203.0.113.0/24 or 2001:db8::/48"
         ),
         ("203.0.113.0/33", "has no prefix length of 0 to 32 after the slash"),
         ("2001:db8::/x", "has no prefix length of 0 to 128 after the slash"),
@@ -34,14 +37,14 @@ import Testing
         ("2001:db8::1/48", "is not the first address of its network; did you mean 2001:db8::/48?"),
         (
             "10.0.0.0/8",
-            "holds the sandbox's own segment 10.77.0.0/24, which must stay reachable; name prod's networks alone"
+            "contains the sandbox's own segment 10.77.0.0/24, which must stay reachable; list only prod's networks"
         ),
         (
             "0.0.0.0/0",
-            "holds the sandbox's own segment 10.77.0.0/24, which must stay reachable; name prod's networks alone"
+            "contains the sandbox's own segment 10.77.0.0/24, which must stay reachable; list only prod's networks"
         ),
-        ("127.0.0.1", "holds loopback 127.0.0.0/8, which must stay reachable; name prod's networks alone"),
-        ("::1", "holds loopback ::1, which must stay reachable; name prod's networks alone"),
+        ("127.0.0.1", "contains loopback 127.0.0.0/8, which must stay reachable; list only prod's networks"),
+        ("::1", "contains loopback ::1, which must stay reachable; list only prod's networks"),
     ])
     func areToldWhatIsWrong(_ entry: String, _ why: String) {
         let error = #expect(throws: BoundaryError.self) {

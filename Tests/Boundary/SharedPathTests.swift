@@ -87,7 +87,7 @@ import Testing
     @Test func takesAbsolutePathsAlone() throws {
         for path in ["", "/", "secret", "shared/plan"] {
             let error = #expect(throws: BoundaryError.self) { try SharedPath(path).data() }
-            #expect(error?.description.hasSuffix("it is no absolute path") == true)
+            #expect(error?.description.hasSuffix("it is not an absolute path") == true)
         }
     }
 
@@ -119,7 +119,7 @@ import Testing
             let error = #expect(throws: BoundaryError.self) {
                 _ = try SharedPath("\(shared)/serial.log").data()
             }
-            #expect(error?.description.hasSuffix("it is no file") == true)
+            #expect(error?.description.hasSuffix("it is not a file") == true)
         }
     }
 
@@ -137,7 +137,7 @@ import Testing
             #expect(try server.isReached(by: held.path), "it was held before")
             try SharedPath(path).replace(with: Array("x".utf8))
             let error = #expect(throws: BoundaryError.self) { try SharedPath(path).hold() }
-            #expect(error?.description.hasSuffix("it is no socket") == true)
+            #expect(error?.description.hasSuffix("it is not a socket") == true)
         }
     }
 }

@@ -23,7 +23,7 @@ struct WallControls {
             let error = await #expect(throws: DrillError.self) {
                 try await inspection.proveIsolation { kept = $0.filter { !$0.ok }.map(\.check) }
             }
-            #expect("\(try #require(error))".contains("the isolation does not hold, so nothing was injected"))
+            #expect("\(try #require(error))".contains("the isolation check failed, so no fault was injected"))
             #expect(kept.contains("sandbox: routes") && kept.contains("operator: routes"), "\(kept)")
         }
     }
@@ -44,7 +44,7 @@ struct WallControls {
                 Issue.record("something was done in it")
             }
             #expect(verdict.result == .unproven)
-            #expect(verdict.reason.contains("the isolation does not hold"), "\(verdict.reason)")
+            #expect(verdict.reason.contains("the isolation check failed"), "\(verdict.reason)")
             #expect(verdict.reason.contains("sandbox: routes"), "\(verdict.reason)")
         }
     }

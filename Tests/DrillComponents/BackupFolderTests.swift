@@ -100,6 +100,6 @@ struct BackupFolderTests {
         let error = await #expect(throws: DrillError.self) {
             try await BackupFolder(forRepositoryOf: "\(top)/repository/drills/db")
         }
-        #expect(error?.what == "this case reads real backups, and no folder is named for them")
+        #expect(error?.what == "this case reads real backups, but no backup folder is configured")
     }
 }

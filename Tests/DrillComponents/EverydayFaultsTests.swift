@@ -28,7 +28,7 @@ struct EverydayFaultsTests {
     }
 
     @Test(arguments: [
-        ("{use: machine.hang, target: db}", "nothing would see this fault; give the case a `confirm`"),
+        ("{use: machine.hang, target: db}", "nothing would detect this fault; give the case a `confirm`"),
         (
             "{use: disk.fill, on: db, path: srv}",
             "expected the absolute path of a folder, such as /srv, found `srv`"
@@ -39,7 +39,7 @@ struct EverydayFaultsTests {
         ),
         (
             "{use: disk.read-only, on: db, path: /}",
-            "programs that run would not notice this for /; name a folder"
+            "running programs would not notice this for /; name another folder"
         ),
         ("{use: network.partition, from: db, to: db}", "name a machine that is not in `from`"),
         ("{use: dns.down, target: db, ends: never}", "expected `manual`, or a duration such as 30s"),

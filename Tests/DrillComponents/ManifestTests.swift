@@ -90,7 +90,7 @@ struct ManifestTests {
         ),
         (
             "hosts.ini", "mine/hosts",
-            "7: provision.ansible.inventory: `mine/hosts` is in `mine`, which git ignores and drills see empty"
+            "7: provision.ansible.inventory: `mine/hosts` is in `mine`, which git ignores and which is empty in drills"
         ),
         ("use: http", "use: htp", "9: probes.site.use: unknown probe `htp`; did you mean `http`?"),
         ("url:", "uri:", "9: unknown key `uri` in probes.site; did you mean `url`?"),
@@ -134,7 +134,7 @@ struct ManifestTests {
         let error = #expect(throws: YAMLError.self) {
             try fixture.load(replacing: "hosts.ini", with: "outside/hosts")
         }
-        #expect(error?.message.contains("leads through a link") == true)
+        #expect(error?.message.contains("goes through a symbolic link") == true)
     }
 
     @Test func anInventoryThatNamesProductionIsRefused() throws {

@@ -26,7 +26,7 @@ struct ReplicasTests {
 
     @Test func aCopyThatNobodyIsGivenIsNamed() {
         let replicas = replicas(pi3: Self.whole + "--\nledger-2\n")
-        #expect(replicas.complaint == "marked as rotten and given to nobody: pi3 ledger-2")
+        #expect(replicas.complaint == "marked as corrupted, so clients cannot read them: pi3 ledger-2")
     }
 
     @Test func aReplicaWithoutItsFolderLacksEverything() {

@@ -74,8 +74,9 @@ import Testing
             try EvidenceStore(root: file).openRun(RunRecord())
         }
         #expect(
-            error?.description == "cannot make the folder \(file.path): Not a directory; move away what "
-                + "stands in its place, or set DRILL_EVIDENCE to another folder")
+            error?.description
+                == "cannot make the folder \(file.path): Not a directory; move away the file or folder that is in the way, or set DRILL_EVIDENCE to another folder"
+        )
     }
 
     @Test(arguments: ["../outside", "..", ".hidden", "latest/../../x", "nosuch"])

@@ -34,7 +34,7 @@ import Testing
             try Data((torn.joined(separator: "\n") + "\n").utf8).write(to: url)
             let error = #expect(throws: EvidenceError.self) { try Journal.read(url) }
             #expect(error?.code == .tornJournal)
-            #expect(error?.description == "\(url.path):3: it is not whole JSON")
+            #expect(error?.description == "\(url.path):3: it is not complete, valid JSON")
         }
     }
 

@@ -91,7 +91,8 @@ import Testing
     }
 
     @Test(arguments: [
-        ("", "it is not whole JSON"), ("{\"schema\": \"drill-ver", "it is not whole JSON"),
+        ("", "it is not complete, valid JSON"),
+        ("{\"schema\": \"drill-ver", "it is not complete, valid JSON"),
         ("{}", "'schema' is missing"), ("[]", "cannot be read"),
         ("{\"schema\": \"drill-verdict/9\"}", "has the schema 'drill-verdict/9', not 'drill-verdict/1'"),
         ("{\"schema\": \"drill-verdict/1\"}", "is missing"),
@@ -124,7 +125,7 @@ import Testing
         try await withScratch { folder in
             let store = EvidenceStore(root: folder)
             let run = try store.openRun(RunRecord())
-            #expect(try store.verdicts().table() == "run \(run.id): no case was begun\n")
+            #expect(try store.verdicts().table() == "run \(run.id): no case was started\n")
             #expect(try EvidenceJSON.text(store.verdicts().verdicts) == "[\n\n]")
         }
     }

@@ -41,7 +41,7 @@ import Testing
         let last = GameDayState(binding: Self.binding())
         let start = try GameDayStart(after: last, binding: Self.binding())
         #expect(start.state == last)
-        #expect(start.reason == "going on with the game day \(last.id)")
+        #expect(start.reason == "resuming the game day \(last.id)")
     }
 
     @Test func beginsAnewWhereAnythingChangedAndSaysWhat() throws {
@@ -60,7 +60,7 @@ import Testing
         done.finished = .now
         let after = try GameDayStart(after: done, binding: Self.binding())
         #expect(after.state.finished == nil)
-        #expect(after.reason == "the game day \(done.id) came to its end, so another begins")
+        #expect(after.reason == "the game day \(done.id) has finished, so a new one starts")
         let old = GameDayState(
             binding: Self.binding(), started: Timestamp(Date(timeIntervalSinceNow: -4 * 24 * 3600)))
         #expect(

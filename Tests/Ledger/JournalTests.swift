@@ -88,22 +88,22 @@ import Testing
         }
         #expect(
             error?.description
-                == "the ledger's journal cannot be judged: line 2: it is no line of a ledger: "
+                == "the ledger's journal cannot be judged: line 2: it is not a valid ledger line: "
                 + "ledger-client: something")
         #expect(throws: LedgerError.self) { try journal(Self.began, "torn, but with its newline") }
         #expect(throws: LedgerError.self) { try journal(Self.began, "", Self.sent(1, 1)) }
     }
 
     @Test(arguments: [
-        ([sent(1, 1), sent(1, 2)], "write 1 of app is sent a second time, or is none"),
-        ([sent(0, 1), sent(1, 2)], "write 0 of app is sent a second time, or is none"),
+        ([sent(1, 1), sent(1, 2)], "write 1 of app is sent a second time, or has an invalid number"),
+        ([sent(0, 1), sent(1, 2)], "write 0 of app is sent a second time, or has an invalid number"),
         ([sent(1, 1), sent(3, 2)], "write 3 of app follows write 1"),
         ([sent(.max, 1), sent(1, 2)], "write 1 of app follows write 9223372036854775807"),
-        ([sent(1, 1), answer(2, 2)], "write 2 of app is answered and was never sent"),
+        ([sent(1, 1), answer(2, 2)], "write 2 of app is answered but was never sent"),
         ([sent(1, 1), answer(1, 2), answer(1, 3, "unknown")], "write 1 of app is answered a second time"),
         ([#"{"at":1,"event":"sent","number":1}"#], "sent without store"),
         ([#"{"at":1,"event":"read","store":"app"}"#], "read without count"),
-        ([began, #"{"at":1,"event":"began","prefix":"q"}"#], "it begins q, and the journal is p's"),
+        ([began, #"{"at":1,"event":"began","prefix":"q"}"#], "it begins q, but the journal belongs to p"),
     ])
     func linesThatContradictEarlierOnesAreErrors(_ lines: [String], _ words: String) throws {
         let text = lines.map { $0 + "\n" }.joined()

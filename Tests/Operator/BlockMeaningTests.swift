@@ -92,7 +92,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("echo 'no node is active' >&2; exit 1", "8: the block gave up with `exit 1`", "no node is active"),
+        ("echo 'no node is active' >&2; exit 1", "8: the block stopped with `exit 1`", "no node is active"),
         ("echo 'no such peer' >&2; (exit 7)", "8: exit status 7", "no such peer"),
         // What bash says of the driver is no output of the block.
         (

@@ -48,7 +48,7 @@ import Testing
         ),
         (
             "- item: '[HUMAN] a'\n  minutes: 1\n- item: '[HUMAN]   a'\n  minutes: 1",
-            "3: this item is in line 1 already; remove one"
+            "3: this item is already on line 1; remove one"
         ),
         (
             "- item: '[HUMAN] a'\n  minutes: 1\n  answers:\n  - type: [x]",
@@ -72,11 +72,11 @@ import Testing
         ),
         (
             "- item: '[HUMAN] a'\n  minutes: 1\n  answers:\n  - {prompt: p, type: [x]}\n  - {prompt: 'p ', type: [x]}",
-            "5: answers: this prompt is in line 4 already; remove one"
+            "5: answers: this prompt is already on line 4; remove one"
         ),
         (
             "- item: '[HUMAN] a'",
-            "1: `minutes` is missing: how long a person takes, it counts towards recovery"
+            "1: `minutes` is missing: give the time that a person needs, which counts as recovery time"
         ),
         ("- item: '[HUMAN] a'\n  minutes: soon", "2: minutes: expected a number, found `soon`"),
         ("- item: '[HUMAN] a'\n  minutes: -1", "2: minutes: expected 0 or more"),
@@ -100,10 +100,11 @@ import Testing
         let error = #expect(throws: OperatorError.self) {
             try SimulatedHuman(table: table, secrets: ["share-1": "s3cret", "share-3": "t"])
         }
-        #expect(error?.description == "human.yml:6: the safe has no `share-2`; it has share-1, share-3")
+        #expect(
+            error?.description == "human.yml:6: the secret store has no `share-2`; it has share-1, share-3")
         let lines = #expect(throws: OperatorError.self) {
             try SimulatedHuman(table: table, secrets: ["share-1": "a\nb", "share-2": "", "share-3": "t"])
         }
-        #expect(lines?.description == "human.yml:6: `share-1` of the safe is not one plain line")
+        #expect(lines?.description == "human.yml:6: `share-1` in the secret store is not one plain line")
     }
 }

@@ -61,7 +61,7 @@ import Testing
         #expect(outcome.message?.contains("Network is unreachable") == true, "\(outcome)")
         #expect(
             outcome.message?.hasSuffix(
-                "that is how the isolation's rule no-route looks from inside (docs/isolation-boundary.md)")
+                "this is caused by the isolation's rule no-route (docs/isolation-boundary.md)")
                 == true
         )
     }

@@ -207,7 +207,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("none", "the safe has no `none`; it has phrase, share"), ("phrase", "is not one plain word"),
+        ("none", "the secret store has no `none`; it has phrase, share"), ("phrase", "is not one plain word"),
     ])
     func anUnusableSecretStopsAllBeforeItRuns(_ name: String, _ message: String) async throws {
         let outcome = try await follow(blocks("date", "echo <key>"), "values: {key: {secret: \(name)}}")

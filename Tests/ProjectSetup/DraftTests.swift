@@ -69,7 +69,7 @@ struct DraftTests {
         try repository.editManifest("[root, deploy, backup]", to: "[root, deploy]")
         #expect(
             try await repository.check().problems == [
-                "site.yml logs in as backup, whom no machine has; add that user to `image.user`"
+                "site.yml logs in as backup, but no machine has that user; add it to `image.user`"
             ])
     }
 

@@ -103,7 +103,8 @@ struct NewProjectTests {
         let problems = try await problems(of: repository)
         try #require(problems.count == 2)
         #expect(
-            problems[0].contains("nas is none of the manifest's machines") && problems[1].contains("'absent'")
+            problems[0].contains("nas is not one of the manifest's machines")
+                && problems[1].contains("'absent'")
         )
     }
 

@@ -30,7 +30,7 @@ struct PlayCheckTests {
         let problems = try await repository.check().problems
         #expect(problems.map { $0.prefix { $0 != " " } } == [3, 5, 6, 8].map { "site.yml:\($0):" })
         #expect(
-            problems.first == "site.yml:3: only a kernel can set vm.swappiness; run on VMs with "
+            problems.first == "site.yml:3: a container cannot set vm.swappiness; run on VMs with "
                 + "`needs: [own-kernel]`, or add sysctl to `ansible.leaveOut`")
 
         try repository.editManifest("schema: 3", to: "schema: 1")

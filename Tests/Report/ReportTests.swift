@@ -25,7 +25,7 @@ import Testing
                     + "<td data-label=\"Writes lost\">0 of 94</td>"))
         #expect(html.contains("<details class=\"step failed\" id=\"case-2-step-2\" open>"))
         #expect(html.contains("9 parts are replaced or absent"))
-        #expect(html.contains("Isolation held when the run began: all 17 checks passed."))
+        #expect(html.contains("Isolation was verified when the run began: all 17 checks passed."))
     }
 
     /// A game day has a run for each section, and eight copies of one list of stand-ins would bury the cases.
@@ -45,7 +45,7 @@ import Testing
         #expect(html.matches(of: #/are the same as in run/#).count == 1)
         #expect(html.contains("are the same as in run \(FixtureStore.run).</p>"))
         #expect(
-            html.matches(of: #/Isolation held when the run began: all 17 checks/#).count == 3,
+            html.matches(of: #/Isolation was verified when the run began: all 17 checks/#).count == 3,
             "each run has its own proof")
     }
 
@@ -115,7 +115,7 @@ import Testing
         }
         let html = try fixture.html()
         let wall = try #require(
-            html.firstRange(of: "Isolation did not hold: 17 of 17 checks failed."))
+            html.firstRange(of: "Isolation failed: 17 of 17 checks failed."))
         #expect(try wall.lowerBound < #require(html.firstRange(of: "<table")).lowerBound)
     }
 

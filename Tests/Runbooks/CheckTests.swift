@@ -102,13 +102,13 @@ import Testing
                     CLUSTER_RECOVERY.md:37  markdown: the [AGENT] item has no shell block with a command, so nothing would be done; give it a ```sh block, or mark it [HUMAN]
                 CLUSTER_RECOVERY.md:41  Repair  not drillable
                     44  operator  repair <volume>
-                    CLUSTER_RECOVERY.md:41  title: no drill plays this section; give it a row in RECOVERY_MAP.md
+                    CLUSTER_RECOVERY.md:41  title: no drill tests this section; give it a row in RECOVERY_MAP.md
                     CLUSTER_RECOVERY.md:44  placeholder <volume> is not bound to a value; give it one under `values` (these have one: <node>)
                 CLUSTER_RECOVERY.md:47  Whom to call  not drillable (Call)
                     CLUSTER_RECOVERY.md:47  does-nothing: there is no step to follow; give it a shell block or an item
                 CLUSTER_RECOVERY.md:51  The power is back  not drillable
                     54  operator  date …
-                    CLUSTER_RECOVERY.md:51  title: no drill plays this section; give it a row in RECOVERY_MAP.md
+                    CLUSTER_RECOVERY.md:51  title: no drill tests this section; give it a row in RECOVERY_MAP.md
                     CLUSTER_RECOVERY.md:53  markdown: the block opened by ```sh is not closed before another opens at line 58; close it with ```, or fence it with more marks
                 RECOVERY_MAP.md:6  title: CLUSTER_RECOVERY.md has no section "The database is gone"; make the two titles match, or name the heading under `sections`
                 6 sections, 1 drillable

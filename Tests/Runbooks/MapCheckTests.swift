@@ -65,9 +65,9 @@ import Testing
         #expect(
             try problems(one) == [
                 "M.md: drill NodeKill follows no section of any profile; give it a row",
-                "R.md:15: no drill plays \"Which\" and no waiver excuses it; give it a row in M.md",
-                "R.md:19: no drill plays \"Why\" and no waiver excuses it; give it a row in M.md",
-                "R.md:23: no drill plays \"Whom to call\" and no waiver excuses it; give it a row in M.md",
+                "R.md:15: no drill tests \"Which\" and it has no waiver; give it a row in M.md",
+                "R.md:19: no drill tests \"Why\" and it has no waiver; give it a row in M.md",
+                "R.md:23: no drill tests \"Whom to call\" and it has no waiver; give it a row in M.md",
             ])
     }
 
@@ -81,12 +81,12 @@ import Testing
         #expect(
             found == [
                 "M.md:3: R.md has no section \"Vault is gone\"; make the two titles match",
-                "M.md:4: no drill is called Moon; known are NodeKill, VaultSeal",
-                "M.md:5: there is no profile moon; known are lab",
-                "M.md:9: there is no profile moon; known are lab",
+                "M.md:4: no drill is called Moon; choose one of: NodeKill, VaultSeal",
+                "M.md:5: there is no profile moon; choose one of: lab",
+                "M.md:9: there is no profile moon; choose one of: lab",
                 "M.md:11: R.md has no section \"Away\"; make the two titles match",
-                "R.md:5: no drill plays \"Vault is sealed\" and no waiver excuses it; give it a row in M.md",
-                "R.md:23: no drill plays \"Whom to call\" and no waiver excuses it; give it a row in M.md",
+                "R.md:5: no drill tests \"Vault is sealed\" and it has no waiver; give it a row in M.md",
+                "R.md:23: no drill tests \"Whom to call\" and it has no waiver; give it a row in M.md",
             ])
     }
 
@@ -112,7 +112,7 @@ import Testing
             ])
         #expect(
             try check(Self.good, waivers: waivers).uncovered().map(\.description) == [
-                "R.md:23: no drill plays \"Whom to call\" and no waiver excuses it; give it a row in M.md"
+                "R.md:23: no drill tests \"Whom to call\" and it has no waiver; give it a row in M.md"
             ])
     }
 
@@ -120,8 +120,7 @@ import Testing
         let rows = Self.good + Self.row("Whom to call", "NodeKill", "pi1")
         #expect(
             try problems(rows) == [
-                "M.md:5: drill NodeKill plays \"A machine is down\" at line 4 already; a drill plays one section "
-                    + "of a profile"
+                "M.md:5: drill NodeKill already tests \"A machine is down\" at line 4; a drill tests only one section of a profile"
             ])
     }
 
@@ -133,8 +132,8 @@ import Testing
         #expect(
             error?.problems.map(\.description) == [
                 "M.md:8: reason is empty; fill it in",
-                "M.md:8: waived until \"2027-1-1\" is no day; write for example 2027-01-31",
-                "M.md:9: waived until \"never\" is no day; write for example 2027-01-31",
+                "M.md:8: waived until \"2027-1-1\" is not a date; write for example 2027-01-31",
+                "M.md:9: waived until \"never\" is not a date; write for example 2027-01-31",
                 "M.md:11: section \"Whom to call\" of profile lab is waived at line 10 already; keep one",
             ])
         let twice =

@@ -58,7 +58,7 @@ import Testing
         #expect(
             errors(text) == [
                 "M.md:3: cases is empty; fill it in",
-                "M.md:3: change class \"wine\" is unknown; known are ansible, vault, postgres, gitops, dns, "
+                "M.md:3: change class \"wine\" is unknown; choose one of: ansible, vault, postgres, gitops, dns, "
                     + "storage, kubernetes, pki, recovery",
                 "M.md:3: recovery budget \"10 minutes\" is not understood; write for example 90 s, 10 min or 2 h",
                 "M.md:3: loss budget \"none\" is not understood; write for example 0 writes or 5 s",
@@ -74,8 +74,8 @@ import Testing
     @Test func aCellOfSeparatorsAloneIsEmpty() {
         #expect(
             errors(Self.header + "| lab | A | D | ; ; | , | 10 min | 0 writes | | | | |\n") == [
-                "M.md:3: \"; ;\" holds separators and no case; write at least one",
-                "M.md:3: \",\" holds separators and no change class; write at least one",
+                "M.md:3: \"; ;\" contains only separators and no case; write at least one",
+                "M.md:3: \",\" contains only separators and no change class; write at least one",
             ])
     }
 

@@ -148,7 +148,7 @@ import Testing
         ("\nvalue: {}", "profile.yml:2: unknown key `value`; did you mean `values`?"),
         ("files: [../a]", "`../a` is not a file or folder inside the runbook's folder"),
         ("hosts: {a: 'b; c'}", "`b; c` is not a host's name or address"),
-        ("steps: [{block: date}]", "say what holds for it"),
+        ("steps: [{block: date}]", "say what to do with it"),
         ("steps:\n- {block: gone, run: never}", "profile.yml:2: R.md has no block with \"gone\""),
         ("steps: [{block: date, run: never}]", "at lines 3, 7; quote more of it, or add `under` or `nth`"),
         ("steps: [{block: date, nth: 3, run: never}]", "lower `nth`"),

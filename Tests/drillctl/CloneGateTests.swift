@@ -52,7 +52,7 @@ import Testing
         try await lab.sh(
             "echo 'project: ../nowhere' >.gate/project.yml && git commit --quiet --all --message m")
         try await lab.expectGate(
-            exits: 1, saying: "no rule of .gate/rules.yml knows clones/pages/style.css",
+            exits: 1, saying: "no rule of .gate/rules.yml matches clones/pages/style.css",
             "the gate relies on: clones/pages/.gate/project.yml")
         #expect(try await lab.program.run(["explain"]).out.contains("RedisIsDown"))
     }

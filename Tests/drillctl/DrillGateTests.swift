@@ -78,17 +78,17 @@ import Testing
             $0.verdict = { $0.sandbox.wallLowered = true }
         },
         Breakage("a wall unproven", "isolation was not proven") { $0.record = { $0.boundary = [] } },
-        Breakage("a wall with a hole", "isolation did not hold: connect") {
+        Breakage("a wall with a hole", "an isolation check failed: connect") {
             $0.record = { $0.boundary[0].ok = false }
         },
         Breakage("a lab that drifted", "not as declared: Vault") {
             $0.record = { $0.observed = [.init(component: "Vault", prod: nil, expected: "1", observed: "2")] }
         },
-        Breakage("a dirty tree", "of a dirty tree") { $0.verdict = { $0.dirty = true } },
+        Breakage("a dirty tree", "used a dirty tree") { $0.verdict = { $0.dirty = true } },
         Breakage("a commit from elsewhere", "is not in this change's history") {
             $0.verdict = { $0.commit = String(repeating: "0", count: 40) }
         },
-        Breakage("an old verdict", "is older than the 35 days that the policy takes") {
+        Breakage("an old verdict", "is older than the 35 days that the policy allows") {
             $0.verdict = { $0.finished = Timestamp(Date(timeIntervalSinceNow: -40 * day)) }
         },
         Breakage("a verdict of tomorrow", "ended in the future") {
@@ -116,7 +116,7 @@ import Testing
         Breakage("another stand-in than was granted", "a mock stands in for Vault, which does not count") {
             $0.verdict = { $0.sandbox.substitutions[0].standIn = "a mock" }
         },
-        Breakage("a grant that ended", "granted ended on 2020-01-31") {
+        Breakage("a grant that ended", "expired on 2020-01-31") {
             $0.policy = DrilledSite.policy.replacing("2999-12-31", with: "2020-01-31")
         },
         Breakage("a fault that the stand-in cannot represent", "cannot represent \"seal\" for class vault") {

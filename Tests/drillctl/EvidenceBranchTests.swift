@@ -99,7 +99,7 @@ import Testing
         _ = try lab.shop.store.openRun(record, signedBy: nil).beginCase(
             Verdict(drill: "D", case: "c"), redactor: .none)
         try lab.shop.drill()
-        try await lab.expectGate("--run", exits: 2, saying: "not committed, since it holds a secret")
+        try await lab.expectGate("--run", exits: 2, saying: "not committed, since it contains a secret")
         try await lab.sh("! git rev-parse --quiet --verify drill-evidence")
     }
 

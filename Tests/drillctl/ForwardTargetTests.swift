@@ -32,7 +32,7 @@ import Testing
         let target = try ForwardTarget(parsing: text)
         let error = #expect(throws: (any Error).self) { try target.address(among: machines) }
         #expect(
-            error.map { "\($0)" }?.contains("no machine of the lab; last seen: erp.lab.test, pi3") == true)
+            error.map { "\($0)" }?.contains("not a machine of the lab; last seen: erp.lab.test, pi3") == true)
     }
 
     @Test func aNameAndACertificateAreExplainedOnlyWhereTheyMatter() throws {

@@ -58,7 +58,7 @@ import Testing
     @Test func refusesWhatIsNoMachineOfTheLab() async throws {
         let seen = try await forward(["erp.lab.test:443", "pi4:443"], endedBy: "itself")
         #expect(seen.exit == 2 && seen.printed.isEmpty)
-        #expect(seen.errors.contains("pi4 is no machine of the lab; last seen: erp.lab.test, pi3"))
+        #expect(seen.errors.contains("pi4 is not a machine of the lab; last seen: erp.lab.test, pi3"))
     }
 
     private static let server = """

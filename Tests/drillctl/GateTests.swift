@@ -82,10 +82,10 @@ import Testing
         try site.commit([runbook: RunbookCheckTests.good + more])
         let refused = try await site.gate()
         #expect(
-            refused.exit == 1 && refused.out.contains("no drill plays \"The roof is gone\""), "\(refused)")
-        #expect(!refused.out.contains("no drill plays \"Vault"), "\(refused)")
+            refused.exit == 1 && refused.out.contains("no drill tests \"The roof is gone\""), "\(refused)")
+        #expect(!refused.out.contains("no drill tests \"Vault"), "\(refused)")
         try site.commit([runbook: "```sh\nuptime\n```\n\n" + RunbookCheckTests.good])
-        #expect(try await site.gate().out.contains("this step stands before the first heading"))
+        #expect(try await site.gate().out.contains("this step comes before the first heading"))
     }
 
     /// If such a map reached the base, every later change would be refused, even the one that repairs it.

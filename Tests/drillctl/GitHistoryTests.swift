@@ -131,7 +131,7 @@ import Testing
         try await one.sh("echo 'version https://git-lfs.github.com/spec/v1' >roles/dump.sql")
         try await one.edit()
         try one.drill()
-        try await one.expect("! drillctl gate", says: "what roles/dump.sql holds cannot be seen")
+        try await one.expect("! drillctl gate", says: "does not show the contents of roles/dump.sql")
     }
 
     @Test func `a page that only the operator's variables name needs a drill`() async throws {

@@ -37,7 +37,7 @@ import Testing
         let asked = try await check(Self.ping, settings: "sections: {DatabaseDrop: Ping}")
         #expect(asked.exit == 0 && asked.out.contains("DatabaseDrop fails unless a step prints `LOST`"))
         let waived = try await check(Self.ping, settings: "sections: {DatabaseDrop: Ping}, mustReport: false")
-        #expect(waived.out.contains("`mustReport: false` waives") && !waived.out.contains("fails unless"))
+        #expect(waived.out.contains("`mustReport: false` turns") && !waived.out.contains("fails unless"))
     }
 
     @Test(arguments: [("", "cluster"), ("", "lab"), ("/Examples/k3s-longhorn", "k3s-longhorn")])

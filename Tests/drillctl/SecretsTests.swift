@@ -55,7 +55,7 @@ import Testing
         let refused = try await program.run(["secrets", latest, empty])
         #expect(refused.exit == 2)
         #expect(
-            refused.err.contains("there is no file to look into in SCRATCH/empty"), "\(refused.err)")
+            refused.err.contains("there is no file to search in SCRATCH/empty"), "\(refused.err)")
     }
 
     @Test func `tells of a safe that others can read`() async throws {

@@ -159,7 +159,7 @@ import Testing
             }
             let ended = try await built
             try #require(
-                ended.exit == 0 && ended.err.contains("was entered while it was built"), "\(ended.err)")
+                ended.exit == 0 && ended.err.contains("was entered during its build"), "\(ended.err)")
             #expect(
                 try await project.run("ssh", "web1", "--", "ls", "visited", "/srv/count").out
                     == "/srv/count\n")

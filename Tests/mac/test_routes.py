@@ -53,7 +53,7 @@ def test_a_manifest_that_cannot_be_read_removes_no_route(tmp_path):
     result = in_namespace(tmp_path, "block good; block bad; blocked")
     assert result.stdout.split() == ["198.51.100.0/24", "203.0.113.1"]
     assert "bad/drills/a/profile.yml: while parsing" in result.stderr
-    assert "bad/drills/b/profile.yml:2: `pi1` is no IPv4 or IPv6 network" in result.stderr
+    assert "bad/drills/b/profile.yml:2: `pi1` is not an IPv4 or IPv6 network" in result.stderr
 
 
 def test_a_network_that_would_cut_the_vm_off_is_refused(tmp_path):

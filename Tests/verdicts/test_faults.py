@@ -23,7 +23,7 @@ def test_each_component_is_injected_confirmed_and_undone(cases):
     case = cases["all at once"]
     assert case.said == "passed: the section brought the lab back, and nothing was lost from notes"
     assert re.match(
-        "/srv/notes of one has 0 MiB free; no file can be made in /srv/data of two: it is read-only; "
+        "/srv/notes of one has 0 MiB free; no file can be created in /srv/data of two: it is read-only; "
         r"one answers no ping of two; \d\d of 400 pings from two got no answer; "
         "two cannot send a packet of 1001 bytes; one gets no reply from port 53; ",
         case["fault"]["seen"],
@@ -34,7 +34,7 @@ def test_each_component_is_injected_confirmed_and_undone(cases):
 def test_no_command_cures_a_bad_cable(cases):
     assert cases["a bad cable and no manual step"].said == (
         "failed: the fault is still there: 10 % of the packets lost on two "
-        "ends only by a manual step that `does: bring-back`"
+        "ends only after a manual step with `does: bring-back`"
     )
 
 

@@ -21,7 +21,7 @@ def test_a_stopped_game_day_goes_on_and_repeats_no_verdict(new_project):
     assert first.returncode == 143 and "nothing is left of it" in said and "the evidence is kept" in said
 
     later = project.drillctl("gameday")
-    assert "going on with the game day" in later and "pair Visit: all 1 cases have their verdicts already" in later
+    assert "resuming the game day" in later and "pair Visit: all 1 cases have their verdicts already" in later
     assert "Visit / " not in later and len(re.findall("passed +1 of 1 passed", later)) == 2
     assert "0 findings" in later
     (report,) = project.folder.glob("evidence/gameday/*/report.html")

@@ -54,7 +54,9 @@ final class CurlTransfer: @unchecked Sendable {
                     seconds: (clock.now - start) / .seconds(1), rule: rule))
         }
         let left = Int((request.due - start) / .milliseconds(1))
-        guard left > 0 else { return failure(.timedOut, "earlier requests of this client took all its time") }
+        guard left > 0 else {
+            return failure(.timedOut, "earlier requests of this client used up its timeout")
+        }
 
         do { try holdSocket() } catch {
             guard case BoundaryError.link(let path) = error else { return failure(.refused, "\(error)") }
@@ -63,7 +65,7 @@ final class CurlTransfer: @unchecked Sendable {
         // Reset keeps the open connections and the TLS sessions, and forgets everything else.
         curl_easy_reset(handle)
         guard confine(exchange) else {
-            return failure(.walled, "this libcurl cannot be held to a Unix socket", rule: .unixSockets)
+            return failure(.walled, "this libcurl cannot be restricted to a Unix socket", rule: .unixSockets)
         }
         let fields = describe(request, milliseconds: left)
         defer { curl_slist_free_all(fields) }

@@ -32,7 +32,7 @@ public final class HTTPClient: Sendable {
         guard base.hasPrefix("http://") || base.hasPrefix("https://"), !base.contains("@") else {
             throw HTTPError(
                 kind: .malformed, request: "a client", socket: socket,
-                detail: "its base is no plain http or https URL", seconds: 0)
+                detail: "its base is not a plain http or https URL", seconds: 0)
         }
         if let address = prod.address(in: base[...]) {
             throw HTTPError(

@@ -21,7 +21,7 @@ struct MadeEtc {
                 "passwd: files\ngroup: files\nshadow: files\nhosts: files\(asksResolver ? " dns" : "")\nservices: files\n",
             // The plays' guard (refuse_prod.py) knows a sandbox by this file: no variable can hide a mount.
             "drill-sandbox":
-                "This is inside a drill's sandbox. Nothing here may touch prod, whatever is meant.\n",
+                "This is inside a drill's sandbox. i_mean_prod has no effect here.\n",
         ]
         for (name, text) in files { try HostFiles.write(text, to: folder + "/" + name) }
     }

@@ -105,10 +105,10 @@ private enum NetworkProblem: Error, CustomStringConvertible {
     var description: String {
         switch self {
         case .notANetwork:
-            "is no IPv4 or IPv6 network in plain form; write it like 203.0.113.0/24 or 2001:db8::/48"
+            "is not an IPv4 or IPv6 network in plain form; write it like 203.0.113.0/24 or 2001:db8::/48"
         case .badLength(let width): "has no prefix length of 0 to \(width) after the slash"
         case .notItsFirst(let network): "is not the first address of its network; did you mean \(network)?"
-        case .sandboxes(let name): "holds \(name), which must stay reachable; name prod's networks alone"
+        case .sandboxes(let name): "contains \(name), which must stay reachable; list only prod's networks"
         }
     }
 }

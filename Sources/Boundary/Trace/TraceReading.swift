@@ -11,7 +11,9 @@ struct TraceReading {
         var open: [Int32: (line: Int, said: String)] = [:]
         for (index, text) in trace.split(separator: "\n").enumerated() {
             let number = index + 1
-            guard let line = TraceLine(text) else { throw TraceError(line: number, "it is none of strace's") }
+            guard let line = TraceLine(text) else {
+                throw TraceError(line: number, "it is not strace output")
+            }
             switch line.content {
             case .call(let call, let result):
                 try take(line.thread, number, number, call, result)
@@ -42,7 +44,7 @@ struct TraceReading {
     ) throws {
         guard
             let call = TracedCall(thread: thread, began: began, ended: ended, call: call, result: result)
-        else { throw TraceError(line: began, "it is no call") }
+        else { throw TraceError(line: began, "it is not a system call") }
         calls.append(call)
         guard call.name == "execve", call.result == 0 else { return }
         let path = call.arguments.drop { $0 != "\"" }.dropFirst().prefix { $0 != "\"" }

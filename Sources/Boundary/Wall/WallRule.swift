@@ -42,7 +42,7 @@ public enum WallRule: String, Sendable, Codable, CaseIterable {
 extension WallRule {
     /// The end of a message that quotes a program's own complaint, if the rule probably caused it.
     public var hint: String {
-        "that is how the isolation's rule \(rawValue) looks from inside (docs/isolation-boundary.md)"
+        "this is caused by the isolation's rule \(rawValue) (docs/isolation-boundary.md)"
     }
 
     /// The rule that probably made a program fail, judged by what it said, or nil.

@@ -116,7 +116,7 @@ struct AnsiblePlaybook: Provisioner {
             /must be installed|You need to install|Unable to encrypt nor hash|resolve module\/action/)
         {
             return
-                "the sandbox's Ansible has only what `ansible.pip` and `ansible.requirements` name: add it there"
+                "the sandbox's Ansible has only what is listed in `ansible.pip` and `ansible.requirements`: add it there"
         }
         if error.contains("Failed to import the required Python library") {
             return "add the library to `image.packages`, or to `ansible.pip` if the task runs on localhost"

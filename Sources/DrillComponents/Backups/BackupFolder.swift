@@ -85,7 +85,9 @@ extension BackupFolder {
         let next = "git config \(Self.setting) /the/folder/with/your/backups"
         guard let repository = await git("rev-parse", "--show-toplevel"),
             let named = await git("config", "--type=path", "--get", Self.setting)
-        else { throw DrillError("this case reads real backups, and no folder is named for them", next: next) }
+        else {
+            throw DrillError("this case reads real backups, but no backup folder is configured", next: next)
+        }
         let path = URL(filePath: named).resolvingSymlinksInPath().path
         let (own, other) = (path.split(separator: "/"), repository.split(separator: "/"))
         guard named.hasPrefix("/"), !own.starts(with: other), !other.starts(with: own) else {

@@ -44,7 +44,7 @@ package struct ProfileChange: AppliedChange {
         guard !files.isEmpty || hasOtherCollections else {
             throw DrillError(
                 "no file of profile \(after.name) differs from \(short)",
-                next: "edit one, or name with --base the revision that production has")
+                next: "edit one, or use --base to name the revision that production runs")
         }
         (base, self.after, slowdown) = (revision.commit, after, environment.provider.slowdown)
         rollout = Rollout(
@@ -63,7 +63,7 @@ package struct ProfileChange: AppliedChange {
         guard !revision.changed.isEmpty else {
             throw DrillError(
                 "no file of \(clone.tree.folder) differs from \(revision.commit.prefix(12))",
-                next: "edit one, or name with --base the revision that production has")
+                next: "edit one, or use --base to name the revision that production runs")
         }
         before = try ManifestProfile(
             name: after.name, manifest: after.manifest, collections: environment.checkout.ansibleCollections,
@@ -94,7 +94,7 @@ package struct ProfileChange: AppliedChange {
             || files.contains(where: { $0.hasSuffix(ToolLock.fileName) })
         {
             await run.note(
-                "The machines, their image and their tools are the base's. Only the drills run on those of the change."
+                "The machines, their image and their tools come from the base. Only the drills use the changed ones."
             )
         }
         // Only against the base's state does a plan show what the change deletes. A module may read any file.

@@ -45,7 +45,7 @@ struct DiskFill: Action, Component {
         let used = try await number(["du", "--summarize", "--block-size=1M"], in: testbed)
         guard used + Self.roomMB <= machine.spec.memoryMB / 2 else {
             throw DrillError(
-                "\(folder) holds \(used) MiB, and a container's small disk may take only half of its memory",
+                "\(folder) contains \(used) MiB, and a container's small disk may take only half of its memory",
                 next:
                     "name a smaller folder, give the machine more `memory`, or give the case `needs: own-kernel`"
             )
@@ -64,7 +64,7 @@ struct DiskFill: Action, Component {
                 throw DrillError(
                     "\(folder) is not on a small disk, so the host's disk would be filled",
                     next:
-                        "use `disk.fill` in a case's `inject` or `prepare`, for a folder that is no mount of the machine's own"
+                        "use `disk.fill` in a case's `inject` or `prepare`, for a folder that the machine does not mount itself"
                 )
             }
         }

@@ -11,7 +11,7 @@ struct DiskReadOnly: Action, Component {
         folder = try MachineFolder(keys, components)
         guard !folder.isRoot else {
             throw try keys.require("path").error(
-                "programs that run would not notice this for /; name a folder")
+                "running programs would not notice this for /; name another folder")
         }
     }
 
@@ -23,7 +23,7 @@ struct DiskReadOnly: Action, Component {
             .own("a new file in \(folder)") { testbed in
                 let error = try await testbed.answer(of: folder.script("try"), on: target)
                 guard error.hasPrefix("Read-only") else { throw NotYet("\(folder) is not read-only") }
-                return "no file can be made in \(folder): it is read-only"
+                return "no file can be created in \(folder): it is read-only"
             }
         ]
     }

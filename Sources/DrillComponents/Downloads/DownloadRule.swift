@@ -25,16 +25,17 @@ enum DownloadRule: String, CaseIterable {
         case .productionName:
             return "\(refused): the name is production's; if a machine serves it, add it to its `aliases`"
         case .productionAddress:
-            return "\(refused): the address is production's, which nothing allows"
+            return "\(refused): the address is production's, and no setting can allow it"
         case .specialAddress:
-            return "\(refused): the address is link-local or reserved, which nothing allows"
+            return "\(refused): the address is link-local or reserved, and no setting can allow it"
         case .unresolved:
             return "\(refused): this host's resolver has no address for it"
         case .unlisted where port == Self.dnsPort:
             let line =
                 host == ProfileManifest.DownloadsEntry.hostLoopback
                 ? #"mirrors: ["\#(host):PORT"]"# : "hosts: [\(HostSet(having: host)?.rawValue ?? host)]"
-            return "\(refused): it is no machine's alias; to download from it, add under `downloads`: \(line)"
+            return
+                "\(refused): it is not an alias of any machine; to download from it, add under `downloads`: \(line)"
         case .unlisted where host == LabPlan.operatorAddress:
             return "refused a connection to port \(port): it named no host, as HTTP and TLS do"
         case .unlisted where host.contains(":"), .privateAddress where host.contains(":"):

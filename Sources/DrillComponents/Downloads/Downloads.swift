@@ -97,7 +97,7 @@ struct Downloads {
         try await testbed.sandbox.network.allow(duringDrills)
         try await DebianSources.follow(duringDrills, in: testbed, update: false)
         for file in try await settings?.remove(from: testbed) ?? [] {
-            progress.note("  \(file) still names the download proxy, which is gone from now on")
+            progress.note("  \(file) still refers to the download proxy, which is no longer available")
         }
     }
 

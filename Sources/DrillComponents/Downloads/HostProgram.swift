@@ -23,7 +23,7 @@ struct HostProgram {
         let sudo = HostRequirements.sudo
         let masking = path.hasSuffix("/\(package)") ? "\(sudo)systemctl mask \(package) && " : ""
         throw DrillError(
-            "the manifest has \(neededBy), which needs \(path), and this host has none",
+            "the manifest has \(neededBy), which needs \(path), but it is not installed on this host",
             next:
                 "install it without a service: \(masking)\(sudo)apt-get install --no-install-recommends \(package)"
         )

@@ -50,7 +50,7 @@ extension Sandbox {
     var network: SandboxNetwork {
         get throws {
             guard let network = service as? SandboxNetwork else {
-                throw DrillError("\(id) is no lab of a manifest")
+                throw DrillError("\(id) was not built from a manifest")
             }
             return network
         }

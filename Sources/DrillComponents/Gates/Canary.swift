@@ -38,8 +38,8 @@ struct Canary: GateComponent {
         for (name, probe) in links {
             guard let seen = try? await probe.check(in: testbed) else { continue }
             throw DrillEnding.unproven(
-                "link \"\(name)\" holds before the runbook is followed, so it cannot show that the runbook works; "
-                    + "seen: \(seen)")
+                "link \"\(name)\" already succeeds before the runbook is followed, so it cannot show "
+                    + "that the runbook works; seen: \(seen)")
         }
 
         // A wrong name often shows only in a later step's wait, so the links are checked after a failed step too.

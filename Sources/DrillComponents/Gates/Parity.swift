@@ -42,7 +42,7 @@ package struct Parity: GateComponent {
                 observed: run.observed)
             let missing = prod.missing(from: run.observed)
             if !missing.isEmpty {
-                await run.note("Prod's facts say nothing of: \(missing.joined(separator: ", ")).")
+                await run.note("Prod's facts do not include: \(missing.joined(separator: ", ")).")
             }
         } else {
             await run.note("Nothing was compared with prod itself; `drillctl parity --prod FILE` does that.")

@@ -35,7 +35,8 @@ struct GitSeed: Provisioner {
             throw to.error("expected the repository's URL, found `\(url)`")
         }
         guard (components.machines + components.aliases).contains(String(host)) else {
-            throw to.error("`\(host)` is no machine; add it to the `aliases` of the one with the Git server")
+            throw to.error(
+                "`\(host)` is not a machine; add it to the `aliases` of the machine that runs the Git server")
         }
     }
 
@@ -53,7 +54,7 @@ struct GitSeed: Provisioner {
         do {
             return try WorkingTree(of: folder)
         } catch let error as DrillError {
-            throw from.error("no clone is there: \(error.lastSeen ?? error.what)")
+            throw from.error("there is no clone at this path: \(error.lastSeen ?? error.what)")
         }
     }
 
@@ -82,7 +83,8 @@ struct GitSeed: Provisioner {
         guard output.exit == 0 else {
             throw DrillError(
                 "\(url) could not be seeded", lastSeen: String(output.stderr.suffix(400)),
-                next: "have an earlier step make the repository, or the server make it at the first push")
+                next:
+                    "create the repository in an earlier step, or let the server create it on the first push")
         }
     }
 }

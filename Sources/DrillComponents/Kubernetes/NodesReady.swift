@@ -25,7 +25,7 @@ struct NodesReady: Probe, Component {
         let nodes = try await testbed.list(Node.self, at: "/api/v1/nodes")
         let problems = names.compactMap { name -> String? in
             guard let node = nodes.first(where: { $0.metadata.name == name }) else {
-                return "\(name) is no node"
+                return "\(name) is not a node"
             }
             guard node.status.conditions.isReady else { return "\(name) is NotReady" }
             return node.spec.unschedulable == true ? "\(name) is cordoned" : nil

@@ -45,8 +45,9 @@ struct PullingPods {
             let canStay = manifest.schema.hasResolver && has(downloads?.hosts, registry)
             let line = "duringDrills: [\(HostSet(having: registry)?.rawValue ?? registry)]"
             return
-                "warning: these pods will not start again, since `imagePullPolicy: Always` asks \(registry), which "
-                + "no drill reaches: \(names.sorted().joined(separator: ", ")); next: set `IfNotPresent`"
+                "warning: these pods will not start again, since `imagePullPolicy: Always` needs "
+                + "\(registry), which drills cannot reach: \(names.sorted().joined(separator: ", ")); "
+                + "next: set `IfNotPresent`"
                 + (canStay ? ", or add under `downloads`: \(line)" : "")
         }
     }

@@ -115,7 +115,7 @@ extension [Longhorn.Snapshot] {
                 && $0.status?.readyToUse == true && $0.status?.markRemoved != true
         }
         guard !found.isEmpty else {
-            throw NotYet("\(volume) has no ready snapshot that a user made: create one under `prepare`")
+            throw NotYet("\(volume) has no user-created snapshot that is ready: create one under `prepare`")
         }
         return found.map { ($0.status?.creationTime ?? "", $0.metadata.name) }.sorted(by: <).map(\.1)
     }

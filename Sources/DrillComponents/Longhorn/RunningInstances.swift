@@ -54,7 +54,8 @@ extension Testbed {
     func machine(ofNode node: String) throws -> String {
         let plan = sandbox.plan
         guard let machine = plan.machines.first(where: { $0.address == plan.hosts[node] }) else {
-            throw NotYet("node \(node) is no machine of the profile: add that name to a machine's `aliases`")
+            throw NotYet(
+                "node \(node) is not a machine of the profile: add that name to a machine's `aliases`")
         }
         return machine.name
     }

@@ -37,7 +37,7 @@ struct UnitKill: Action, Component {
             let output = try await testbed.run(["bash", "-c", Self.list, unit], on: machine)
             guard output.exit == 0 else {
                 throw DrillError(
-                    "there is nothing to kill of \(unit) on \(machine)", lastSeen: output.lastLine,
+                    "\(unit) has no process to kill on \(machine)", lastSeen: output.lastLine,
                     next: "name a unit that runs there")
             }
             processes[machine] = output.stdout.split(separator: "\n").compactMap { Int($0) }

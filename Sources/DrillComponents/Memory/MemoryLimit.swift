@@ -79,7 +79,7 @@ struct MemoryLimit: Action, Component {
             "the kernel's count of OOM kills", within: .seconds(60), readsHistory: true
         ) {
             let count = try await $0.answer(of: ["sh", "-c", Self.countKills], on: target).dropLast()
-            guard count != "0" else { throw NotYet("nothing on \(target) was killed for its memory") }
+            guard count != "0" else { throw NotYet("nothing on \(target) was OOM-killed") }
             return "OOM kills on \(target): \(count)"
         }
         guard case .unit(let unit) = subject else { return [killed] }

@@ -23,7 +23,7 @@ package struct TofuPlan: Sendable {
         }
         guard version.wholeMatch(of: /[01]\.[0-9]+/) != nil else {
             throw DrillError(
-                "\(name) has a format_version other than 0.x and 1.x, which are all that can be read",
+                "\(name) has a format_version other than 0.x and 1.x, and only those are supported",
                 next: "use a newer drillctl")
         }
         guard document.errored != true else {
@@ -33,7 +33,7 @@ package struct TofuPlan: Sendable {
         }
         guard document.deferredChanges?.isEmpty != false else {
             throw DrillError(
-                "\(name) defers changes, so it does not say all that will happen",
+                "\(name) defers changes, so it does not list everything that will happen",
                 next: "plan without deferral")
         }
         changes = try (document.resourceChanges ?? []).filter(\.isManaged).map {

@@ -31,7 +31,7 @@ struct ManifestCase: Sendable {
         inject = try entry.inject.map(components.action)
         confirm = try inject.flatMap(\.confirmations) + entry.confirm.map { try ConfirmProbe($0, components) }
         guard !confirm.isEmpty else {
-            throw entry.inject[0].error("nothing would see this fault; give the case a `confirm`")
+            throw entry.inject[0].error("nothing would detect this fault; give the case a `confirm`")
         }
         realBackups = try entry.realBackups.map(RealBackupEntry.init)
         expect = HealthCheck(

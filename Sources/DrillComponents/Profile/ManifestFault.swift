@@ -38,10 +38,11 @@ final class ManifestFault: RecheckedFault {
             case .doesNotHold: break
             case .holds(let seen):
                 throw DrillError(
-                    "\(one.probe.summary) cannot confirm the fault, since it holds before it", lastSeen: seen)
+                    "\(one.probe.summary) cannot confirm the fault, since it already succeeds before the fault",
+                    lastSeen: seen)
             case .none(let error):
                 let doubt =
-                    "\(one.probe.summary) gave no answer before the fault, so it may always hold (\(error))"
+                    "\(one.probe.summary) gave no answer before the fault, so it may always succeed (\(error))"
                 guard !schema.faultMustBeGone else { throw DrillError(doubt) }
                 earlyDoubt.withLock { $0 = doubt }
             }

@@ -155,7 +155,7 @@ package struct ManifestProfile: DownloadingProfile {
 
     package var drills: [DrillDefinition] {
         let fails =
-            "a step fails, a probe (\(health.probes.map(\.name).joined(separator: ", "))) does not hold "
+            "a step fails, a probe (\(health.probes.map(\.name).joined(separator: ", "))) fails "
             + "afterwards, or more acknowledged writes are gone than the case allows"
         return manifest.drills.map { drill in
             DrillDefinition(
@@ -208,11 +208,11 @@ package struct ManifestProfile: DownloadingProfile {
         guard needs.isSubset(of: provider.capabilities) else {
             throw DrillError(
                 "profile \(name) needs \(needs.map(\.rawValue).sorted().joined(separator: ", ")), which \(provider.name) lack",
-                next: "leave the provider out")
+                next: "do not set a provider")
         }
         guard try Architecture.chosen() == .host else {
             throw DrillError(
-                "the image of profile \(name) is built as a container's, and so for this host's processor",
+                "the image of profile \(name) is a container image, so it is built only for this host's processor",
                 next: "leave ARCH out")
         }
         try checkInventoriesAreCurrent()
@@ -249,7 +249,8 @@ package struct ManifestProfile: DownloadingProfile {
             return
         }
         let offer = ofDrills ? ", or run `drillctl up` and then `drillctl init`" : ""
-        throw DrillError("\(first)", next: "fill it in\(offer); `drillctl validate` lists all that is left")
+        throw DrillError(
+            "\(first)", next: "fill it in\(offer); `drillctl validate` lists the remaining TODOs")
     }
 
     package func secrets(in folder: String) throws -> [String: String] {

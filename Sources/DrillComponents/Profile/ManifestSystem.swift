@@ -117,7 +117,7 @@ struct ManifestSystem: SurveyedSystem {
     private func refusals() async -> [JournalEntry.Logged] {
         guard let lines = await (try? Downloads(of: profile.manifest))?.refusals(in: sandbox), !lines.isEmpty
         else { return [] }
-        let hint = "During a drill, only the hosts under `downloads.duringDrills` are reached."
+        let hint = "During a drill, only the hosts under `downloads.duringDrills` are reachable."
         var log = JournalEntry.Logged(
             machine: "the sandbox", text: (lines.suffix(50) + [hint]).joined(separator: "\n"))
         log.of = "What was refused"

@@ -15,7 +15,7 @@ extension StoreClientPlan {
     /// Decodes one entry of a manifest's `stores`; `user` is the one who logs in to machines.
     init(_ entry: YAMLMapping.Entry, _ components: Components, user: String) throws {
         let name = try entry.keyNode.string(
-            matching: /[a-z][a-z0-9_-]*/, "a name of small letters and digits")
+            matching: /[a-z][a-z0-9_-]*/, "a name of lowercase letters and digits")
         let written = try entry.value.anyMapping()
         let kind = try written["use"]?.choice(
             "store client", among: Set(Self.clients.keys).union(MachineStore.Kind.allCases.map(\.rawValue)))

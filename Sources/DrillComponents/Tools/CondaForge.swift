@@ -46,7 +46,7 @@ enum CondaForge {
     private static func run(_ program: String, _ arguments: [String]) async throws {
         try await Installer.run(
             [program] + arguments,
-            next: "check the names and versions under `tools`, and that this host reaches conda-forge; "
-                + "a tool that it does not build for arm64 needs the key `arm64`")
+            next: "check the names and versions under `tools`, and that this host reaches conda-forge; a "
+                + "tool that conda-forge does not build for arm64 needs the key `arm64`")
     }
 }

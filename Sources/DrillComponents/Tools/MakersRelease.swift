@@ -69,7 +69,8 @@ struct MakersRelease {
             return file
         }
         try HostFiles.makePrivateFolder(folder)
-        try await Installer.run(unpack, next: "check that \(download.url) is the archive that its name says")
+        try await Installer.run(
+            unpack, next: "check that \(download.url) is an archive of the type that its name shows")
         let members = try FileManager.default.subpathsOfDirectory(atPath: folder).sorted().filter {
             (try? FileManager.default.attributesOfItem(atPath: "\(folder)/\($0)")[.type])
                 as? FileAttributeType == .typeRegular

@@ -102,8 +102,9 @@ struct CaseFrame: Sendable {
     ) async -> (any Error)? {
         if let asleep {
             return DrillEnding.unproven(
-                "this host slept for \(asleep.asTime) in the middle of the drill, which proves nothing: keep it awake "
-                    + "and drill again" + (ending.map { "; last seen: \($0)" } ?? ""))
+                "this host slept for \(asleep.asTime) in the middle of the drill, so the drill "
+                    + "proves nothing: keep the host awake and drill again"
+                    + (ending.map { "; last seen: \($0)" } ?? ""))
         }
         if let reason = sandbox.diskWatch.reason { return DrillEnding.unproven(reason) }
         guard let ending else { return nil }

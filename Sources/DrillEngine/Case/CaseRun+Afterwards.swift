@@ -48,7 +48,7 @@ extension CaseRun {
 
     private func restart(_ system: any SurveyedSystem, by rules: RecoveryRules) async throws {
         let (name, complaint) = ("restart after the recovery", "the recovery does not survive a boot")
-        say("restarting the machines, to see whether the recovery lasts")
+        say("restarting the machines, to check that the recovery survives a reboot")
         let began = now
         defer { stage = complaint }
         do {
@@ -59,7 +59,8 @@ extension CaseRun {
             try await LedgerClients.writeOnce(to: system)
             if let words = try await differences(in: system, by: rules) { throw DrillEnding.failed(words) }
             record(
-                name, holds: true, seen: "all is still so after a boot of \(machines.joined(separator: ", "))"
+                name, holds: true,
+                seen: "all checks still pass after a reboot of \(machines.joined(separator: ", "))"
             )
         } catch DrillEnding.unproven(let reason) {
             throw DrillEnding.unproven("after a boot, \(reason)")

@@ -25,11 +25,13 @@ extension CaseRun {
             host.noteExpiredWait(since: began)
             throw DrillEnding.failed("the lab did not stay healthy: \(error)")
         }
-        if await !holds { verdict.note("A probe failed once more after the recovery, and then held again.") }
+        if await !holds {
+            verdict.note("A probe failed once more after the recovery, and then succeeded again.")
+        }
     }
 
     private func judge(_ finding: CrashWatch.Finding, mustBeginCalm: Bool) throws {
-        let harmed = finding.dying.filter { !restless.contains($0.name) }
+        let harmed = finding.dying.filter { !crashingBeforeFault.contains($0.name) }
         guard harmed.isEmpty else {
             throw DrillEnding.failed(
                 "the lab did not stay healthy: these keep dying: \(harmed.map(\.withLastDeath).joined(separator: ", "))"

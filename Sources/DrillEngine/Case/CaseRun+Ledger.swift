@@ -102,11 +102,11 @@ extension CaseRun {
         let gone = accounts.filter { $0.outage == nil }.map(\.store)
         guard injected == nil || gone.isEmpty else {
             let words =
-                "stopped taking writes again after the lab was healthy: \(gone.joined(separator: ", "))"
+                "stopped accepting writes again after the lab was healthy: \(gone.joined(separator: ", "))"
             throw system.stores.slow.isSuperset(of: gone) ? DrillEnding.unproven(words) : .failed(words)
         }
         guard !mayExceedBudget || verdict.ledger.lost != 0 else {
-            throw DrillEnding.unproven("no write is gone, so that there was no loss to report")
+            throw DrillEnding.unproven("no write was lost, so there was no loss to report")
         }
         let discarded = (verdict.ledger.concededUntil ?? [:]).filter {
             rules?.discards.contains($0.key) == true

@@ -30,7 +30,7 @@ extension CaseRun {
         guard let open = scenario.realBackups else { return }
         guard !plan.isByHand else {
             throw DrillEnding.unproven(
-                "a case that reads real backups is not left to a person, since its lab must be deleted; next: drillctl run"
+                "a case that reads real backups cannot be recovered by hand, since its lab must be deleted; next: drillctl run"
             )
         }
         let backups = try await open()

@@ -19,11 +19,12 @@ extension CaseRun {
         if let relapse = scenario.relapse {
             guard let beginning = plan.section.ending(after: relapse.after) else {
                 throw DrillEnding.unproven(
-                    "no item of the section says \"\(relapse.after)\", after which this case strikes again")
+                    "no item of the section says \"\(relapse.after)\", after which this case injects the fault again"
+                )
             }
             try await follow(beginning)
-            _ = try await strike(relapse.fault, from: "the middle of the recovery")
-            _ = try await see(relapse.fault)
+            _ = try await injectAndRecord(relapse.fault, from: "the middle of the recovery")
+            _ = try await confirmAndRecord(relapse.fault)
         }
         let said = try await follow(plan.section)
         try evidence.journal.record(.followed(.init(steps: verdict.steps.count)))
@@ -52,8 +53,8 @@ extension CaseRun {
         guard let lastSurvivor = notice.lastSurvivor else { return }
         guard let time = lastSurvivor(said) else {
             throw DrillEnding.failed(
-                "writes are lost, but no step of the section printed the time of the last commit left; "
-                    + "see docs/runbooks.md")
+                "writes are lost, but no step of the section printed the time of the last surviving "
+                    + "commit; see docs/runbooks.md")
         }
         reportedLoss = injectedAt.timeIntervalSince(time)
     }
@@ -87,7 +88,7 @@ extension CaseRun {
         } catch let error as WaitError {
             host.noteExpiredWait(since: now - error.waited.seconds)
             throw DrillEnding.failed(
-                "stores that should survive this fault take no writes; last seen: \(error)")
+                "stores that should survive this fault accept no writes; last seen: \(error)")
         }
     }
 }

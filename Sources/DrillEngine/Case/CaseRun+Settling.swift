@@ -15,7 +15,7 @@ extension CaseRun {
             if try await awaitEndOfFault() == .goneLate { served = try await becomesHealthy() }
             followed = followed ?? served
             // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
-            stage = "a store takes no writes after the recovery"
+            stage = "a store accepts no writes after the recovery"
             try await clients.getThrough(since: served)
         } catch let error where error is WaitError || error is Unhealthy {
             if let error = error as? Unhealthy {

@@ -50,7 +50,7 @@ public actor CaseRun {
     /// How many seconds before the fault the last surviving write was made, as the section reported it.
     var reportedLoss: Double?
     /// The names of the services that kept dying before the fault.
-    private(set) var restless: Set<String> = []
+    private(set) var crashingBeforeFault: Set<String> = []
     /// What asks the probes now and then, from the fault until the lab is healthy.
     var probing: Task<[ProbeFailure], Never>?
     /// Whether nothing that the lab prints may reach the evidence, because it may quote a real backup.
@@ -108,7 +108,7 @@ public actor CaseRun {
                 try await backup.take()
                 try await clients.getThrough(since: now)
             }
-            restless = await services?.restless ?? []
+            crashingBeforeFault = await services?.restless ?? []
             try evidence.journal.record(.steady(.init(seen: seen, seconds: now - began)))
         } catch let ending as DrillEnding {
             // The ledger's client ended: the lab has nothing to do with it.
@@ -123,7 +123,7 @@ public actor CaseRun {
     public func inject(_ fault: any FaultInjector) async throws {
         self.fault = fault
         verdict.fault = .init(kind: fault.kind, target: fault.target)
-        let moment = try await strike(fault, from: "steady state")
+        let moment = try await injectAndRecord(fault, from: "steady state")
         injected = moment
         injectedAt = Date(timeIntervalSinceNow: moment - now)
         startProbing()
@@ -138,7 +138,7 @@ public actor CaseRun {
     /// Prepares a fault, journals and injects it, and notes how many seconds of writes each store may lose to it.
     ///
     /// - Returns: When it was injected, in seconds since the start of the case.
-    func strike(_ fault: any FaultInjector, from state: String) async throws -> Double {
+    func injectAndRecord(_ fault: any FaultInjector, from state: String) async throws -> Double {
         do {
             try await fault.prepare()
         } catch {
@@ -160,8 +160,8 @@ public actor CaseRun {
 
     /// Confirms the fault from another vantage than the injector's.
     public func confirm() async throws {
-        guard let fault else { preconditionFailure("a drill injects before it confirms") }
-        let (seen, moment) = try await see(fault)
+        guard let fault else { preconditionFailure("a drill must inject the fault before it confirms it") }
+        let (seen, moment) = try await confirmAndRecord(fault)
         confirmed = moment
         verdict.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
         await (fault as? any RecheckedFault)?.didConfirm()
@@ -175,7 +175,7 @@ public actor CaseRun {
     /// Confirms a fault from elsewhere and journals it.
     ///
     /// - Returns: What was seen, and when, in seconds since the start of the case.
-    func see(_ fault: any FaultInjector) async throws -> (seen: String, at: Double) {
+    func confirmAndRecord(_ fault: any FaultInjector) async throws -> (seen: String, at: Double) {
         do {
             let seen = try await fault.confirm()
             let event = try evidence.journal.record(

@@ -71,7 +71,7 @@ struct SectionPlayer: Sendable {
             }
         }
         if let error = unwritten.withLock({ $0 }) {
-            throw DrillEnding.unproven("a step could not be entered in the journal: \(error)")
+            throw DrillEnding.unproven("a step could not be written to the journal: \(error)")
         }
         return (outcome, ended.withLock(\.self) ?? Self.ending(of: outcome))
     }
@@ -96,7 +96,7 @@ struct SectionPlayer: Sendable {
         case is MachineError, is ControlError, is WaitError, is BoundaryError,
             // A blank machine could not be given the operator's key, which is the harness's job.
             is DrillError where step == .replace:
-            .unproven("the simulated operator's work at the machines failed: \(error)")
+            .unproven("the simulated operator's manual step failed: \(error)")
         default: nil
         }
     }

@@ -198,7 +198,7 @@ extension CheckRun {
                 seen: longest.seconds.isFinite
                     ? "\(longest.store) acknowledged no write for \(longest.seconds.asTime); "
                         + "\(outage.seconds.asTime) is allowed"
-                    : "\(longest.store) takes no more writes"),
+                    : "\(longest.store) no longer accepts writes"),
             .init(
                 name: "ledger", holds: !isHarmed,
                 seen: isHarmed ? complaints : "all \(acknowledged) acknowledged writes are there"),

@@ -28,7 +28,7 @@ extension SandboxRoll {
                 "\(entry.id) is built, and is being shut down", next: "wait, then run `drillctl up`")
         }
         Reporter.shared.tell(
-            "\(entry.id) is being built; since you can change it now, a checkpoint will take one more build")
+            "\(entry.id) is being built; you can now change it, so the checkpoint will need a separate build")
         return (entry, way)
     }
 }

@@ -76,14 +76,14 @@ public struct SandboxRoll: Sendable {
                 throw DrillError(
                     "sandbox \(id) cannot be entered",
                     lastSeen: entry.isOwned
-                        ? "it is at work: \(entry.record?.purpose ?? "?")" : "its owner is dead",
+                        ? "it is busy: \(entry.record?.purpose ?? "?")" : "the process that owns it has died",
                     next: entry.isOwned
                         ? "wait until `drillctl list` shows it as up or held" : "run `drillctl reap`")
             }
             return (entry, way)
         }
         var open = entries.filter(\.isOfThisProject).compactMap { entry in entry.wayIn.map { (entry, $0) } }
-        // A lab that is up is meant rather than one that is being built beside it.
+        // Prefer a running lab to one that is still being built.
         if !open.allSatisfy(\.0.isBeingBuilt) { open.removeAll(where: \.0.isBeingBuilt) }
         guard let only = open.first else {
             throw DrillError("no lab is up", next: "run `drillctl up`")

@@ -73,6 +73,6 @@ extension [LedgerAccount] {
             "\($0.store) the last \(($0.recoveryPoint ?? 0).asTime)"
         }
         guard !beyond.isEmpty else { return nil }
-        return "more is gone than the section says: \(beyond.joined(separator: ", "))"
+        return "more was lost than the section reports: \(beyond.joined(separator: ", "))"
     }
 }

@@ -58,7 +58,7 @@ public protocol Baseline: Sendable {
 public struct Unhealthy: Error, CustomStringConvertible {
     /// All of it, in one line.
     public let description: String
-    /// What each part's line has before its first colon: of a manifest, the probes' names.
+    /// The names of the failed checks: for a manifest, the probes' names.
     let names: [String]
 
     /// Makes the error from one line for each part.

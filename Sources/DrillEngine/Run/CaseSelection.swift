@@ -28,7 +28,7 @@ public enum CaseSelection {
                 exact.isEmpty ? all.filter { $0.name.lowercased().contains(text.lowercased()) } : exact
             guard !found.isEmpty else {
                 throw DrillError(
-                    "no case is like \"\(text)\"",
+                    "no case matches \"\(text)\"",
                     next: "name one of these: \(all.map(\.name).joined(separator: "; "))")
             }
             return found

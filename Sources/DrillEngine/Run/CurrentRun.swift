@@ -58,7 +58,7 @@ public actor CurrentRun {
     static func mayGoOn(_ record: RunRecord) throws {
         try IsolationPolicy(of: record).admit(
             record.boundary,
-            or: "the isolation did not hold when this run began, so nothing is injected in it")
+            or: "the isolation check failed when this run began, so no fault is injected")
     }
 
     /// Learns what changes by itself in the lab.

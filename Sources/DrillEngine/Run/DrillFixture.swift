@@ -148,7 +148,7 @@ public struct DrillFixture: Sendable {
         ].compactMap(\.self)
         for reason in reasons {
             environment.say(
-                "\(reason), so its evidence counts as that of a dirty tree; next: \(checkout.isSourceOfThisProgram ? "make drill" : "drillctl run")"
+                "\(reason), so its evidence is marked as coming from a dirty tree; next: \(checkout.isSourceOfThisProgram ? "make drill" : "drillctl run")"
             )
         }
         return !reasons.isEmpty

@@ -19,12 +19,13 @@ enum Hold {
         for line in [
             "held: \(reason)",
             "  get in:   \(drillctl) shell --sandbox \(id)      (or ssh MACHINE --sandbox \(id))",
-            "  let go:   \(drillctl) release \(id)      (or Ctrl-C)",
+            "  release:  \(drillctl) release \(id)      (or Ctrl-C)",
         ] {
             Reporter.shared.tell(line)
         }
         // Long enough for a person's working day.
-        _ = try? await eventually("\(id) is let go", within: .seconds(12 * 3600), every: .milliseconds(500)) {
+        _ = try? await eventually("\(id) is released", within: .seconds(12 * 3600), every: .milliseconds(500))
+        {
             FileManager.default.fileExists(atPath: mark) ? nil : ()
         }
     }

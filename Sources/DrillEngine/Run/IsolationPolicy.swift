@@ -24,7 +24,7 @@ struct IsolationPolicy: Sendable {
         guard said.isEmpty || said == "lowered" else {
             throw DrillError(
                 "\(Self.variable) is neither empty nor `lowered`", lastSeen: said,
-                next: "unset it; `lowered` makes verdicts that the gate refuses")
+                next: "unset it; with `lowered`, the gate refuses the verdicts")
         }
         isLowered = said == "lowered"
     }
@@ -37,7 +37,7 @@ struct IsolationPolicy: Sendable {
     /// - Parameter refusal: What the error says if it does not hold.
     /// - Throws: ``DrillError`` naming each check that failed and had to hold; nothing is injected then.
     func admit(
-        _ proof: [BoundaryCheck], or refusal: String = "the isolation does not hold, so nothing was injected"
+        _ proof: [BoundaryCheck], or refusal: String = "the isolation check failed, so no fault was injected"
     ) throws {
         let broken = proof.filter { !$0.ok }
         let fatal = broken.filter { !isLowered || !Self.isLowerable($0) }
@@ -48,7 +48,7 @@ struct IsolationPolicy: Sendable {
             lastSeen: fatal.map { "\($0.check): \($0.seen)" }.joined(separator: "\n"),
             next: "run `drillctl doctor`"
                 + (may
-                    ? "; \(Self.variable)=lowered drills all the same, for verdicts that the gate refuses"
+                    ? "; \(Self.variable)=lowered runs the drill anyway, but the gate refuses its verdicts"
                     : ""))
     }
 

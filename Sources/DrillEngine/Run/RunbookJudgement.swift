@@ -20,7 +20,7 @@ extension CheckedProfile {
             production.finding(in: line).map { found in
                 let what = found.token == found.address ? "" : " (\(found.address))"
                 return
-                    "\(found.token) is an address of prod\(what); name the machine instead, or under `hosts`"
+                    "\(found.token) is an address of prod\(what); use the machine's name instead, or map the address under `hosts`"
             }
         }
         return profile

@@ -13,7 +13,7 @@ extension Selection {
         self.init(cases: CaseSelection.names(in: settings.cases ?? ""), isStale: settings.stale == "1")
         guard let filter = settings.filter else { return }
         guard let pattern = try? Regex("^Drills\\..*(\(filter))").wordBoundaryKind(.simple) else {
-            throw DrillError("FILTER='\(filter)' is no regular expression")
+            throw DrillError("FILTER='\(filter)' is not a valid regular expression")
         }
         drills = (profile.drills.map(\.name) + (cases.isEmpty ? profile.gates.map(\.name) : [])).filter {
             name in

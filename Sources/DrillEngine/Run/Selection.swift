@@ -43,7 +43,7 @@ package struct Selection: Sendable {
         if isStale {
             guard drills.isEmpty, cases.isEmpty else {
                 throw DrillError(
-                    "the stale drills are chosen by the map", next: "name no drill and no case with them")
+                    "the stale drills are chosen by the map", next: "do not also name a drill or a case")
             }
             let check = try MapCheck(
                 map: RecoveryMap(contentsOf: (checkout ?? Checkout()).recoveryMap),

@@ -72,8 +72,8 @@ extension DrillEnvironment {
         let provider = try Providers.named(settings.provider ?? profile.defaultProvider)
         if profile is BuiltInProfile, provider.name != profile.defaultProvider {
             throw DrillError(
-                "profile `\(profile.name)` runs on VMs only, since its volume and its disk faults need a kernel of their own",
-                next: "leave the provider out, or choose another profile")
+                "profile `\(profile.name)` runs on VMs only, since its volume and its disk faults need their own kernel",
+                next: "do not set a provider, or choose another profile")
         }
         try self.init(checkout: checkout, profile: profile, provider: provider, say: say)
         self.settings = settings

@@ -31,7 +31,7 @@ public struct Experiment: Sendable {
             throw DrillError(
                 "no drill has a case \"\(name)\"", lastSeen: "CASES: \(text)",
                 next:
-                    "`drillctl explain DRILL` lists a drill's cases; name them whole, with a semicolon between two"
+                    "`drillctl explain DRILL` lists a drill's cases; give their full names, separated by semicolons"
             )
         }
         return names.isEmpty ? all : all.filter { $0.cases.contains { names.contains($0.name) } }
@@ -65,7 +65,7 @@ public struct Experiment: Sendable {
     public func one(matching text: String) throws -> ExperimentCase {
         guard let found = cases.first(where: { $0.name.lowercased().contains(text.lowercased()) }) else {
             throw DrillError(
-                "\(name) has no case like \"\(text)\"",
+                "\(name) has no case that matches \"\(text)\"",
                 next: "name one of these: \(cases.map(\.name).joined(separator: "; "))")
         }
         return found

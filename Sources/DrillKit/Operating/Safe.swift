@@ -37,8 +37,8 @@ struct Safe: Sendable {
                 .trimmingCharacters(in: .whitespacesAndNewlines)
             guard !text.isEmpty else {
                 throw DrillError(
-                    "the safe's \(name) is empty", lastSeen: "looked in \(folder)",
-                    next: "the plays put it there: `drillctl cache prune --all` makes the lab again")
+                    "\(name) in the secret store is empty", lastSeen: "looked in \(folder)",
+                    next: "the plays write it; run `drillctl cache prune --all` to rebuild the lab")
             }
             return text
         }

@@ -35,7 +35,7 @@ public struct SafeKeeping: Sendable {
     private func names() throws -> [String] {
         guard let names = FileManager.default.enumerator(atPath: folder) else {
             guard FileManager.default.fileExists(atPath: folder) else { return [] }
-            throw DrillError("the safe \(folder) cannot be listed")
+            throw DrillError("the secret store \(folder) cannot be listed")
         }
         return names.compactMap { $0 as? String }.sorted()
     }
@@ -44,7 +44,7 @@ public struct SafeKeeping: Sendable {
         var status = stat()
         guard lstat(path, &status) == 0 else {
             // A sandbox that ends meanwhile removes its safe.
-            return errno == ENOENT ? nil : "\(path): cannot be looked at"
+            return errno == ENOENT ? nil : "\(path): cannot be inspected"
         }
         guard status.st_uid == geteuid() else { return "\(path): belongs to user \(status.st_uid)" }
         let mode = String(status.st_mode & 0o777, radix: 8)

@@ -46,7 +46,7 @@ struct Introduction {
             """
         try await machine.mustRun(
             ["sh", "-c", script], input: key, deadline: .seconds(60),
-            failing: "it did not take the operator's key")
+            failing: "it did not accept the operator's key")
         let shown = try await eventually(
             "\(machine.name)'s screen shows its host key", within: .seconds(120), every: .guestPace
         ) {

@@ -25,7 +25,7 @@ public struct Workshop: Sendable {
         environment = try DrillEnvironment(profile: name, say: say)
         guard let profile = environment.profile as? BuiltInProfile else {
             throw DrillError(
-                "this is written for the services of profile `lab`, and profile `\(name)` has others",
+                "this is written for the services of profile `lab`, but profile `\(name)` has other services",
                 next:
                     "run it with DRILL_PROFILE=lab, or write it with `DrillCase`, as the suites in Drills/ are"
             )

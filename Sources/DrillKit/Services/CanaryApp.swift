@@ -66,7 +66,7 @@ struct CanaryApp: Sendable {
             let places = try await sandbox.askEveryMachine {
                 Self.parts(
                     in: try await $0.mustRun(
-                        ["sh", "-c", look], failing: "nobody tells whether the app is there"))
+                        ["sh", "-c", look], failing: "it does not report whether it runs the app"))
             }
             let taken = places.filter { !$0.value.isEmpty }.sorted { $0.key < $1.key }
             guard taken.count == 1, let (name, parts) = taken.first, parts == ["app", "agent", "address"]
@@ -94,6 +94,6 @@ struct CanaryApp: Sendable {
         let id = try SharedPath("\(sandbox.safe)/canary_secret_id").text()
         try await sandbox.machine(machine).mustRun(
             ["install", "-m", "0600", "-o", "canary", "-g", "canary", "/dev/stdin", "/run/canary/secret_id"],
-            input: id, failing: "it did not take the app's secret-id")
+            input: id, failing: "it did not accept the app's secret-id")
     }
 }

@@ -31,10 +31,10 @@ struct Clocks {
     /// Its answer is compared with the host's time just before and just after the question.
     private static func secondsOff(_ machine: any Machine) async throws -> Double {
         let asked = Date().timeIntervalSince1970
-        let said = try await machine.mustRun(["date", "+%s"], failing: "it does not tell the time")
+        let said = try await machine.mustRun(["date", "+%s"], failing: "it does not report the time")
         let answered = Date().timeIntervalSince1970
         guard let theirs = Double(said.trimmingCharacters(in: .whitespacesAndNewlines)) else {
-            throw DrillError("\(machine.name): date does not tell the time", lastSeen: said)
+            throw DrillError("\(machine.name): date did not print the time", lastSeen: said)
         }
         return max(asked - theirs, theirs - answered)
     }

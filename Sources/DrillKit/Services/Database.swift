@@ -96,7 +96,7 @@ struct Database: Sendable {
             find . -maxdepth 1 -name 'beside*'
             """
         return try await sandbox.machine(Self.machine)
-            .mustRun(["sh", "-ec", look], failing: "it does not tell what repairs have left behind")
+            .mustRun(["sh", "-ec", look], failing: "it does not report what repairs have left behind")
             .split(separator: "\n")
     }
 

@@ -36,9 +36,10 @@ struct Disks {
     func free() async throws -> [String: Int] {
         try await sandbox.askEveryMachine { machine in
             let said = try await machine.mustRun(
-                ["df", "--output=avail", "--block-size=1M", "/"], failing: "it does not tell what is free")
+                ["df", "--output=avail", "--block-size=1M", "/"], failing: "it does not report its free space"
+            )
             guard let free = said.split(whereSeparator: \.isWhitespace).last.flatMap({ Int($0) }) else {
-                throw DrillError("\(machine.name): df does not say what is free", lastSeen: said)
+                throw DrillError("\(machine.name): df did not print the free space", lastSeen: said)
             }
             return free
         }

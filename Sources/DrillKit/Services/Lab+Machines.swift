@@ -10,7 +10,7 @@ extension Lab {
     func enabledUnits() async throws -> Set<String> {
         try await sandbox.lines(
             of: ["find", "/etc/systemd/system", "-path", "*.wants/*", "-printf", "%P\n"],
-            failing: "it does not tell what starts at boot")
+            failing: "it does not report which units start at boot")
     }
 
     /// Confirms from the operator's laptop that none of these machines answers at port 22, not even with a refusal.

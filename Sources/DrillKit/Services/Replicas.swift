@@ -99,7 +99,8 @@ struct Replicas {
         guard !isNowhere else { return "no machine has a replica at \(Volume.brick)" }
         guard !differing.isEmpty else {
             return refused.isEmpty
-                ? nil : "marked as rotten and given to nobody: \(refused.prefix(3).joined(separator: ", "))"
+                ? nil
+                : "marked as corrupted, so clients cannot read them: \(refused.prefix(3).joined(separator: ", "))"
         }
         let lacks = machines.map { "\($0) lacks \(lacking(on: $0).count)" }.joined(separator: ", ")
         let names = differing.prefix(3).joined(separator: ", ")

@@ -24,7 +24,7 @@ struct Repositories {
             readlink hooks/post-receive
             """
         return try await sandbox.machine(Database.machine)
-            .mustRun(["sh", "-ec", look], failing: "the repository does not tell its settings")
+            .mustRun(["sh", "-ec", look], failing: "the repository does not report its settings")
             .split(separator: "\n")
     }
 
@@ -34,7 +34,7 @@ struct Repositories {
         let moment = "--before=@\(Int(Date().timeIntervalSince1970) - 95)"
         let due = try await sandbox.machine(Database.machine).mustRun(
             ["runuser", "-u", "git", "--", "git", "-C", Self.own, "rev-list", "-1", moment, "main"],
-            deadline: Self.look, failing: "the repository does not tell its commits"
+            deadline: Self.look, failing: "the repository does not report its commits"
         ).trimmingCharacters(in: .whitespacesAndNewlines)
         guard !due.isEmpty else { return }
         try await requireMirrored(due)
@@ -59,7 +59,7 @@ struct Repositories {
         return try await eventually("the repositories are mirrored", within: timeout, every: .seconds(1)) {
             let head = try await own.mustRun(
                 ["runuser", "-u", "git", "--", "git", "-C", Self.own, "rev-parse", "main"],
-                deadline: Self.look, failing: "the repository does not tell its newest commit"
+                deadline: Self.look, failing: "the repository does not report its newest commit"
             ).trimmingCharacters(in: .whitespacesAndNewlines)
             try await backups.mustRun(
                 ["systemctl", "is-active", "--quiet", "lab-mirror-repositories.timer"],

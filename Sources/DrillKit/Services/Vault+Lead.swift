@@ -39,7 +39,7 @@ extension Vault {
                     guard try await new.leader().isSelf else { throw NotYet("\(leader) does not lead") }
                 }
             }
-            throw NotYet("\(present) handed over, and not all know it")
+            throw NotYet("\(present) stepped down, but not all nodes know that yet")
         }
     }
 
@@ -63,7 +63,7 @@ extension Vault {
         for name in names {
             try await sandbox.machine(name).mustRun(
                 ["systemctl", "kill", "--signal=\(signal)", "openbao"], deadline: deadline,
-                failing: "its Vault took no \(signal)")
+                failing: "its Vault did not accept \(signal)")
         }
     }
 }

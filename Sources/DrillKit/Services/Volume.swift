@@ -51,7 +51,7 @@ struct Volume: Sendable {
         let said = try await ask(sandbox.machine(sandbox.plan.machines[0].name), "info", Self.name)
         let parts = said.stdout.split(separator: "Options Reconfigured:\n")
         guard said.exit == 0, parts.count == 2 else {
-            throw DrillError("the volume does not tell its options", lastSeen: said.stdout + said.stderr)
+            throw DrillError("the volume does not report its options", lastSeen: said.stdout + said.stderr)
         }
         return parts[1].split(separator: "\n")
     }
@@ -106,7 +106,7 @@ struct Volume: Sendable {
                 let replica = HealInfo(said.stdout).replicas.first(where: {
                     $0.brick.hasPrefix("\(machine):")
                 })
-            else { throw NotYet("no word of it: \(said.stdout)\(said.stderr)") }
+            else { throw NotYet("its status is not reported: \(said.stdout)\(said.stderr)") }
             // Any other status may come from a tool that was killed halfway.
             guard replica.status == "Transport endpoint is not connected" else {
                 throw NotYet("\(replica.brick): \(replica.status)")
@@ -124,7 +124,7 @@ struct Volume: Sendable {
                 let free = bricks.first?.split(separator: "\n").first(where: {
                     $0.hasPrefix("Disk Space Free")
                 })
-            else { throw NotYet("no word of it: \(said.stdout)\(said.stderr)") }
+            else { throw NotYet("its status is not reported: \(said.stdout)\(said.stderr)") }
             guard let left = free.split(whereSeparator: \.isWhitespace).last, Self.isNothing(left)
             else { throw NotYet(String(free)) }
             return "\(machine): \(free.split(whereSeparator: \.isWhitespace).joined(separator: " "))"

@@ -127,7 +127,8 @@ struct HostLook {
                     + "then log in again")
         }
         return .note(
-            "acceleration", "/dev/kvm opens; the first bring-up finds out whether a guest starts under it")
+            "acceleration",
+            "/dev/kvm can be opened; the first start of a lab tests whether a guest boots with it")
     }
 
     /// The programs of profile `lab` that no Debian package provides; nil outside a project, where nothing needs them.

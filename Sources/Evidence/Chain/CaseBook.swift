@@ -21,8 +21,8 @@ struct CaseBook: Sendable {
             guard link.trail == begun.trail else {
                 throw EvidenceError(
                     .brokenChain,
-                    "\(log.file.path) was replaced while \(folder.lastPathComponent) ran, so its end cannot be "
-                        + "entered: leave the evidence folder alone while drills run")
+                    "\(log.file.path) was replaced while \(folder.lastPathComponent) ran, so its "
+                        + "result cannot be recorded: do not change the evidence folder while drills run")
             }
             var link = link
             link.begun = begun.reference

@@ -30,7 +30,8 @@ struct CaseChecker: Sendable {
         if let ended, !began.isOfSameCase(as: ended) {
             problems.insert(
                 TrailProblem(
-                    line: pair.lastLine, folder: entry.folder, "it ends as another case than it began"),
+                    line: pair.lastLine, folder: entry.folder,
+                    "its end entry names a different case than its start entry"),
                 at: 0)
         }
         let verdict: Verdict
@@ -64,7 +65,7 @@ struct CaseChecker: Sendable {
         guard let first = strays.first else { return [] }
         let path = CaseFiles(folder: first, root: root).path
         let others = strays.count > 1 ? " and \(strays.count - 1) more are" : " is"
-        return ["\(path)\(others) in no entry of the chain, so nothing vouches for what it says"]
+        return ["\(path)\(others) in no entry of the chain, so its contents cannot be verified"]
     }
 }
 

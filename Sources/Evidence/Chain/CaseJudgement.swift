@@ -34,7 +34,7 @@ struct CaseJudgement {
             verdict.fault?.confirmed == true
         else {
             return complaints.append(
-                "it passed, and its journal does not tell of a fault, its confirmation and a lab that is whole again"
+                "it passed, but its journal does not record a fault, its confirmation and a healthy lab afterwards"
             )
         }
         if verdict.checks?.allSatisfy(\.holds) == false {
@@ -42,21 +42,21 @@ struct CaseJudgement {
         }
         let recovery = verdict.recoverySeconds ?? 0
         if recovery + 0.001 < whole - injected {
-            complaints.append("its journal tells of a longer recovery than the verdict")
+            complaints.append("its journal records a longer recovery than the verdict")
         }
         if let budget = verdict.budgetSeconds, recovery > budget {
-            complaints.append("it passed, and took longer than its budget")
+            complaints.append("it passed, but took longer than its budget")
         }
     }
 
     private mutating func judgeChecks(_ events: [JournalEvent]) {
         let checks = verdict.checks ?? []
         if checks.isEmpty || !checks.allSatisfy(\.holds) {
-            complaints.append("it passed, and has no checks or one that does not hold")
+            complaints.append("it passed, but has no checks or a failed check")
         }
         if verdict.kind == .apply, events.moment(.inject) == nil || events.moment(.whole) == nil {
             complaints.append(
-                "it passed, and its journal does not tell of a change and a healthy lab after it")
+                "it passed, but its journal does not record a change and a healthy lab after it")
         }
     }
 
@@ -78,14 +78,15 @@ struct CaseJudgement {
         said.recoveryPointSeconds = said.recoveryPointSeconds.mapValues { max(0, $0) }
         let outages = Dictionary(uniqueKeysWithValues: accounts.map { ($0.store, $0.outage) })
         if again != said || outages != verdict.outageSeconds {
-            complaints.append("its ledger, judged again, tells of other writes than the verdict")
+            complaints.append("the writes in its ledger do not match the verdict")
         }
         guard verdict.result == .passed else { return }
         if accounts.isEmpty, verdict.hasNoStore != true {
-            complaints.append("it passed, and its ledger names no store")
+            complaints.append("it passed, but its ledger names no store")
         }
         for account in accounts where account.judgement.isSound != true {
-            complaints.append("it passed, and its ledger is not sound: \(account.complaint ?? account.store)")
+            complaints.append(
+                "it passed, but its ledger shows a problem: \(account.complaint ?? account.store)")
         }
     }
 }

@@ -58,7 +58,8 @@ struct CasePairing: Sendable {
         }
         // Both entries of a case must have the same signer: otherwise somebody without its key could append an end.
         guard cases[place].signer == signer else {
-            throw ChainEntry.Problem(words: "ends \(folder), and is not signed as its beginning is")
+            throw ChainEntry.Problem(
+                words: "ends \(folder), but has a different signer than its start entry")
         }
         (cases[place].ended, cases[place].lastLine) = (entry, line)
     }

@@ -18,7 +18,7 @@ struct CaseReader {
         guard files.isPlain, statement.predicate.configuration.map(\.name) == [files.runPath],
             own.isSuperset(of: named), Set(named).count == named.count
         else {
-            complaints.append("its entry names files that are not those of a case")
+            complaints.append("its entry names files that do not belong to a case")
             return (nil, nil)
         }
         let run = content(statement.predicate.configuration[0]).flatMap {
@@ -38,7 +38,9 @@ struct CaseReader {
         let restated = Statement(
             verdict, of: run, link: entry.link, folder: entry.folder,
             runFile: statement.predicate.configuration[0], files: entry.files)
-        if restated != statement { complaints.append("its entry does not say what its verdict and run say") }
+        if restated != statement {
+            complaints.append("the chain entry does not match verdict.json and run.json")
+        }
         complaints +=
             CaseJudgement(
                 verdict, journal: journal, ledger: contents[CaseFiles.ledger], path: files.path
@@ -51,7 +53,7 @@ struct CaseReader {
         do {
             let data = try files.data(file.name)
             guard file.digest == ["sha256": SHA256Hex.of(data)] else {
-                complaints.append("\(file.name) is not what it was when its entry was made")
+                complaints.append("\(file.name) has changed since its chain entry was written")
                 return nil
             }
             return data

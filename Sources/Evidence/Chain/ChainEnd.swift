@@ -42,8 +42,8 @@ struct ChainEnd {
         guard case .success(let last) = ChainEntry.read(lastLine), case .success = last.signer() else {
             throw EvidenceError(
                 .brokenChain,
-                "the last line of \(path) is no entry of an evidence chain: 'drillctl verify' tells what is wrong; "
-                    + "move the evidence folder away to begin a new one")
+                "the last line of \(path) is not an entry of an evidence chain: 'drillctl verify' "
+                    + "shows what is wrong; move the evidence folder away to begin a new one")
         }
         return ChainLink(
             trail: last.link.trail, index: last.link.index + 1, previous: last.sha256, cutBytes: cut)

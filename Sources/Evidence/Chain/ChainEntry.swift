@@ -29,17 +29,17 @@ final class ChainEntry: Sendable {
     /// Parses a line without its line feed; the signature is verified by ``signer()`` only.
     static func read(_ line: Data) -> Result<ChainEntry, Problem> {
         guard let envelope = Envelope(line: line) else {
-            return .failure(Problem(words: "is no entry in canonical form: some of it was changed"))
+            return .failure(Problem(words: "is not an entry in canonical form: part of it was changed"))
         }
         guard envelope.payloadType == Envelope.statementType,
             let outline = try? EvidenceJSON.decoder.decode(StatementOutline.self, from: envelope.payload)
         else { return .failure(Problem(words: "has no statement of a drill")) }
         guard outline.isOfKnownType else {
-            return .failure(Problem(words: "holds a statement of another type or schema"))
+            return .failure(Problem(words: "contains a statement of another type or schema"))
         }
         // Other indices are computed from these by adding 1, which must not overflow.
         guard [outline.link.index, outline.link.begun?.index ?? 0].allSatisfy((0..<Int.max).contains) else {
-            return .failure(Problem(words: "stands at no place that a chain has"))
+            return .failure(Problem(words: "has an invalid position in the chain"))
         }
         guard envelope.signatures.count < 2 else {
             return .failure(Problem(words: "has more than one signature"))
@@ -52,7 +52,7 @@ final class ChainEntry: Sendable {
         guard let signature = envelope.signatures.first else { return .success(nil) }
         guard let key = signature.signer(of: envelope.payload, type: envelope.payloadType) else {
             return .failure(
-                Problem(words: "has a signature that is not of its statement: one of them was changed"))
+                Problem(words: "has a signature that does not match its statement: one of them was changed"))
         }
         return .success(key)
     }

@@ -53,15 +53,16 @@ public struct ChainHead: Codable, Sendable, Equatable {
     public init(contentsOf file: URL) throws {
         guard let data = try? Data(contentsOf: file) else {
             throw EvidenceError(
-                .unreadable, "cannot read the head \(file.path): keep what 'drillctl head' prints")
+                .unreadable,
+                "cannot read the head \(file.path): use a file with the output of 'drillctl head'")
         }
         do {
             self = try EvidenceJSON.decoder.decode(ChainHead.self, from: data)
         } catch {
             throw EvidenceError(
                 .unreadable,
-                "\(file.path) is no head of a trail: \(DecodingProblem.text(error)); "
-                    + "keep what 'drillctl head' prints")
+                "\(file.path) is not the head of an evidence chain: \(DecodingProblem.text(error)); "
+                    + "use a file with the output of 'drillctl head'")
         }
         guard count > 0, signatures.isEmpty || signer != nil else {
             throw EvidenceError(.unreadable, "\(file.path) is not the head that was signed: it was changed")

@@ -73,11 +73,11 @@ struct ChainReading: Sendable {
     {
         if link.trail != trail { return "this entry is of another trail, \(link.trail)" }
         if link.index != index {
-            return "this is entry \(link.index) of its trail, and stands where entry \(index) should: "
-                + "entries were removed, repeated or moved"
+            return "this is entry \(link.index) of its trail, but entry \(index) was expected here: entries "
+                + "were removed, repeated or moved"
         }
         if link.previous != previous {
-            return "this entry follows another line than the one before it: that one was changed"
+            return "this entry does not match the hash of the previous line: that line was changed"
         }
         return nil
     }

@@ -81,7 +81,7 @@ public struct EvidenceTrail: Sendable {
     ) -> [TrailProblem] {
         guard let head else { return [] }
         if !keys.isEmpty, head.signer.map(keys.contains) != true {
-            return [TrailProblem("the head is not signed by a trusted key, so it shows nothing")]
+            return [TrailProblem("the head is not signed by a trusted key, so it proves nothing")]
         }
         guard head.count <= reading.entries.count else {
             return [
@@ -122,13 +122,14 @@ public struct EvidenceTrail: Sendable {
         var notes: [String] = []
         if reading.tornBytes > 0 {
             notes.append(
-                "\(ChainLog.name) ends in \(reading.tornBytes) bytes of a torn entry, as a crash leaves it; "
-                    + "the next entry takes its place")
+                "\(ChainLog.name) ends in \(reading.tornBytes) bytes of an incomplete entry, "
+                    + "probably from a crash; the next entry will replace them")
         }
         for (index, entry) in reading.entries.enumerated() {
             if let cut = entry?.link.cutBytes {
                 notes.append(
-                    "\(ChainLog.name):\(index + 1): took the place of \(cut) bytes that a crash had torn")
+                    "\(ChainLog.name):\(index + 1): replaced \(cut) bytes of an entry that a crash left incomplete"
+                )
             }
         }
         return notes

@@ -32,13 +32,13 @@ public struct PublicKey: Sendable, Hashable, CustomStringConvertible {
         guard let text = try? String(contentsOfFile: digitsOrPath, encoding: .utf8) else {
             throw EvidenceError(
                 .badKey,
-                "cannot read the public key \(digitsOrPath): name a .pub file of 'drillctl key new', "
-                    + "or give its 64 hexadecimal digits")
+                "cannot read the public key \(digitsOrPath): name a .pub file from 'drillctl key "
+                    + "new', or give its 64 hexadecimal digits")
         }
         guard let key = PublicKey(pem: text) else {
             throw EvidenceError(
                 .badKey,
-                "\(digitsOrPath) has no Ed25519 public key in PEM: give it a .pub file of 'drillctl key new'"
+                "\(digitsOrPath) has no Ed25519 public key in PEM: give it a .pub file from 'drillctl key new'"
             )
         }
         self = key

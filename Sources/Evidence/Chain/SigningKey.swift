@@ -27,8 +27,8 @@ public struct SigningKey: Sendable {
         guard fstat(descriptor, &status) == 0, status.st_mode & 0o077 == 0 else {
             throw EvidenceError(
                 .badKey,
-                "the signing key \(path) is open to others than its owner: 'chmod 600 \(path)', and take "
-                    + "another key if somebody may have read it")
+                "the signing key \(path) is accessible to other users: run 'chmod 600 \(path)', and "
+                    + "replace the key if somebody may have read it")
         }
         guard let data = try? file.readToEnd(),
             let bytes = KeyFile.privateKey.bytes(in: String(decoding: data, as: UTF8.self)),

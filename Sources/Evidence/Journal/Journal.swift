@@ -89,6 +89,6 @@ public final class Journal: Sendable {
     private func bringToDisk() throws {
         let failure = LineFile.bringToDisk(descriptor)
         guard failure != 0 else { return }
-        throw EvidenceError.system("bring to the disk", url.path, errno: failure)
+        throw EvidenceError.system("flush to disk", url.path, errno: failure)
     }
 }

@@ -48,7 +48,7 @@ public final class EvidenceCase: Sendable {
             return written
         } catch {
             verdict.result = .unproven
-            verdict.reason = "its end could not be entered in the chain: \(error)"
+            verdict.reason = "its result could not be recorded in the chain: \(error)"
             // A full disk may take no second copy; a case without a verdict counts as unproven too.
             if (try? Self.write(verdict, journal.redactor, to: folder)) == nil {
                 try? FileManager.default.removeItem(at: verdictFile)

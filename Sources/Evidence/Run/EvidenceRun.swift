@@ -38,8 +38,8 @@ public final class EvidenceRun: Sendable {
             guard !state.isSettled else {
                 throw EvidenceError(
                     .settled,
-                    "\(folder.path)/run.json cannot be changed any more, since the chain holds its digest: "
-                        + "record what is known of a run before its first case begins")
+                    "\(folder.path)/run.json cannot be changed any more, since the chain contains "
+                        + "its digest: record all facts about a run before its first case begins")
             }
             var record = state.record
             change(&record)

@@ -73,7 +73,8 @@ public struct EvidenceStore: Sendable {
         guard SafeName.of(id) == id, EvidenceShelf(rawValue: id) == nil,
             id != mutations.root.lastPathComponent, Files.isFolder(folder)
         else {
-            throw EvidenceError(.noRun, "there is no run '\(id)' in \(root.path): see the names with ls")
+            throw EvidenceError(
+                .noRun, "there is no run '\(id)' in \(root.path): list that folder to see the runs")
         }
         return folder
     }

@@ -35,14 +35,15 @@ public struct SecretScan: Sendable {
         try Self.files(path).reduce(into: (0, [])) { found, file in
             guard let data = try? Data(contentsOf: file) else {
                 throw EvidenceError(
-                    .unreadable, "cannot read \(file.path): nobody can say what stands in it")
+                    .unreadable, "cannot read \(file.path): it was not searched for secrets")
             }
             found.0 += 1
             found.1 += findings(in: file.lastPathComponent, of: file.path).map {
                 SecretFinding(file: file.path, line: 0, what: $0.what)
             }
             if Self.archives.contains(where: data.starts) {
-                found.1.append(SecretFinding(file: file.path, line: 0, what: "an archive, not looked into"))
+                found.1.append(
+                    SecretFinding(file: file.path, line: 0, what: "an archive, which was not searched"))
             }
             found.1 += findings(in: String(decoding: data, as: UTF8.self), of: file.path)
         }

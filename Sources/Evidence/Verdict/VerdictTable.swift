@@ -4,7 +4,7 @@ extension VerdictList {
     /// There is one row for each case, then the reason of each case that has not passed or was not run, the notes, what
     /// the provider cannot represent, and the counts.
     public func table(color: Bool = false) -> String {
-        guard !verdicts.isEmpty || !skipped.isEmpty else { return "run \(run): no case was begun\n" }
+        guard !verdicts.isEmpty || !skipped.isEmpty else { return "run \(run): no case was started\n" }
         let header = ["CASE", "VERDICT", "LONGEST OUTAGE", "RECOVERY", "LOST"]
         let rows =
             [header] + verdicts.map(Self.cells)

@@ -27,10 +27,10 @@ struct ChangedFile: Sendable, Equatable {
     /// Why the file's mode alone blocks the change, whatever the rules say about its path; nil for a plain file.
     var modeProblem: String? {
         switch newMode {
-        case "120000": "is a symbolic link, and no rule judges what it leads to"
-        case "160000": "is a submodule, and no rule judges what it holds"
+        case "120000": "is a symbolic link, and no rule can check its target"
+        case "160000": "is a submodule, and no rule can check its contents"
         case nil, "100644", "100755": nil
-        default: "has the mode \(newMode ?? "?"), which no plain file has"
+        default: "has the mode \(newMode ?? "?"), so it is not a regular file"
         }
     }
 }

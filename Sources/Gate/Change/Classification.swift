@@ -72,10 +72,10 @@ struct Classification: Sendable, Equatable {
         if let problem = file.modeProblem {
             problems.append("\(path) \(problem)")
         } else if matching.isEmpty {
-            problems.append("no rule of \(GateConfiguration.rulesFile) knows \(path)")
+            problems.append("no rule of \(GateConfiguration.rulesFile) matches \(path)")
         }
         if !file.isDeleted, file.isUnseen, about.contains(where: { $0.rule.content != nil }) {
-            problems.append("what \(path) holds cannot be seen in the diff, so it may be of any class")
+            problems.append("the diff does not show the contents of \(path), so it may be of any class")
             for changeClass in ChangeClass.allCases { touch(changeClass, path, "cannot be seen") }
         }
     }

@@ -28,7 +28,7 @@ struct DiffReader {
     }
 
     private mutating func file() throws(GateError) -> ChangedFile {
-        guard let head = take("diff --git ") else { throw notUnderstood("a file's head was to come") }
+        guard let head = take("diff --git ") else { throw notUnderstood("expected a file header") }
         var file = ChangedFile(path: "")
         var (before, after): (String?, String?) = (nil, nil)
         while let line, !line.hasPrefix("diff --git "), !line.hasPrefix("@@") {
@@ -103,7 +103,7 @@ struct DiffReader {
                 file.unchanged.append(text)
                 _ = (old.pass(), new.pass())
             case "\\": break
-            default: throw notUnderstood("a line that is no part of its hunk")
+            default: throw notUnderstood("a line that does not belong to its hunk")
             }
             next += 1
         }

@@ -6,10 +6,10 @@ enum PathProblem {
     static func of(_ path: String) -> String? {
         let parts = path.split(separator: "/", omittingEmptySubsequences: false)
         if parts.contains(where: { ["", ".", ".."].contains($0) }) {
-            return "is no plain path below the repository"
+            return "is not a plain path inside the repository"
         }
         if parts.contains(where: { $0.lowercased() == ".git" }) { return "is a path into git's own folder" }
-        if path.contains("\\") { return "is a path with a backslash, which other systems take for a slash" }
+        if path.contains("\\") { return "is a path with a backslash, which other systems treat as a slash" }
         if path.unicodeScalars.contains(where: { isHidden($0) }) {
             return "is a path with an invisible character, or not in UTF-8"
         }

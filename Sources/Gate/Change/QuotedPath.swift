@@ -5,7 +5,7 @@ enum QuotedPath {
         guard text.first == "\"" else { return String(text) }
         let (path, rest) = try quoted(text)
         guard rest.isEmpty else {
-            throw GateError("the diff is not understood: \(text.prefix(60)) is no path")
+            throw GateError("the diff is not understood: \(text.prefix(60)) is not a path")
         }
         return path
     }
@@ -60,7 +60,7 @@ enum QuotedPath {
             }
         }
         guard index < bytes.count, bytes[index] == UInt8(ascii: "\"") else {
-            throw GateError("the diff is not understood: \(text.prefix(60)) is no path")
+            throw GateError("the diff is not understood: \(text.prefix(60)) is not a path")
         }
         let rest = String(decoding: bytes[(index + 1)...], as: UTF8.self)
         return (String(decoding: path, as: UTF8.self), rest[...])

@@ -32,8 +32,8 @@ extension GateCommand {
         }
         guard approval.digest == digest else {
             throw GateError(
-                "\(digest) is not the digest of \(approval.files.joined(separator: ", ")); "
-                    + "read them as they are now, and take the digest from `drillctl gate`")
+                "\(digest) is not the digest of \(approval.files.joined(separator: ", ")); review "
+                    + "their current contents, and copy the digest from `drillctl gate`")
         }
         guard let key, promotion.keysOfBase.contains(key.publicKey) else {
             throw GateError(

@@ -11,16 +11,16 @@ public struct GateCommand: ParsableCommand {
         commandName: "gate",
         abstract: "Decide whether a change is covered by evidence.",
         discussion: """
-            Compares HEAD with a base and says which change classes the change touches, which drills these \
-            require, and whether each of their cases has a passed verdict that counts: recent, from a clean \
-            tree, with the same runbook section, plays and harness, with its isolation proven, and in a lab that \
-            can represent class and fault. Rules, policy, map and keys are read from the base. docs/gate.md \
-            has the details.
+            Compares HEAD with a base. Prints the change classes that the change touches, the drills that \
+            they require, and whether each case has a passed verdict that counts. A verdict counts if it is \
+            recent, comes from a clean tree, and used the same runbook section, plays and harness. Its \
+            isolation must be proven, and its lab must be able to represent the class and the fault. Rules, \
+            policy, map and keys are read from the base. docs/gate.md has the details.
 
             In CI (CI=true) only evidence that a trusted key signed counts, and it is read from the branch \
             drill-evidence if there is one.
 
-            Exits 0 when the change may pass, 1 when it may not, 2 when that cannot be told.
+            Exits 0 when the change may pass, 1 when it may not, 2 when the gate cannot decide.
 
             Examples:
               $ drillctl gate
@@ -29,22 +29,25 @@ public struct GateCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The revision that the change is to be promoted into. By default the remote's default branch.",
+            "The revision that the change will be merged into. By default the remote's default branch.",
             valueName: "rev"))
     var base: String?
     @Option(
         name: .customLong("class"),
-        help: ArgumentHelp("A class to require beside those that the change touches.", valueName: "class"))
+        help: ArgumentHelp(
+            "An extra class to require, in addition to those that the change touches.", valueName: "class"))
     var classes: [ChangeClass] = []
-    @Option(help: ArgumentHelp("The repository, if not the one here.", valueName: "path"))
+    @Option(help: ArgumentHelp("The repository. By default the current one.", valueName: "path"))
     var repository = "."
-    @Option(help: ArgumentHelp("The evidence, if not evidence/ or DRILL_EVIDENCE.", valueName: "path"))
-    var evidence: String?
-    @Option(help: ArgumentHelp("A head of the evidence's chain that was kept elsewhere.", valueName: "file"))
-    var trustedHead: String?
-    @Flag(help: "Count only what a trusted key signed, also outside of CI.") var requireSignature = false
     @Option(
-        help: ArgumentHelp("The digest that a person approved, from the refusal.", valueName: "sha256"))
+        help: ArgumentHelp("The evidence folder. By default DRILL_EVIDENCE or evidence/.", valueName: "path"))
+    var evidence: String?
+    @Option(help: ArgumentHelp("A file with the saved output of `drillctl head`.", valueName: "file"))
+    var trustedHead: String?
+    @Flag(help: "Count only evidence signed by a trusted key, even outside CI.") var requireSignature = false
+    @Option(
+        help: ArgumentHelp(
+            "The digest that a person approved. Copy it from the gate's refusal.", valueName: "sha256"))
     var decided: String?
     @Flag(help: "Print one JSON object.") var json = false
     @Option(help: ArgumentHelp("Write a JUnit report as well.", valueName: "file")) var junit: String?

@@ -168,7 +168,7 @@ struct Promotion {
         for file in try repository.names(in: GateConfiguration.keysFolder, at: commit)
         where file.hasSuffix(".pub") {
             guard let text = try repository.text(file, at: commit), let key = PublicKey(pem: text) else {
-                throw GateError("\(file) at \(commit.prefix(12)) is no public key of 'drillctl key new'")
+                throw GateError("\(file) at \(commit.prefix(12)) is not a public key from 'drillctl key new'")
             }
             keys.insert(key)
         }

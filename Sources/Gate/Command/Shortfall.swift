@@ -55,8 +55,9 @@ package struct Shortfall {
         if let digest = promotion.missingApproval?.digest { obstacles.append(Supply.approve(digest)) }
         if isSigned, !decision.drills.isEmpty, key.map({ promotion.keys.contains($0.publicKey) }) != true {
             obstacles.append(
-                "\(SigningKey.standardPath()) is \(key == nil ? "missing" : "not a key of \(GateConfiguration.keysFolder)"), "
-                    + "so CI would count nothing: put a trusted key there, or name one in DRILL_KEY")
+                "\(SigningKey.standardPath()) is "
+                    + "\(key == nil ? "missing" : "not a key of \(GateConfiguration.keysFolder)"), so CI "
+                    + "would not accept the evidence: put a trusted key there, or name one in DRILL_KEY")
         }
         if !items.isEmpty { obstacles += try Self.misplaced(in: promotion) }
     }
@@ -117,7 +118,7 @@ package struct Shortfall {
             }
             if path != changed.repository.path, try content != member.repository.content(at: member.head) {
                 found.append(
-                    "\(path) is not as \(member.baseName) has it: git -C \(path) switch --detach \(member.baseName)"
+                    "\(path) differs from \(member.baseName): git -C \(path) switch --detach \(member.baseName)"
                 )
             }
         }

@@ -66,7 +66,7 @@ public struct GateConfiguration: Sendable {
         }
         for name in policy.checks.keys.sorted() where profiles[name] == nil {
             throw GateError(
-                "\(GateConfiguration.policyFile) has checks for profile \(name), which \(GateConfiguration.mapFile) does not know"
+                "\(GateConfiguration.policyFile) has checks for profile \(name), which \(GateConfiguration.mapFile) does not list"
             )
         }
         (self.standIns, self.profiles) = (standIns, profiles)

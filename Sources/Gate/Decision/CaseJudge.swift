@@ -92,7 +92,7 @@ struct CaseJudge {
         }
         let clean = signed.filter { !$0.dirty }
         guard let newestClean = clean.first else {
-            return [.drill("run \(newestSigned.run) was of a dirty tree: nobody can tell what was drilled")]
+            return [.drill("run \(newestSigned.run) used a dirty tree, so it is unknown what was drilled")]
         }
         let known = clean.filter { $0.materials != nil }
         guard let newestKnown = known.first else {
@@ -124,7 +124,7 @@ struct CaseJudge {
         if let failed {
             return [
                 .drill(
-                    "run \(failed.run) failed after run \(found.run), of a dirty tree or unsigned: \(failed.reason)"
+                    "run \(failed.run) failed after run \(found.run), in a dirty tree or unsigned: \(failed.reason)"
                 )
             ]
         }
@@ -132,8 +132,8 @@ struct CaseJudge {
         if let gone = newer.first(where: { $0.materials == nil && $0.result != .passed }) {
             return [
                 .drill(
-                    "run \(gone.run) did not pass, at commit \(gone.commit.prefix(12)), which is not in this "
-                        + "change's history: nobody can tell what was drilled")
+                    "run \(gone.run) did not pass, at commit \(gone.commit.prefix(12)), which is not "
+                        + "in this change's history, so it is unknown what was drilled")
             ]
         }
         return faults(of: found) + unfaithfulness(of: found, in: profile, for: classes)
@@ -170,7 +170,7 @@ struct CaseJudge {
         let age = now.timeIntervalSince(verdict.finished ?? .distantPast) / 86_400
         if age > Double(configuration.policy.maxAgeDays) {
             words.append(
-                "\(run) is older than the \(configuration.policy.maxAgeDays) days that the policy takes")
+                "\(run) is older than the \(configuration.policy.maxAgeDays) days that the policy allows")
         }
         if age < -1.0 / 24 { words.append("\(run) ended in the future") }
         return words.map(Obstacle.drill)
@@ -215,7 +215,8 @@ struct CaseJudge {
         }
         if grants.contains(where: { $0.expires >= Day(now) }) { return nil }
         let ended =
-            grants.first.map { "; what \(GateConfiguration.policyFile) granted ended on \($0.expires)" } ?? ""
+            grants.first.map { "; the grant in \(GateConfiguration.policyFile) expired on \($0.expires)" }
+            ?? ""
         return .init(
             words: "\(substitution.words), which does not count for class \(changeClass)\(ended)",
             remedy: .faithfulness)

@@ -16,7 +16,7 @@ enum DecisionText {
         if !decision.touches.isEmpty { lines.append("") }
         for touch in decision.touches { lines.append("  \(touch.changeClass): \(touch.path) (\(touch.why))") }
         for asked in decision.asked { lines.append("  \(asked): asked for with --class") }
-        if !decision.reasons.isEmpty { lines += ["", "no drill can change this:"] }
+        if !decision.reasons.isEmpty { lines += ["", "running drills cannot fix this:"] }
         lines += decision.reasons.map { "  \($0)" }
         for drill in decision.drills {
             let classes = drill.classes.map(\.rawValue).joined(separator: ", ")

@@ -38,7 +38,7 @@ struct PromotionGate: Sendable {
     func decide(_ change: Change) throws(GateError) -> Decision {
         guard !change.files.isEmpty else {
             throw GateError(
-                "nothing differs from the base; name with --base the revision to promote it into")
+                "nothing differs from the base; use --base to name the revision that it will be merged into")
         }
         let classification = Classification(of: change, by: configuration)
         let classes = classification.classes.union(asked)

@@ -19,7 +19,7 @@ struct EvidenceSource {
         prefersBranch: Bool
     ) throws {
         if let path, !FileManager.default.fileExists(atPath: path) {
-            throw GateError("there is no evidence folder \(path): name the one that holds chain.jsonl")
+            throw GateError("there is no evidence folder \(path): name the folder that contains chain.jsonl")
         }
         let folder = path.map { EvidenceStore(root: URL(filePath: $0)) } ?? .standard(in: project)
         if path != nil || folder.root != EvidenceStore.standard(in: project, environment: [:]).root {

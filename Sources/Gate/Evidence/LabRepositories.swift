@@ -44,8 +44,8 @@ struct LabRepositories {
                 try repository.text(ProjectLink.file, at: changed.head) != nil
             {
                 throw GateError(
-                    "\(base.name) has no \(ProjectLink.file), and a change cannot choose its project; "
-                        + "bring that file into the base branch first")
+                    "\(base.name) has no \(ProjectLink.file), and a change cannot choose its "
+                        + "project; merge that file into the base branch first")
             }
             project = changed
             return

@@ -23,7 +23,7 @@ struct Trails {
         }
     }
 
-    private static let noEvidence = "there is a trusted head, and no evidence"
+    private static let noEvidence = "there is a trusted head, but no evidence"
 
     private let source: EvidenceSource
     private let keys: Set<PublicKey>

@@ -84,6 +84,6 @@ struct VerdictReader {
             return "isolation was switched off (DRILL_WALL=lowered)"
         }
         guard !run.boundary.isEmpty else { return "isolation was not proven" }
-        return run.boundary.first { !$0.ok }.map { "isolation did not hold: \($0.check): \($0.seen)" }
+        return run.boundary.first { !$0.ok }.map { "an isolation check failed: \($0.check): \($0.seen)" }
     }
 }

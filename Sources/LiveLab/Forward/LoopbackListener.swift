@@ -76,7 +76,7 @@ package final class LoopbackListener: Sendable {
             if connection >= 0 { return FileDescriptor(rawValue: connection) }
             try Task.checkCancellation()
             guard reason == .interrupted || reason == .connectionAbort else {
-                throw DrillError("port \(port) takes no more connections", lastSeen: "\(reason)")
+                throw DrillError("port \(port) no longer accepts connections", lastSeen: "\(reason)")
             }
         }
     }

@@ -19,10 +19,10 @@ package enum RestoreRequest {
         /// What the lab is without, in a sentence.
         package var consequence: String {
             guard !isDeploying else {
-                return "that is the empty cluster; `watch` now deploys your working tree"
+                return "the restored cluster is empty; `watch` now deploys your working tree"
             }
             return missing.isEmpty
-                ? "no saved edit is missing from it"
+                ? "it contains all saved edits"
                 : "not in the lab until saved again: \(missing.joined(separator: ", "))"
         }
     }

@@ -62,7 +62,7 @@ package final class WatchSession {
                 try await Task.sleep(for: FileWatcher.interval)
                 guard sandbox.namespace.isOpen else {
                     throw DrillError(
-                        "the sandbox \(sandbox.id) has ended by itself", next: "start the watch again")
+                        "the sandbox \(sandbox.id) has stopped unexpectedly", next: "start the watch again")
                 }
                 if let save = watcher.poll() { await take(save) }
                 if RestoreRequest.isPending(for: sandbox) { try await restore() }

@@ -22,7 +22,7 @@ struct Admission: Sendable {
         if let text = environment["DRILL_SANDBOXES"], !text.isEmpty {
             guard let number = Int(text), number > 0 else {
                 throw MachineError(
-                    "DRILL_SANDBOXES=\(text) is no number of sandboxes",
+                    "DRILL_SANDBOXES=\(text) is not a valid number of sandboxes",
                     next: "set it to 1 or more, or unset it")
             }
             most = number

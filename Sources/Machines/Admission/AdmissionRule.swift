@@ -33,8 +33,8 @@ struct AdmissionRule: Sendable {
         }
         if demand.memoryMB > host.availableMB - LabPlan.hostReserveMB {
             return
-                "it needs \(demand.memoryMB) MB beside the host's own \(LabPlan.hostReserveMB) MB, "
-                + "and only \(host.availableMB) MB are available"
+                "it needs \(demand.memoryMB) MB in addition to the host's own \(LabPlan.hostReserveMB) "
+                + "MB, and only \(host.availableMB) MB are available"
         }
         let busy = running.reduce(demand.cores) { $0 + $1.cores }
         if busy > Double(host.cores), !running.isEmpty {

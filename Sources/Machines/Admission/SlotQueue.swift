@@ -42,7 +42,7 @@ struct SlotQueue: Sendable {
         let entry = Entry(number: (numbers.max() ?? 0) + 1, demand: demand, process: process)
         let path = path(entry.number)
         guard let lock = try FileLock.attempt(path, .exclusive) else {
-            throw MachineError("\(path) is locked", next: "look who holds it: lslocks")
+            throw MachineError("\(path) is locked", next: "find out which process holds it: lslocks")
         }
         try lock.write(JSONEncoder().encode(entry))
         return Request(entry: entry, lock: lock)

@@ -91,7 +91,7 @@ public struct Cache: Sendable {
             let heartbeat = Task {
                 while true {
                     try await Task.sleep(for: .seconds(14))
-                    progress("taking the digests of \(place.title) …")
+                    progress("computing the digests of \(place.title) …")
                 }
             }
             defer { heartbeat.cancel() }

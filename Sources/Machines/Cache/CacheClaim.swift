@@ -73,7 +73,7 @@ struct CacheClaim: Sendable {
 
     private var waitingLine: String {
         guard let builder = saved(Builder.self, at: place.lock) else {
-            return "waiting for another process to let go of \(place.title)"
+            return "waiting for another process to release \(place.title)"
         }
         return "waiting for process \(builder.owner), which has been building \(place.title) "
             + "since \(builder.since.formatted(.iso8601))"

@@ -50,7 +50,7 @@ enum FolderWalk {
     static func item(_ path: String, in folder: String) throws -> Item? {
         var status = stat()
         guard lstat("\(folder)/\(path)", &status) == 0 else {
-            throw MachineError.system("cannot look at \(folder)/\(path)")
+            throw MachineError.system("cannot inspect \(folder)/\(path)")
         }
         let kind: Kind
         switch status.st_mode & S_IFMT {

@@ -81,7 +81,7 @@ extension Manifest.File {
         let path = "\(folder)/\(item.path)"
         guard case .file = item.kind else {
             throw MachineError(
-                "\(path) is neither a file nor a folder, so nothing of it all is kept",
+                "\(path) is neither a file nor a folder, so the build is not cached",
                 next: "see which play or script left it there")
         }
         let sha256 = try FileDigest.sha256(of: SharedPath(path))
@@ -91,7 +91,7 @@ extension Manifest.File {
 
     fileprivate func damage(in folder: String, deep: Bool) throws -> String? {
         guard let item = try FolderWalk.item(path, in: folder), case .file = item.kind else {
-            return "it is no file"
+            return "it is not a file"
         }
         guard item.bytes == bytes else { return "\(item.bytes) bytes instead of \(bytes)" }
         guard deep || item.modified != modified else { return nil }

@@ -38,7 +38,7 @@ struct OwnedTree: Codable, Sendable {
     /// Its contents are read if its listing differs, or with `deep`.
     func damage(in entry: String, deep: Bool) async throws -> String? {
         let path = "\(entry)/\(name)"
-        guard HostFiles.isFolder(path) else { return "\(name): it is no folder" }
+        guard HostFiles.isFolder(path) else { return "\(name): it is not a folder" }
         if !deep, try await Self.answer(of: Self.list, in: path) == listing { return nil }
         return try await Self.answer(of: Self.read, in: path) == contents
             ? nil : "\(name): its files have changed"

@@ -69,7 +69,7 @@ extension CheckpointBuilder {
         try await attempt(on: sandbox, isProvisioned: false) { try await steps(sandbox) }
         guard BuildVisit(in: sandbox.folder).exclude() else {
             progress.note(
-                "\(sandbox.id) was entered while it was built, so the checkpoint gets a build of its own")
+                "\(sandbox.id) was entered during its build, so the checkpoint needs a separate build")
             await sandbox.close()
             return try await build(with: runtime, from: source, into: folder, by: steps)
         }
@@ -126,7 +126,8 @@ extension CheckpointBuilder {
         let copied = try await sandbox.namespace.run(
             ["cp", "--archive", "--no-target-directory", "/safe", "/frozen/safe"], deadline: .seconds(60))
         guard copied.succeeded else {
-            throw MachineError("the safe could not be frozen", lastSeen: copied.lastWords)
+            throw MachineError(
+                "the secret store could not be saved in the checkpoint", lastSeen: copied.lastWords)
         }
     }
 }

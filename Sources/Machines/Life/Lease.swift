@@ -44,7 +44,7 @@ final class Lease: Sendable {
         -> Lease
     {
         guard let owner = ProcessIdentity.current else {
-            throw MachineError("cannot tell when this process started", next: "mount /proc")
+            throw MachineError("cannot read the start time of this process", next: "mount /proc")
         }
         for _ in 0..<1000 {
             let id = SandboxID.random()

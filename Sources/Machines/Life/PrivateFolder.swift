@@ -16,13 +16,13 @@ enum PrivateFolder {
         guard path.hasPrefix("/") else {
             throw MachineError(
                 "\(variable)=\(path) is a relative path",
-                next: "give \(variable) an absolute one")
+                next: "set \(variable) to an absolute path")
         }
         try HostFiles.makePrivateFolder(path)
         var status = stat()
-        guard lstat(path, &status) == 0 else { throw MachineError.system("cannot look at \(path)") }
+        guard lstat(path, &status) == 0 else { throw MachineError.system("cannot inspect \(path)") }
         func refuse(_ seen: String, _ next: String) -> MachineError {
-            MachineError("\(path) cannot hold sandboxes' files", lastSeen: seen, next: next)
+            MachineError("\(path) cannot be used for sandbox files", lastSeen: seen, next: next)
         }
         guard status.st_mode & S_IFMT == S_IFDIR else {
             throw refuse("it is a link or a file", "remove it, or set \(variable) to another folder")
@@ -33,7 +33,7 @@ enum PrivateFolder {
         if named == nil { chmod(path, 0o700) }
         guard named == nil || status.st_mode & 0o077 == 0 else {
             let mode = String(status.st_mode & 0o777, radix: 8)
-            throw refuse("others can reach it (mode \(mode))", "chmod 700 \(path)")
+            throw refuse("other users can access it (mode \(mode))", "chmod 700 \(path)")
         }
         // `SharedPath` follows no links, not even above this folder, so links such as macOS's /tmp are resolved here.
         return try withoutLinks(path)

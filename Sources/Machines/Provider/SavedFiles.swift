@@ -20,7 +20,7 @@ package func save(_ value: some Encodable, at path: String) throws {
 
 /// The path with all links resolved.
 func withoutLinks(_ path: String) throws -> String {
-    guard let real = realpath(path, nil) else { throw MachineError.system("cannot look at \(path)") }
+    guard let real = realpath(path, nil) else { throw MachineError.system("cannot inspect \(path)") }
     defer { free(real) }
     return String(cString: real)
 }

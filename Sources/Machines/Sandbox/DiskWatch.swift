@@ -39,8 +39,9 @@ package final class DiskWatch: Sendable {
             for machine in machines where await machine.isOn { running.append(machine) }
             guard !running.isEmpty else { continue }
             note(
-                "the machines were stopped, because the host's disk was nearly full (\(free) MiB free); next: "
-                    + "see whether one of them writes without end, or make room (\(Disk.makeRoom))")
+                "the machines were stopped, because the host's disk was nearly full (\(free) MiB "
+                    + "free); next: check whether one of them keeps writing, or free some space "
+                    + "(\(Disk.makeRoom))")
             await withDiscardingTaskGroup { group in
                 for machine in running { group.addTask { try? await machine.cutPower() } }
             }

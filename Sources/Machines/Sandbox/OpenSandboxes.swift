@@ -40,7 +40,7 @@ public enum OpenSandboxes {
     public static var leftovers: String? {
         guard !left.isEmpty else { return nil }
         return
-            "\(left.joined(separator: ", ")) did not end and is left: see 'drillctl list', then 'drillctl reap'"
+            "\(left.joined(separator: ", ")) did not stop and still exists: run 'drillctl list', then 'drillctl reap'"
     }
 
     /// How many sandboxes are open.

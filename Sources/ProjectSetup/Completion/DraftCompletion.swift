@@ -60,7 +60,8 @@ struct DraftCompletion {
         let others = try await addDrills(for: tried)
         guard HostFiles.text(manifestFile) == original else {
             throw DrillError(
-                "\(manifestFile) was edited meanwhile, and stays as it is", next: "run `drillctl init` again")
+                "\(manifestFile) was edited in the meantime, so it was not changed",
+                next: "run `drillctl init` again")
         }
         for (file, text) in [(manifestFile, manifest)] + others where HostFiles.text(file) != text {
             try HostFiles.write(text, to: file)

@@ -76,7 +76,7 @@ struct GitOpsDraft {
             line(
                 "these have no clone beside this repository, so Argo CD has to download them", survey.foreign),
             line(
-                "only Argo CD can list the Applications of these, so check `gitops.skip` yourself",
+                "only Argo CD can list the Applications in these, so check `gitops.skip` yourself",
                 survey.unread),
             line(
                 "add these to `downloads.mirrors`, unless they are production's",

@@ -56,15 +56,15 @@ struct InventoryCopy {
             ("left out, since the manifest has no machine for them", inventory.leftOut),
             ("encrypted variables have stand-ins; `vars` gives them other values", inventory.encrypted),
             (
-                "hosts are logged in to as \(users[0]), since `image.user` lacks their own user",
+                "these hosts use the login \(users[0]), since `image.user` lacks their own user",
                 Set(production.users).subtracting(users)
             ),
             (
-                "replaced by \(users[0]), since a machine's user has only small letters, digits, `_` and `-`",
+                "replaced by \(users[0]), since a machine's user has only lowercase letters, digits, `_` and `-`",
                 production.unusableUsers
             ),
             (
-                "these addresses stay, and lead nowhere; to replace one, add it to `production.networks` and run `drillctl init --refresh`",
+                "these addresses were kept, and are unreachable in the sandbox; to replace one, add it to `production.networks` and run `drillctl init --refresh`",
                 inventory.kept
             ),
         ]

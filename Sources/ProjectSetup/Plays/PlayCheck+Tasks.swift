@@ -35,8 +35,8 @@ extension PlayCheck {
 
     private static func kernelChoice(for task: PlayTask) -> String? {
         task.kernelWork.map {
-            "\(task.place): only a kernel can \($0); run on VMs with `needs: [own-kernel]`, "
-                + "or add \(ProjectDraft.quoted(task.label)) to `ansible.leaveOut`"
+            "\(task.place): a container cannot \($0); run on VMs with `needs: [own-kernel]`, or add "
+                + "\(ProjectDraft.quoted(task.label)) to `ansible.leaveOut`"
         }
     }
 
@@ -44,7 +44,7 @@ extension PlayCheck {
         let users = [manifest.image.user] + manifest.image.furtherUsers
         return playbooks.flatMap { playbook in
             playbook.users.filter { ProductionInventory.isUserName($0) && !users.contains($0) }.map {
-                "\(playbook.path) logs in as \($0), whom no machine has; add that user to `image.user`"
+                "\(playbook.path) logs in as \($0), but no machine has that user; add it to `image.user`"
             }
         }
     }

@@ -69,7 +69,7 @@ package struct PlayCheck {
         } catch let error as DrillError {
             if let missing = awaited(in: error.lastSeen ?? "") {
                 unread.append(
-                    "\(path) was not read to its end: it needs \(missing), which the first run may install")
+                    "\(path) was read only in part: it needs \(missing), which the first run may install")
             } else {
                 problems.append("\(error)")
                 isBroken = true
@@ -126,12 +126,12 @@ package struct PlayCheck {
     private mutating func note(_ obstacle: PlayReading.Obstacle) {
         let (place, name) = (obstacle.place, obstacle.name)
         if obstacle.kind == .broken {
-            problems.append("\(place): this is no YAML: \(name)")
+            problems.append("\(place): this is not valid YAML: \(name)")
         } else if obstacle.kind == .source || isWrittenByAStep(name) {
             return
         } else if obstacle.candidates.isEmpty {
             if obstacle.hidesTasks {
-                unread.append("\(place): \(name) was not read, since only a run can tell its name")
+                unread.append("\(place): \(name) was not read, since its name is known only at run time")
             }
         } else if [.role, .playbook].contains(obstacle.kind), lacks.requirements {
             unread.append("\(place): \(name) was not read, since only the first run may install it")
@@ -172,7 +172,7 @@ package struct PlayCheck {
             notes.append(
                 tree.leadsOutside(link)
                     ? "\(link) is a link that is absolute or leads out of the repository, so no sandbox gets it"
-                    : "\(link) is a link to something that is missing or that git ignores, so it leads nowhere in a sandbox"
+                    : "\(link) is a link to something that is missing or that git ignores, so it is broken in a sandbox"
             )
         }
         // The variables of an inventory that git ignores are in its copy.
@@ -200,6 +200,6 @@ package struct PlayCheck {
         return (inventory.isLocal ? [] : inventory.hosts).filter { host in
             host.address.map { !machines.values.contains($0) }
                 ?? ([host.machine] + host.aliases).allSatisfy { machines[$0] == nil }
-        }.map { "\(path): \($0.address ?? $0.machine) is none of the manifest's machines" }
+        }.map { "\(path): \($0.address ?? $0.machine) is not one of the manifest's machines" }
     }
 }

@@ -39,7 +39,7 @@ struct SurveyedLab {
         let survey = try Survey(of: tree, from: place)
         let taken = try await Self.firstReadable(
             named.map { [$0] } ?? survey.inventories.map(\.path), survey, tree)
-        (inventory, notes) = (taken.inventory, taken.failures.map { "\($0.what), so it was passed over" })
+        (inventory, notes) = (taken.inventory, taken.failures.map { "\($0.what), so it was skipped" })
         project = survey.project(of: inventory.path)
         configuration = project.configuration.flatMap { tree.paths.contains($0) ? $0 : nil }
         playbooks = given.isEmpty ? PlaybookChoice(unread: project.playbooks) : PlaybookChoice(named: given)
@@ -88,8 +88,9 @@ struct SurveyedLab {
         let others = survey.inventories.filter { $0.path != paths[0] }.map(\.label)
         throw DrillError(
             first.what, lastSeen: first.lastSeen,
-            next: "name another one with --inventory\(others.isEmpty ? "" : " (found: \(others.inWords))"); "
-                + "for one that asks a cloud, save what `ansible-inventory --list --yaml` prints, and name that file"
+            next: "name another one with "
+                + "--inventory\(others.isEmpty ? "" : " (found: \(others.inWords))"); for a dynamic "
+                + "inventory, save what `ansible-inventory --list --yaml` prints, and name that file"
         )
     }
 

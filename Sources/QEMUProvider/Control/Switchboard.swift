@@ -47,7 +47,7 @@ final class Switchboard: Sendable {
     /// Remembers that a line was not JSON, for the error of a wait that times out.
     func noteNonsense(bytes: Int) {
         state.withLock { state in
-            state.seen = "a line of \(bytes) bytes that is no JSON"
+            state.seen = "a line of \(bytes) bytes that is not JSON"
             state.seenAt = .now
         }
     }

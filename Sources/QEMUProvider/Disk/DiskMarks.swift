@@ -50,7 +50,7 @@ struct DiskMarks {
         guard isWritten else {
             throw MachineError(
                 "there is no mark to read on \(overlay)",
-                lastSeen: "the machine had ended before its power did")
+                lastSeen: "the machine had stopped before its power was cut")
         }
         let name = (overlay.description as NSString).lastPathComponent
         let flushed = try await namespace.run(

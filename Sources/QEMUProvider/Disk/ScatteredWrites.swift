@@ -104,7 +104,7 @@ struct ScatteredWrites {
         let result = try await namespace.run(command, deadline: .seconds(120), outputLimit: 16 << 20)
         guard result.succeeded else {
             throw MachineError(
-                "what a disk had not flushed cannot be told: \(command[0]) \(command[1]) exited \(result.exit)",
+                "the unflushed writes of a disk cannot be determined: \(command[0]) \(command[1]) exited \(result.exit)",
                 lastSeen: result.lastWords)
         }
         return result

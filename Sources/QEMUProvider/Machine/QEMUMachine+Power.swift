@@ -84,8 +84,8 @@ extension QEMUMachine {
         }
         guard try overlay.exists() else {
             throw MachineError(
-                "\(spec.name) does not come on", lastSeen: MachineError.noDisk,
-                next: "put a new machine in its place")
+                "\(spec.name) does not start", lastSeen: MachineError.noDisk,
+                next: "replace it with a new machine")
         }
         await forgetDead()
         (marks, scattered) = (nil, nil)
@@ -107,7 +107,7 @@ extension QEMUMachine {
         }
         guard let behind, Duration.seconds(behind) >= lag else {
             throw MachineError(
-                "\(spec.name): its clock is not stale, and should be",
+                "\(spec.name): its clock should be stale, but is not",
                 lastSeen: "seconds since 1970: \(said)")
         }
     }

@@ -28,7 +28,7 @@ extension QEMUMachine {
         }
         guard made.exit == 0, let block = extents.first else {
             throw MachineError(
-                "\(name): no mark could be laid out on its disk", lastSeen: made.stdout + made.stderr)
+                "\(name): the test mark could not be placed on its disk", lastSeen: made.stdout + made.stderr)
         }
         marks = DiskMarks(
             flushedAt: block * Sentinel.length,
@@ -39,7 +39,7 @@ extension QEMUMachine {
     func readSentinel() async throws -> Sentinel.Reading {
         guard let marks, process == nil else {
             throw MachineError(
-                "\(name): there is no mark to read", lastSeen: isOn ? "it is on" : "none was laid out")
+                "\(name): there is no mark to read", lastSeen: isOn ? "it is on" : "no mark was placed")
         }
         var reading = try await marks.read()
         reading.scattered = try scattered.map { try $0.kept(on: overlay) }
@@ -58,7 +58,7 @@ extension QEMUMachine {
             ["sh", "-ec", "echo 'write through' >\(view); cat \(view)"], input: nil, deadline: .seconds(30))
         guard told.exit == 0, told.stdout == "write through\n" else {
             throw MachineError(
-                "\(name): its disk could not be made to lie", lastSeen: told.stdout + told.stderr)
+                "\(name): its disk could not be set to skip flushes", lastSeen: told.stdout + told.stderr)
         }
     }
 }

@@ -95,7 +95,7 @@ struct RunPage {
         let broken = record.boundary.count { !$0.ok }
         if broken > 0 {
             return (
-                "Isolation did not hold: \(broken) of \(record.boundary.count) checks failed.", "failed"
+                "Isolation failed: \(broken) of \(record.boundary.count) checks failed.", "failed"
             )
         }
         if record.wallLowered {
@@ -104,7 +104,7 @@ struct RunPage {
         let reachable =
             record.reachableHosts.map { " The lab could reach \($0.joined(separator: ", "))." } ?? ""
         return (
-            "Isolation held when the run began: all \(record.boundary.count) checks passed.\(reachable)",
+            "Isolation was verified when the run began: all \(record.boundary.count) checks passed.\(reachable)",
             "passed"
         )
     }

@@ -38,7 +38,7 @@ package struct CheckAnswer: Sendable {
         }
         let missing = others.filter { $0.part == .missing }.flatMap(\.drills)
         asides =
-            (undrilled.isEmpty ? [] : ["no drill plays: \(undrilled.joined(separator: "; "))"])
+            (undrilled.isEmpty ? [] : ["no drill tests: \(undrilled.joined(separator: "; "))"])
             + (missing.isEmpty
                 ? [] : ["no section for \(missing.joined(separator: ", ")); `sections` names one"])
         let hasDrillsWithoutRunbook = rows.contains { $0.section == Runbook.noSection }

@@ -43,8 +43,9 @@ package struct LintScript: Sendable, Hashable {
         let place = isOnMachine ? "this login" : "the section"
         return Finding(
             sourcesFiles ? .note : .undrillable, .unsetVariable, line: origin(of: line),
-            "$\(name) is never set in \(place)\(sourcesFiles ? ", unless by a file that it reads" : ""), and no shell "
-                + "profile is read: `set -u` stops there, or it is empty; give it a value under `values`",
+            "$\(name) is never set in "
+                + "\(place)\(sourcesFiles ? ", unless by a file that it reads" : ""), and no shell profile "
+                + "is read, so it is empty or fails under `set -u`; give it a value under `values`",
             suggest: .entry(of: "values", key: "${\(name)}", value: "VALUE"))
     }
 

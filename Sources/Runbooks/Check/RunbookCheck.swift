@@ -1,6 +1,6 @@
 /// Checks which sections of a runbook can be drilled, without starting a machine.
 public enum RunbookCheck {
-    static let noDrill = "no drill plays this section; give it a row in RECOVERY_MAP.md"
+    static let noDrill = "no drill tests this section; give it a row in RECOVERY_MAP.md"
 
     /// A finding for every section that has steps or is named in the map, in the order of the lines, without notes.
     ///
@@ -120,7 +120,7 @@ private struct Checker {
                 similar.first { $0.line != label.line }.map {
                     "line \($0.line) has the same title, so no drill can tell them apart; rename one"
                 }
-                ?? "\(row.drill) plays \"\(row.section)\", which this title nearly matches; name it under `sections`"
+                ?? "\(row.drill) tests \"\(row.section)\", which this title nearly matches; name it under `sections`"
             let finding = Finding(
                 .blocking, .title, line: label.line, message,
                 suggest: similar.count > 1 ? nil : .entry(of: "sections", key: row.drill, value: label.title))
@@ -163,11 +163,12 @@ private struct Checker {
         return Set(wanted.values).sorted().map { words in
             let cases = wanted.filter { $0.value == words }.keys.sorted().joined(separator: "; ")
             guard builder.rules.settings.mustReport else {
-                return "\(row.drill) would want `\(words)` printed, which `mustReport: false` waives"
+                return
+                    "\(row.drill) normally requires a step to print `\(words)`, but `mustReport: false` turns that off"
             }
             let isThere = steps.contains { $0.block?.script.has(words) == true }
             return "\(row.drill) fails unless a step prints `\(words)` in: \(cases)"
-                + (isThere ? "" : ". No step has that text; `mustReport: false` waives it")
+                + (isThere ? "" : ". No step has that text; `mustReport: false` turns this check off")
         }
     }
 
@@ -196,8 +197,8 @@ private struct Checker {
             }
             return Finding(
                 .note, .undecided, line: first.line,
-                "this prose was not understood, so no warning, choice or place in it is noticed; read the plan "
-                    + "with care, or add its language under `words`")
+                "this prose was not understood, so warnings, alternatives and host names in it are "
+                    + "not detected; read the plan carefully, or add its language under `words`")
         }
         return Array(notes.prefix(1))
     }

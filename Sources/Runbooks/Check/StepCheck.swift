@@ -144,14 +144,15 @@ struct StepCheck {
         guard let programs = isOnMachine ? profile.machinePrograms : profile.operatorPrograms else {
             guard profile.lacking.contains(call.name) else { return }
             return report(
-                .missingProgram, line, "`\(program)` is not in the lab; leave the step out, or do it without")
+                .missingProgram, line,
+                "`\(program)` is not in the lab; leave the step out, or do it without that program")
         }
         guard programs.has(program) == false else { return }
         let side = isOnMachine ? "on the machines" : "on the operator's side"
         let (fix, suggestion): (String, Finding.Suggestion) =
             if programs.has(call.name) == true {
                 (
-                    "it is there as `\(call.name)`, so give the path that value under `values`",
+                    "it is installed as `\(call.name)`, so map the path to that name under `values`",
                     .entry(of: "values", key: program, value: call.name)
                 )
             } else if !isOnMachine, profile.machinePrograms?.has(program) == true {
@@ -282,7 +283,7 @@ struct StepCheck {
         let network = LabNetwork.isAddress(host) ? ", or name its network under `networks`" : ""
         report(
             .unknownHost, line,
-            "\(host) is not a machine of the lab; say under `hosts` which one it means\(network)",
+            "\(host) is not a machine of the lab; map it to a machine under `hosts`\(network)",
             suggest: .entry(of: "hosts", key: host, value: "MACHINE"), weight: weight)
     }
 
@@ -335,10 +336,10 @@ struct StepCheck {
             }
             report(
                 .background, line,
-                "\(text) outlives its block, which fails the step; set `watch`, and it lives until the section ends",
+                "\(text) keeps running after its block, which fails the step; set `watch` to let it run until the section ends",
                 suggest: watch)
         } else if calls.contains(where: { $0.neverEnds || $0.forwardsPort }) {
-            report(.endless, line, "\(text) never ends; set `watch` to bound it", suggest: watch)
+            report(.endless, line, "\(text) never ends; set `watch` to limit its time", suggest: watch)
         }
     }
 

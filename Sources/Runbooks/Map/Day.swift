@@ -24,7 +24,7 @@ public struct Day: Sendable, Hashable, Comparable, Decodable, CustomStringConver
         let text = try container.decode(String.self)
         guard let day = Day(text) else {
             throw DecodingError.dataCorruptedError(
-                in: container, debugDescription: "'\(text)' is no day such as 2027-01-31")
+                in: container, debugDescription: "'\(text)' is not a date such as 2027-01-31")
         }
         self = day
     }

@@ -66,7 +66,7 @@ public struct MapCheck: Sendable {
     private func mismatch(profile: String, section: String) -> String? {
         guard let runbook = runbooks[profile] else {
             let known = runbooks.keys.sorted().joined(separator: ", ")
-            return "there is no profile \(profile); known are \(known)"
+            return "there is no profile \(profile); choose one of: \(known)"
         }
         let found = runbook.sections(titled: section)
         if found.isEmpty {
@@ -96,8 +96,8 @@ public struct MapCheck: Sendable {
             problems.append(
                 problem(
                     row.line,
-                    "drill \(row.drill) plays \"\(twin.section)\" at line \(twin.line) already; a drill plays one "
-                        + "section of a profile"))
+                    "drill \(row.drill) already tests \"\(twin.section)\" at line \(twin.line); a "
+                        + "drill tests only one section of a profile"))
         }
         // A profile that does not exist is reported with the row's section.
         guard let drills = drillsByProfile.isEmpty ? drills : drillsByProfile[row.profile] else {
@@ -105,7 +105,7 @@ public struct MapCheck: Sendable {
         }
         guard let declared = drills[row.drill] else {
             let known = drills.keys.sorted().joined(separator: ", ")
-            return problems + [problem(row.line, "no drill is called \(row.drill); known are \(known)")]
+            return problems + [problem(row.line, "no drill is called \(row.drill); choose one of: \(known)")]
         }
         for name in declared where !row.cases.contains(name) {
             problems.append(problem(row.line, "\(row.drill) also has the case \"\(name)\"; add it"))
@@ -172,7 +172,7 @@ public struct MapCheck: Sendable {
             guard !isNamed else { return nil }
             return RunbookProblem(
                 file: runbook.path, line: section.line,
-                message: "no drill plays \"\(section.title)\" and no waiver excuses it; give it a row in "
+                message: "no drill tests \"\(section.title)\" and it has no waiver; give it a row in "
                     + "\(map.name)")
         }
     }

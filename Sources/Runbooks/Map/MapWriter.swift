@@ -51,7 +51,8 @@ extension RecoveryMap {
                 ?? [before.sectionSHA256, before.lastVerdict, before.date, before.recovery]
             guard before.sha256 == now.sha256, cells == expected else {
                 throw RunbookError(
-                    file: name, line: before.line, "cannot be written safely; write a bar in a cell as \\|")
+                    file: name, line: before.line,
+                    "cannot be written safely; write a vertical bar in a cell as \\|")
             }
         }
         return after

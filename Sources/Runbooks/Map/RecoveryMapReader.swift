@@ -96,7 +96,7 @@ struct RecoveryMapReader {
         }
         let until = cells[.until].flatMap { Day($0) }
         if until == nil, let text = cells[.until] {
-            report(line, "waived until \"\(text)\" is no day; write for example 2027-01-31")
+            report(line, "waived until \"\(text)\" is not a date; write for example 2027-01-31")
         }
         guard let profile = cells[.profile], let section = cells[.section], let until
         else { return nil }
@@ -110,7 +110,7 @@ struct RecoveryMapReader {
         var parts: [String] = []
         let written = text.split(separator: separator).map(\.whitespaceNormalised).filter { !$0.isEmpty }
         if written.isEmpty, !text.isEmpty {
-            report(line, "\"\(text)\" holds separators and no \(what); write at least one")
+            report(line, "\"\(text)\" contains only separators and no \(what); write at least one")
         }
         for part in written {
             if parts.contains(part) {
@@ -125,7 +125,7 @@ struct RecoveryMapReader {
     private mutating func changeClass(_ text: String, _ line: Int) -> ChangeClass? {
         if let known = ChangeClass(rawValue: text) { return known }
         let known = ChangeClass.allCases.map(\.rawValue).joined(separator: ", ")
-        report(line, "change class \"\(text)\" is unknown; known are \(known)")
+        report(line, "change class \"\(text)\" is unknown; choose one of: \(known)")
         return nil
     }
 

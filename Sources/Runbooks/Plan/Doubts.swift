@@ -61,7 +61,7 @@ struct Doubts {
                 findings.append(
                     Finding(
                         .note, .alternative, line: line,
-                        "the block runs whether or not \(remark.text.quoted) holds; `cases` can limit it"))
+                        "the block runs whether or not \(remark.text.quoted) is true; `cases` can limit it"))
             }
         }
     }

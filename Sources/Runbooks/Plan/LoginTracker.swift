@@ -58,7 +58,7 @@ struct LoginTracker {
             } else if entry.isQueries {
                 return findings.append(
                     Finding(
-                        .note, .notRun, line: block.firstLine, "not run: no database's client is open here"))
+                        .note, .notRun, line: block.firstLine, "not run: no database client is open here"))
             } else {
                 rest = typeIn(block, of: entry)
             }
@@ -166,7 +166,7 @@ struct LoginTracker {
             if operatorHosts.contains(host) {
                 if promptHost != host {
                     let message =
-                        "the prompt's `\(host)` is taken for the operator's side; if not, name it under `hosts`"
+                        "the prompt's `\(host)` is treated as the operator's side; if that is wrong, name it under `hosts`"
                     findings.append(Finding(.note, .login, line: line, message))
                 }
                 (logins, current) = ([], [])

@@ -40,8 +40,8 @@ extension Outline {
     func mismatch(_ title: String, _ found: [Label]) -> String {
         guard found.isEmpty else {
             return
-                "\(name) has \"\(title)\" at lines \(Self.list(found.map(\.line))); give each its own title, "
-                + "or put `<!-- drillctl: plays: NAME -->` above the one that is meant"
+                "\(name) has \"\(title)\" at lines \(Self.list(found.map(\.line))); give each its own "
+                + "title, or put `<!-- drillctl: plays: NAME -->` above the one to drill"
         }
         let nearest = nearestHeading(to: title).map { "; the nearest is \"\($0.title)\" at line \($0.line)" }
         return "\(name) has no heading \"\(title)\"\(nearest ?? "")"
@@ -88,7 +88,7 @@ extension Outline {
                 " (the nearest is \($0.text.quoted) at line \($0.line))"
             }
             throw failure(
-                "\(name) has no \(what)\(place)\(nearest ?? ""); quote it as it stands now, or remove this entry"
+                "\(name) has no \(what)\(place)\(nearest ?? ""); quote its current text, or remove this entry"
             )
         }
         guard found.count == 1 || rule.nth != nil else {

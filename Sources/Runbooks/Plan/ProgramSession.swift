@@ -77,7 +77,7 @@ struct ProgramSession {
         guard isInterrupted || entry.step.role == .human || step.role == .human else { return }
         refuse(
             line,
-            "a person's step cannot be played while the \(input.program) of line \(opening.firstLine) is open"
+            "a manual step cannot run while the \(input.program) of line \(opening.firstLine) is open"
         )
     }
 
@@ -92,7 +92,7 @@ struct ProgramSession {
         let script = ShellScript(text)
         let calls = script.commands.flatMap(Call.all)
         if calls.contains(where: { $0.isEditor || $0.question != nil || $0.neverEnds }) {
-            refuse(line, "\(text.quoted) needs a person, who cannot be played inside the \(program.name)")
+            refuse(line, "\(text.quoted) needs a person, who cannot be simulated inside the \(program.name)")
         } else if program.name == "container", calls.first.map({ $0.isKubectl || $0.isDocker }) == true {
             findings.append(
                 Finding(

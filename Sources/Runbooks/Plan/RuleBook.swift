@@ -107,7 +107,7 @@ struct RuleBook: Sendable {
             let subject = outline.subject(of: directive)
             if rule != StepRule() {
                 guard let subject else {
-                    throw node.error("nothing follows it; put it above what it is about")
+                    throw node.error("nothing follows it; put it above the text that it applies to")
                 }
                 placed.append(Placed(subject: subject.kind, lines: subject.lines, rule: rule))
             }

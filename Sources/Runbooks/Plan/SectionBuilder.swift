@@ -40,7 +40,7 @@ struct SectionBuilder: Sendable {
             RunbookProblem(
                 file: outline.name, line: entry.step.position,
                 message:
-                    "this step stands before the first heading, so no section runs it; put it under a heading"
+                    "this step comes before the first heading, so no section runs it; put it under a heading"
             )
         }
         return (problems(of: plan.findings.on(lines, by: \.line)) + stray).sorted {
@@ -123,7 +123,7 @@ struct SectionBuilder: Sendable {
             return Finding(
                 isRefused ? .refused : likelihood == .slight ? .note : .undrillable, .placeholder, line: line,
                 Placeholder.unbound(text)
-                    + (likelihood == .certain ? "" : ", or itself if it is meant as it stands"),
+                    + (likelihood == .certain ? "" : ", or map it to itself if it is not a placeholder"),
                 suggest: .entry(of: "values", key: text, value: "VALUE"))
         }
     }

@@ -45,7 +45,8 @@ struct StepPlan: Sendable {
         findings += Doubts(about: entries, remarks: remarks, in: outline, rules: rules).findings
         findings += outline.preformatted.map {
             Finding(
-                .note, .notRun, line: $0, "not run: an HTML `<pre>`; put it in a fence if it holds commands")
+                .note, .notRun, line: $0,
+                "not run: an HTML `<pre>`; put it in a fence if it contains commands")
         }
         findings += outline.problems.map { Finding(.refused, .markdown, line: $0.line ?? 1, $0.message) }
         findings += StrayCommands(outline: outline, rules: rules).findings(besides: findings)
@@ -86,8 +87,8 @@ struct StepPlan: Sendable {
             for offset in reading.doubtful {
                 report(
                     .note, .notRun, block.firstLine + offset,
-                    "not run: \(block.lines[offset].quoted) is taken for output or a comment; "
-                        + "if it is typed, give it a prompt like the others")
+                    "not run: \(block.lines[offset].quoted) is treated as output or a comment; if it "
+                        + "is typed, give it a prompt like the others")
             }
         } else {
             questionLiteralReading(of: block, reading)
@@ -126,7 +127,7 @@ struct StepPlan: Sendable {
         case .output:
             report(
                 .note, .notRun, block.line,
-                "not run: \(first) is taken for output; if it is typed, say `run: always`")
+                "not run: \(first) is treated as output; if it is typed, say `run: always`")
         case .data: report(.note, .notRun, block.line, "not run: a block of \(block.language)")
         }
     }
@@ -143,7 +144,7 @@ struct StepPlan: Sendable {
         if let offset = block.lines.firstIndex(where: { $0.has("\u{A0}") }) {
             report(
                 .undrillable, .syntax, block.firstLine + offset,
-                "bash takes the no-break space in this line for a letter; type a space, or set `reading: wide`",
+                "bash treats the no-break space in this line as a letter; type a space, or set `reading: wide`",
                 suggest: wide)
         }
     }

@@ -75,8 +75,8 @@ struct RunbookReader {
         for line in LostMarks(source: source, document: document).lines(besides: marked.union(told)) {
             report(
                 line,
-                "this mark marks no step; begin a paragraph or a list item with [AGENT] or [HUMAN] in capitals, "
-                    + "then a space")
+                "this mark does not start a step; begin a paragraph or a list item with [AGENT] or "
+                    + "[HUMAN] in capitals, then a space")
         }
         problems.sort { ($0.line ?? 0, $0.message) < ($1.line ?? 0, $1.message) }
     }
@@ -93,7 +93,9 @@ struct RunbookReader {
         let title = document.text(of: index)
         headings.append(Heading(title: title, level: node.level, line: node.line))
         if Mark.isIn(title) {
-            report(node.line, "a mark in a heading marks no step; put it at the start of each item under it")
+            report(
+                node.line,
+                "a mark in a heading does not start a step; put it at the start of each item under it")
         }
     }
 
@@ -145,7 +147,7 @@ struct RunbookReader {
         }
         if !node.isComment, node.literal.has("<pre") { preformatted.append(node.line) }
         guard let line = FenceCheck.swallowed(by: node) else { return }
-        report(line, "this fence is swallowed by the HTML above it; put a blank line between them")
+        report(line, "this fence is read as part of the HTML above it; put a blank line between them")
     }
 
     private mutating func visitComment(_ index: Int) {

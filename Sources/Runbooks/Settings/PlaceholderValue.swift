@@ -24,12 +24,15 @@ package struct PlaceholderValue: Sendable, Hashable {
         key = entry.key
         origin = Origin(entry.keyNode)
         guard !key.allSatisfy({ $0.isWhitespace || $0 == "`" }), !key.contains(where: \.isNewline) else {
-            throw entry.keyNode.error("a key is a placeholder as the runbook spells it, on one line")
+            throw entry.keyNode.error(
+                "a key must be a placeholder exactly as written in the runbook, on one line")
         }
         (spellings, variable) = Self.meaning(of: key)
         guard entry.value.isMapping else {
             let text = try entry.value.string()
-            guard !text.contains(where: \.isNewline) else { throw entry.value.error("a value is one line") }
+            guard !text.contains(where: \.isNewline) else {
+                throw entry.value.error("a value must be a single line")
+            }
             source = .fixed(text)
             return
         }

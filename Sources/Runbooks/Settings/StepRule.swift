@@ -99,7 +99,7 @@ extension StepRule.Anchored {
         origin = Origin(node)
         guard !text.isEmpty else { throw anchor.value.error("quote a piece of the runbook's text") }
         guard rule != StepRule() else {
-            throw node.error("say what holds for it, with one of \(StepRule.keys.joined(separator: ", "))")
+            throw node.error("say what to do with it, using one of \(StepRule.keys.joined(separator: ", "))")
         }
         if subject == .command, rule.on != nil || rule.manual != nil || rule.watch != nil {
             throw node.error(

@@ -32,7 +32,7 @@ enum FileText {
             }
             bytes += chunk[..<count]
             guard bytes.count <= limit else {
-                throw RunbookError(file: path, "is larger than \(limit >> 20) MB; a runbook is a short text")
+                throw RunbookError(file: path, "is larger than \(limit >> 20) MB; a runbook must be smaller")
             }
         }
         return try decode(bytes, name: path)
@@ -50,7 +50,8 @@ enum FileText {
                 throw RunbookError(file: name, line: index + 1, "is not UTF-8 here; save the file as UTF-8")
             }
             if line.contains(0) {
-                throw RunbookError(file: name, line: index + 1, "holds a NUL byte; a runbook is plain text")
+                throw RunbookError(
+                    file: name, line: index + 1, "contains a NUL byte; a runbook must be plain text")
             }
         }
         return String(decoding: text, as: UTF8.self)

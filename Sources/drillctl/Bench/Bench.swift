@@ -8,19 +8,22 @@ import Machines
 /// Measures restores, cases and changes, in one run.
 struct Bench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Measure restores, cases and changes, and where their seconds go.",
+        abstract: "Measure how long restores, cases and changes take.",
         discussion: """
-            All in one run and on one host, as Markdown tables with median, best and worst. Takes some minutes.
+            Measures everything in one run on one host, and prints Markdown tables with the median, best and \
+            worst times. Takes a few minutes.
 
-            For a profile with a manifest: restores until verified healthy, an idle sandbox, and the cases \
-            of some drills, first one after the other and then side by side. For each `example` under its \
-            `changes`, in a copy of the project: from a save to the line of `drillctl watch`, and `drillctl \
-            apply` to its verdict.
+            For a profile with a manifest, it measures restores until the lab is healthy, an idle sandbox, \
+            and the cases of some drills, first in sequence and then in parallel. It also tries each \
+            `example` under `changes` in a copy of the project. It measures the time from a save to the \
+            result of `drillctl watch`, and from `drillctl apply` to its verdict.
 
-            For a GitOps project without --drill: restores, an idle sandbox, and good and bad saves.
+            For a GitOps project without --drill, it measures restores, an idle sandbox, and good and bad \
+            saves.
 
-            For lab: cold boots beside restores, two restores at once, what the ledger's clients cost the \
-            app, and, from the evidence, where the seconds of each drill went.
+            For the profile lab, it measures cold boots, restores, two restores at once, and how much the \
+            ledger's clients slow the app. From the evidence, it shows how long each phase of each drill \
+            took.
 
             Examples:
               $ drillctl bench --profile cluster --against lab
@@ -98,8 +101,8 @@ struct Bench: AsyncParsableCommand {
             let checkpoint = try await Workshop(profile: profile, say: tell).builder.checkpoint()
             // Reads the evidence first, so that an unreadable file does not waste the measurements.
             let phases = try PhaseTable.markdown(workshop.evidence).map {
-                "\n\nWhere the seconds of the drills went after the restore, medians of the cases as they last ran:"
-                    + "\n\n\($0)\n"
+                "\n\nTime per phase after the restore, as medians over the latest run of each "
+                    + "case:\n\n\($0)\n"
             }
             var bench = BenchRun(workshop: workshop, checkpoint: checkpoint)
             try await bench.boots(boots)

@@ -55,7 +55,7 @@ struct CaseBench {
             Table.markdown(["what"] + heads, rows), lines.joined(separator: "\n"),
             Table.markdown(
                 ["of a restore"] + heads, ofStages + [waiting.cells("the rest: services start, afterBoot")]),
-            "Where a case's seconds go after the restore, medians:", phases,
+            "Time per phase of a case after the restore, as medians:", phases,
         ].joined(separator: "\n\n")
     }
 

@@ -8,11 +8,11 @@ import Runbooks
 /// Breaks the lab for a person to recover by hand, and scores the recovery with the ledger.
 struct Break: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Break the lab and recover it by hand, while the ledger scores you.",
+        abstract: "Break the lab, recover it by hand, and get a score.",
         discussion: """
-            Restores a lab, has clients write to it, breaks it as the drill does, sees that it is broken, \
-            and leaves the rest to you. In another terminal, `drillctl shell --sandbox ID` is your laptop. \
-            Here you type:
+            Restores a lab, starts clients that write to it, injects the drill's fault and confirms it. Then \
+            you recover the lab. Run `drillctl shell --sandbox ID` in another terminal: that shell is your \
+            laptop. In this terminal you can type:
               on pi2      switch a machine on; `off pi2` switches it off
               plug pi2    plug its network cable back in
               new pi2     replace it with a blank machine that knows your key
@@ -21,8 +21,8 @@ struct Break: AsyncParsableCommand {
               status      show what the lab looks like from outside
               done        say that you have finished; this stops the clock if the lab is healthy
               give up     end the drill as failed; no write is read back
-            When you are done and the lab is healthy, every write is read back, and the score is printed. Its evidence \
-            lies apart, under evidence/by-hand.
+            When you are done and the lab is healthy, every write is read back, and the score is printed. \
+            The evidence is stored separately, in evidence/by-hand.
 
             Example:
               $ drillctl break NodeKill --case pi2
@@ -32,9 +32,9 @@ struct Break: AsyncParsableCommand {
     @Argument(help: "The drill's name; `drillctl explain` lists them.") var drill: String
     @Option(
         name: .customLong("case"),
-        help: "The first case whose name contains this; a random one if left out.")
+        help: "Use the first case whose name contains this text. By default a random case.")
     var caseName: String?
-    @Flag(help: "Do not say what broke, nor show the section: find out.") var blind = false
+    @Flag(help: "Do not show the fault or the runbook section.") var blind = false
     @OptionGroup var choice: ProfileChoice
 
     func run() async throws {
@@ -47,7 +47,7 @@ struct Break: AsyncParsableCommand {
         }
         if let relapse = one.relapse {
             throw DrillError(
-                "\(one.name) cannot be tried by hand: it strikes again after the step \"\(relapse)\" of the section",
+                "\(one.name) cannot be tried by hand: it injects the fault again after the step \"\(relapse)\" of the section",
                 next: "choose another case")
         }
         if environment.skipping(one) != nil {

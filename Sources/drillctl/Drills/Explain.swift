@@ -7,11 +7,11 @@ import Runbooks
 /// Explains what a drill does, from its own declarations.
 struct Explain: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Explain what a drill does, from its own declarations.",
+        abstract: "Explain what a drill does.",
         discussion: """
-            Starts no machine. Prints what breaks and in which ways, how each is seen to be broken, the \
-            section that must recover it step by step, the budgets, and what would make it fail. Without a \
-            name it lists the drills.
+            Starts no machine. Reads the drill's definition and prints its faults, how each is confirmed, \
+            the steps of its runbook section, its budgets, and what would make it fail. Without a name it \
+            lists the drills.
 
             Example:
               $ drillctl explain NodeKill
@@ -60,19 +60,19 @@ struct Explain: ParsableCommand {
             "\(drill.name): \(row.section)", "",
             "breaks    \(drill.breaks)",
             "fails if  \(drill.fails)",
-            "recovers  \(section.file):\(section.line), \(section.steps.count) steps; a person's part is "
-                + "\(tenths(minutes)) min",
+            "recovers  \(section.file):\(section.line), \(section.steps.count) steps; manual steps "
+                + "take \(tenths(minutes)) min",
             "budget    recovery \(row.recoveryBudget.text), loss \(row.lossBudget.text)",
             "", "cases, each from a freshly restored lab:",
         ]
         for one in drill.cases { lines += ["  \(one.name)"] + one.details.map { "    \($0)" } }
-        lines += ["", "the section, to the letter:"]
+        lines += ["", "the section, exactly as written:"]
         for step in section.steps {
             let action = human.entry(for: step.item)?.action.map { " (\($0.rawValue))" } ?? ""
             lines.append("  \(step.position)  \(step.item)\(action)")
         }
         lines += [
-            "", "the way of each case:",
+            "", "the phases of each case:",
             "  healthy, clients writing > fault > fault seen from elsewhere > the section > healthy again, "
                 + "redundancy included > every write read back > verdict",
         ]

@@ -12,27 +12,28 @@ import Runbooks
 struct GameDayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gameday",
-        abstract: "Run every drill of every profile, and sum up.",
+        abstract: "Run every drill of every profile, and print a summary.",
         discussion: """
-            Goes through RECOVERY_MAP.md profile by profile, the shortest recovery budget first, each case \
-            on the fastest provider that can represent it. Even after failures it ends with one \
-            line for each section, one report, a check of the evidence chain and a search for secrets in all \
-            that it left. It does not edit RECOVERY_MAP.md, since the gate ignores drills of a tree with \
+            Runs the drills of RECOVERY_MAP.md profile by profile, shortest recovery budget first. Each case \
+            runs on the fastest provider that can represent it. At the end, even after failures, it prints \
+            one line for each section, writes one report, checks the evidence chain and searches its output \
+            for secrets. It does not edit RECOVERY_MAP.md, since the gate ignores drills run in a tree with \
             uncommitted changes.
 
-            Ctrl-C ends the lab and keeps the evidence. The next start, also after a crash, goes on from \
-            there and repeats no case that passed or failed. It starts over, and says so, if the commit, the \
-            harness, a runbook, a profile's files or the map changed, or if three days went by.
+            Ctrl-C stops the lab and keeps the evidence. The next start resumes, even after a crash, and \
+            skips the cases that already passed or failed. It starts over, and says so, if the commit, the \
+            harness, a runbook, a profile's files or the map changed, or if three days have passed.
 
-            Exits 0 when every case passed, 1 when one did not, the evidence has a secret or a broken chain, \
-            or any of these changed meanwhile, 2 when it could not be held.
+            Exits 0 when every case passed. Exits 1 when a case did not pass, the evidence has a secret or a \
+            broken chain, or one of the inputs above changed during the run. Exits 2 when the game day could \
+            not run.
 
             Examples:
               $ drillctl gameday
               $ drillctl gameday --profile cluster --new
             """)
 
-    @Flag(help: "Start over, whatever is left of an earlier one.") var new = false
+    @Flag(help: "Start over instead of resuming an unfinished game day.") var new = false
     @Option(help: ArgumentHelp("Only the drills of this profile.", valueName: "name")) var profile: String?
     @OptionGroup var output: OutputChoice
 
@@ -42,7 +43,8 @@ struct GameDayCommand: AsyncParsableCommand {
         let name = "gameday-\(SourceDigest.of(content: Data(store.root.path.utf8)).prefix(12))"
         guard try await RunFolders.open().alone(name, { try await hold(in: store) }) != nil else {
             throw DrillError(
-                "another game day still runs in \(store.root.path)", next: "wait for its end, or stop it")
+                "another game day still runs in \(store.root.path)",
+                next: "wait until it finishes, or stop it")
         }
     }
 
@@ -68,7 +70,7 @@ struct GameDayCommand: AsyncParsableCommand {
             ended = try await Interrupt.guarding("the game day's lab") { try await session.hold(start.state) }
         } catch let code as ExitCode where code.rawValue > 128 {
             tell(
-                "the evidence is kept; go on with: \(checkout.isSourceOfThisProgram ? "make" : "drillctl") gameday"
+                "the evidence is kept; resume with: \(checkout.isSourceOfThisProgram ? "make" : "drillctl") gameday"
             )
             throw code
         }

@@ -7,16 +7,18 @@ struct Mutate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Find out whether a drill can fail, and whether each of its steps is needed.",
         discussion: """
-            Drills the section as written, empty, with the fault switched off, and without each step in turn. \
-            A step is `needed` once one case fails without it. If all cases pass without it, it `only looks` \
-            when its commands are known to change nothing, and is `not needed` otherwise.
+            Runs the drill with the section as written, with an empty section, with the fault switched off, \
+            and with each step removed in turn. A step is `needed` if a case fails without it. If all cases \
+            pass without it, the step is marked `only looks` when its commands are known to be read-only, \
+            and `not needed` otherwise.
 
-            Ctrl-C loses nothing: the next start repeats no mutation that has a verdict, as long as the \
+            Ctrl-C loses nothing: the next start skips mutations that already have a verdict, as long as the \
             section, the profile's files and this program are the same. The evidence is in \
-            evidence/mutations. The gate's policy can ask that each case has failed there with an empty section.
+            evidence/mutations. The gate's policy can require that each case has failed there with an empty \
+            section.
 
-            Exits 0 when the drill passes as written, fails empty, is unproven without its fault, and has no \
-            step that is not needed; 1 otherwise.
+            Exits 0 when the drill passes as written, fails with an empty section, is unproven without its \
+            fault, and has no step marked `not needed`. Exits 1 otherwise.
 
             Examples:
               $ drillctl mutate VaultSeal --profile cluster
@@ -27,7 +29,7 @@ struct Mutate: AsyncParsableCommand {
     @OptionGroup var cases: CaseChoice
     @Option(help: ArgumentHelp("Only these mutations. May be repeated.", valueName: "part"))
     var only: [MutationRun.Part] = []
-    @Flag(help: "Drill every mutation again, whatever earlier runs found.") var new = false
+    @Flag(help: "Run every mutation again, and ignore earlier results.") var new = false
     @Flag(help: "Print one JSON object.") var json = false
     @OptionGroup var choice: ProfileChoice
     @OptionGroup var output: OutputChoice

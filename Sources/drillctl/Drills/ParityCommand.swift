@@ -11,12 +11,12 @@ struct ParityCommand: AsyncParsableCommand {
         commandName: "parity",
         abstract: "Compare what runs in the lab with parity.yml, and with prod's facts.",
         discussion: """
-            Restores a sandbox, asks its machines what runs on them, and leaves a verdict of the gate Parity. \
-            It never reaches prod: you make the file of prod's facts yourself, with commands that only read. \
-            Each fact must be as in the lab, or a difference that parity.yml declares. \
+            Restores a sandbox, checks what runs on its machines, and records a verdict for the gate Parity. \
+            It never connects to prod: you create the file of prod's facts yourself, with read-only \
+            commands. Each fact must match the lab, unless parity.yml declares the difference. \
             docs/fidelity-gates.md has the details.
 
-            Exits 0 when all is as declared, 1 when not, 2 when nothing could be compared.
+            Exits 0 when everything matches parity.yml, 1 when it does not, 2 when nothing could be compared.
 
             Examples:
               $ drillctl parity --profile cluster
@@ -24,7 +24,8 @@ struct ParityCommand: AsyncParsableCommand {
             """)
 
     @Option(
-        help: ArgumentHelp("What prod has: a line `component: version` for each fact.", valueName: "file"))
+        help: ArgumentHelp(
+            "A file of prod's facts, with one line `component: version` for each.", valueName: "file"))
     var prod: String?
     @OptionGroup var choice: ProfileChoice
     @OptionGroup var output: OutputChoice

@@ -8,23 +8,24 @@ import Foundation
 struct PlanCheck: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "plan-check",
-        abstract: "Check a plan of OpenTofu for deletions and DNS changes.",
+        abstract: "Check an OpenTofu plan for deletions and DNS changes.",
         discussion: """
-            Refuses the deletion or replacement of a protected resource, any DNS change outside the throwaway \
-            zone, and the deletion of a mail record. Of the plan's values it prints only the names and types of \
-            DNS records. It needs no sandbox; `drillctl run Plan` makes the plans in one.
+            Refuses the deletion or replacement of a protected resource, any DNS change outside the \
+            throwaway zone, and the deletion of a mail record. It prints no values from the plan except the \
+            names and types of DNS records. It needs no sandbox; `drillctl run Plan` makes the plans in one.
 
-            The rules are those of the profile's gate Plan. With --protect or --zone-id they are these options \
-            alone, unless --profile is given too. docs/plan.md explains them.
+            The rules come from the profile's gate Plan. If you give --protect or --zone-id, only those \
+            options apply, unless you also give --profile. docs/plan.md explains the rules.
 
-            Exits 0 when nothing is refused, 1 when something is, 2 when the file is no plan or there are no rules.
+            Exits 0 when nothing is refused, 1 when something is, 2 when the file is not a plan or there are \
+            no rules.
 
             Example:
               $ tofu plan -out=plan && tofu show -json plan | drillctl plan-check - --protect vault_mount
             """)
 
     @Argument(help: "The output of `tofu show -json`; - for standard input.") var file: String
-    @Option(help: ArgumentHelp("The profile whose rules count.", valueName: "name")) var profile: String?
+    @Option(help: ArgumentHelp("The profile whose rules apply.", valueName: "name")) var profile: String?
     @Option(
         help: ArgumentHelp("A type or an address to protect. May be repeated.", valueName: "pattern"),
         transform: { text in

@@ -7,12 +7,13 @@ struct Run: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Run drills and fidelity gates, and print their verdicts.",
         discussion: """
-            Builds the lab if it is not in the cache. Then each case gets a freshly restored sandbox, as many \
-            at once as this host has room for, and leaves the same evidence as under `swift test`. A case \
-            that the provider cannot represent is listed as not run. With KEEP=1 a lab whose case did not \
-            pass is held for you to look at.
+            Builds the lab if it is not in the cache. Then each case gets a freshly restored sandbox, and \
+            writes the same evidence as `swift test`. Cases run in parallel as far as this host's resources \
+            allow. A case that the provider cannot represent is listed as not run. With KEEP=1, the lab of a \
+            case that did not pass is kept so that you can inspect it.
 
-            Exits 0 when all that were run passed, or nothing is stale; 1 when one did not; 2 when none could begin.
+            Exits 0 when every case that ran passed or nothing is stale, 1 when a case did not pass, 2 when \
+            no case could start.
 
             Examples:
               $ drillctl run VaultSeal --profile cluster

@@ -81,17 +81,17 @@ struct SwitchPrompt: Sendable {
                 answer("\(name) is off")
             case .plug(let name):
                 try await system.sandbox.machine(name).plugIn()
-                answer("\(name) has its network cable")
+                answer("\(name)'s network cable is plugged in")
                 for fault in await system.manualSteps.repair() { answer("repaired: \(fault)") }
             case .new(let name):
                 try await system.manualSteps.replace(name)
-                answer("a blank machine is \(name) now; your safe has its host key")
+                answer("\(name) is now a blank machine; your secret store has its host key")
             case .disk(let isOut):
                 _ = try await system.perform(isOut ? .fetchDisk : .takeDiskBack)
                 answer("the off-site disk is \(isOut ? "at your laptop: /media/offsite" : "in its box")")
             case .tellBox:
                 _ = try await system.perform(.tellBox)
-                answer("the off-site box knows the host keys of your safe")
+                answer("the off-site box knows the host keys in your secret store")
             case .status:
                 answer(await system.status())
             case .done:

@@ -5,11 +5,11 @@ import Foundation
 /// Remembers which profile is meant where none is named.
 struct Use: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Choose the profile that is meant where none is named.",
+        abstract: "Set the default profile.",
         discussion: """
-            Remembers it in .drill-profile, which git ignores. From then on `swift test --filter VaultSeal`, \
-            make and drillctl drill that profile. --profile, PROFILE= and DRILL_PROFILE still come first. \
-            Without a name it prints the profile that is meant now.
+            Saves the choice in .drill-profile, which git ignores. From then on `swift test --filter \
+            VaultSeal`, make and drillctl use that profile. --profile, PROFILE= and DRILL_PROFILE still \
+            override it. Without a name it prints the current profile.
 
             Examples:
               $ drillctl use cluster
@@ -17,7 +17,7 @@ struct Use: ParsableCommand {
             """)
 
     @Argument(help: "The profile: a folder in drills/ or Fixtures/.") var profile: String?
-    @Flag(help: "Forget the choice, so that the default is meant again.") var forget = false
+    @Flag(help: "Remove the saved choice.") var forget = false
 
     func validate() throws {
         if forget, profile != nil { throw ValidationError("Name a profile or --forget, not both.") }
@@ -28,7 +28,7 @@ struct Use: ParsableCommand {
         if let profile { _ = try checkout.profile(named: profile) }
         if forget || profile != nil { try checkout.remember(profile: profile) }
         let meant = checkout.chosenProfile()
-        if let profile, profile != meant { tell("DRILL_PROFILE=\(meant) comes first; unset it") }
+        if let profile, profile != meant { tell("DRILL_PROFILE=\(meant) overrides this choice; unset it") }
         print(meant)
     }
 }

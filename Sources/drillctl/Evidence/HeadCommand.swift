@@ -5,20 +5,20 @@ import Foundation
 /// Prints the head of a trail, which is to be kept elsewhere.
 struct HeadCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "head", abstract: "Print how far the trail of evidence has come, to keep it elsewhere.",
+        commandName: "head", abstract: "Print the evidence chain's latest hash, to store elsewhere.",
         discussion: """
-            Prints one line of JSON: the trail's name, the count of its entries, the hash of the last one, \
-            and a signature if you have a key. Keep it where nobody who can change the evidence \
-            can write: `drillctl verify --head` then finds every later change.
+            Prints one line of JSON: the chain's name, its number of entries, the hash of the last entry, \
+            and a signature if you have a key. Store it where people who can change the evidence cannot \
+            write. `drillctl verify --head` then detects any later change to these entries.
 
-            Exits 2 when there is no trail, or one whose order, hashes or signatures do not hold.
+            Exits 2 when there is no chain, or when its order, hashes or signatures are invalid.
 
-            Example, which verifies against the old one before the new one takes its place:
+            Example that verifies against the old head before replacing it:
               $ drillctl verify --head ~/head.json &&
                   drillctl head >~/head.new && mv ~/head.new ~/head.json
             """)
 
-    @Argument(help: "The evidence folder, if not that of `drillctl verdicts`.") var path: String?
+    @Argument(help: "The evidence folder. By default the same as for `drillctl verdicts`.") var path: String?
 
     func run() throws {
         let root = path.map { URL(filePath: $0) } ?? Verdicts.store.root

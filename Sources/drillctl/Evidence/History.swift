@@ -6,22 +6,23 @@ import Report
 /// Lists all runs in the evidence folder, and the results of each case over them.
 struct History: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "List all runs, and how each case's recovery went over them.",
+        abstract: "List all runs, and each case's recovery times across them.",
         discussion: """
-            Reads the verdicts of every run in the evidence folder, or of those that are named. For each \
-            case: how often it passed, its latest recovery beside the median and the worst, its budget, and \
-            how flaky it is: of the runs that came to an end with the text that the section had in the latest, \
-            how many did not pass, and how high the true rate may be (one-sided 95 % bound of Clopper and \
-            Pearson, 1934; after n passes about 3/n). Last comes the reason of each of those that did not pass.
+            Reads the verdicts of every run in the evidence folder, or of the runs that you name. For each \
+            case it prints how often it passed, its latest, median and worst recovery time, its budget, and \
+            how flaky it is. Flakiness counts only finished runs of the section's latest text. It shows how \
+            many of them did not pass, and how high the true failure rate may be (one-sided 95 % bound of \
+            Clopper and Pearson, 1934; after n passes about 3/n). Finally it prints why each of those runs \
+            did not pass.
 
-            Exits 0, or 2 when the folder cannot be read or lacks a run that is named.
+            Exits 0, or 2 when the folder cannot be read or lacks a run that you named.
 
             Examples:
               $ drillctl history
               $ drillctl history --json | jq '.cases[] | {case, entries: (.entries | length)}'
             """)
 
-    @Argument(help: "The names of the runs, if not all.") var runs: [String] = []
+    @Argument(help: "The runs to read. By default all.") var runs: [String] = []
     @Flag(help: "Print one JSON object.") var json = false
 
     func run() throws {

@@ -11,15 +11,17 @@ struct KeyCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Make a key pair that signs evidence.",
             discussion: """
-                Writes an Ed25519 key in PEM: the private half to PATH, its owner's alone, and the public half \
-                to PATH.pub. Overwrites nothing. Drills sign with the key in ~/.config/recovery-drills/key, or \
-                with the one that DRILL_KEY names. CI needs the public half alone. Prints the public key's digits.
+                Writes an Ed25519 key in PEM: the private key to PATH, readable only by you, and the public \
+                key to PATH.pub. It never overwrites a file. Drills sign with the key in \
+                ~/.config/recovery-drills/key, or with the one that DRILL_KEY names. CI needs only the \
+                public key. Prints the public key in hexadecimal.
 
                 Example:
                   $ drillctl key new
                 """)
 
-        @Argument(help: "Where the private key goes, if not where drills look for it.") var path: String?
+        @Argument(help: "Where to write the private key. By default where drills look for it.") var path:
+            String?
 
         func run() throws { print(try SigningKey.create(at: path ?? SigningKey.standardPath())) }
     }

@@ -8,12 +8,12 @@ import Ledger
 /// Judges the ledger of a finished case again.
 struct Recheck: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Judge a case's ledger again, without machines.",
+        abstract: "Check a case's ledger again, without starting machines.",
         discussion: """
-            Reads ledger.jsonl, in which the clients noted their writes, and says for each store what \
-            became of them. Outages count from the injection in the case's own journal, or from --since. \
-            Writes whose only copy was destroyed, and which the verdict therefore concedes, count as lost \
-            and not as wrong.
+            Reads ledger.jsonl, in which the clients recorded their writes, and prints for each store what \
+            happened to them. Outages are measured from the fault's time in the case's journal, or from \
+            --since. If the verdict allows the loss of writes whose only copy was destroyed, they are \
+            reported as lost, but not as an error.
 
             Exits 0 when every store was read back and nothing is lost, duplicated, corrupted or invented, \
             1 otherwise, 2 when the ledger cannot be read.
@@ -25,7 +25,7 @@ struct Recheck: ParsableCommand {
     @Argument(help: "The folder of a case, or a ledger's journal.") var path: String
     @Option(
         help: ArgumentHelp(
-            "Seconds from the case's start to the fault, if not as in its journal.",
+            "Seconds from the case's start to the fault. By default read from its journal.",
             valueName: "seconds"))
     var since: Double?
 
@@ -48,7 +48,7 @@ struct Recheck: ParsableCommand {
         guard !accounts.isEmpty else { throw LedgerError(problem: "\(ledger) names no store") }
         print(Self.table(accounts, since: moment))
         if journal.isTorn {
-            tell("the last line is torn, and left out: the client was killed or the disk full")
+            tell("the last line is incomplete and was ignored: the client was killed or the disk was full")
         }
         for note in journal.notes { tell("the client noted: \(note)") }
         for account in accounts where !account.judgement.conceded.isEmpty {

@@ -10,10 +10,10 @@ struct ReportCommand: ParsableCommand {
         commandName: "report",
         abstract: "Write the latest run as one HTML file.",
         discussion: """
-            The file holds everything it shows: it opens from disk, needs no network and runs no script. It \
-            begins with the table of cases. Then come what failed, with a link to the step; what stood in for \
-            prod; every case with its timeline and transcript; and the trend over all runs in the evidence \
-            folder. What cannot be read is shown as such.
+            The file is self-contained: it opens from disk, needs no network and runs no script. It begins \
+            with the table of cases. Then it shows the failures with links to their steps, the stand-ins for \
+            prod, each case's timeline and transcript, and the trend over all runs in the evidence folder. \
+            Unreadable evidence is marked as unreadable.
 
             Prints the file's path. Exits 0 when the file is written, whatever the verdicts, 2 when it is not.
 
@@ -24,11 +24,11 @@ struct ReportCommand: ParsableCommand {
 
     @Option(
         name: .customLong("run"),
-        help: ArgumentHelp("A run, if not the latest; give it again for more.", valueName: "name"))
+        help: ArgumentHelp("The run to report. By default the latest. May be repeated.", valueName: "name"))
     var names: [String] = []
     @Option(
         help: ArgumentHelp(
-            "Where to write it, if not into the run's folder as report.html.", valueName: "file"))
+            "The output file. By default report.html in the run's folder.", valueName: "file"))
     var out: String?
 
     func run() throws {

@@ -8,13 +8,13 @@ import Machines
 /// Searches evidence for secrets.
 struct Secrets: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Look for secrets in evidence, where none may be.",
+        abstract: "Search the evidence for leaked secrets.",
         discussion: """
-            Reads every file of the latest run, or all that is named, and looks for each secret of every \
-            checkpoint in the cache, as it is and in base64, hexadecimal, percent-encoded or escaped, and for \
-            whatever looks like one: private keys, Vault tokens, shares, PGPASSWORD, Authorization headers, passwords in URLs. \
-            Then checks that only you can read the secret stores of checkpoints and sandboxes. No secret is ever \
-            printed.
+            Reads every file of the latest run, or the paths that you name. It searches for each secret of \
+            every checkpoint in the cache, in plain, base64, hexadecimal, percent-encoded and escaped form. \
+            It also searches for anything that looks like a secret: private keys, Vault tokens, shares, \
+            PGPASSWORD, Authorization headers, passwords in URLs. Then checks that only you can read the \
+            secret stores of checkpoints and sandboxes. No secret is ever printed.
 
             Exits 0 when nothing is found, 1 when something is, 2 when there is nothing to read or no \
             checkpoint whose secrets are known.
@@ -24,7 +24,7 @@ struct Secrets: ParsableCommand {
               $ drillctl secrets evidence ../trace.txt
             """)
 
-    @Argument(help: "Files and folders, if not the latest run.") var paths: [String] = []
+    @Argument(help: "The files and folders to search. By default the latest run.") var paths: [String] = []
 
     func run() throws {
         let checkpoints = try SecretSearch.checkpoints(in: .standard())

@@ -6,13 +6,13 @@ import Foundation
 /// Checks a recorded trace for IP sockets that were opened outside the wall.
 struct Trace: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Judge a trace: nothing outside a sandbox may open an IP socket.",
+        abstract: "Check in a trace that nothing outside a sandbox opened an IP socket.",
         discussion: """
             Reads what Scripts/wall-trace.sh recorded with strace. A process is inside a sandbox once it, or \
             the process that started it, has entered a network other than the host's. All others may use \
             only Unix sockets and netlink, which do not leave the host. Any other socket that they open, \
-            connect or bind is listed with line, process and call, and so is io_uring, whose sockets no \
-            trace shows.
+            connect or bind is listed with its line, process and call. Any use of io_uring is listed too, \
+            because a trace cannot show its sockets.
 
             Exits 0 when nothing is listed, 1 when something is, 2 when the trace proves nothing.
 
@@ -22,7 +22,9 @@ struct Trace: ParsableCommand {
             """)
 
     @Argument(help: "The trace.") var file: String
-    @Option(help: ArgumentHelp("The host's network, if not that of this command.", valueName: "net:[N]"))
+    @Option(
+        help: ArgumentHelp(
+            "The host's network namespace. By default that of this command.", valueName: "net:[N]"))
     var host: String?
 
     func run() throws {

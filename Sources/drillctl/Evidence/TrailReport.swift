@@ -22,7 +22,7 @@ struct TrailReport {
         let open = trail.cases.count(where: \.isCutOff)
         var lines = [
             "\(counted(trail.entries, "entry", "entries")) of \(counted(trail.cases.count, "case", "cases")): \(counts.joined(separator: ", "))"
-                + (open > 0 ? ", of which \(open) without an end" : "")
+                + (open > 0 ? ", of which \(open) unfinished" : "")
         ]
         lines += trail.signers.sorted { $0.key.id < $1.key.id }.map { key, count in
             "signed by \(key): \(counted(count, "entry", "entries"))"

@@ -9,8 +9,8 @@ struct Verdicts: ParsableCommand {
         abstract: "Print the verdicts of the latest run.",
         discussion: """
             Reads the evidence that drills left in `evidence/`, or in the folder that DRILL_EVIDENCE names. \
-            A case that was begun and has no readable verdict is unproven. A case that the provider lacks \
-            a capability for is listed as not run, and is left out of --json.
+            A case that started but has no readable verdict is unproven. A case that the provider cannot run \
+            is listed as not run, and is left out of --json.
 
             Exits 0 when a case was run and every case that was run passed, 1 otherwise, 2 when there is no \
             such run.
@@ -22,7 +22,9 @@ struct Verdicts: ParsableCommand {
             """)
 
     @Flag(help: "Print one JSON array.") var json = false
-    @Option(name: .customLong("run"), help: ArgumentHelp("The run, if not the latest.", valueName: "name"))
+    @Option(
+        name: .customLong("run"),
+        help: ArgumentHelp("The run to print. By default the latest.", valueName: "name"))
     var name: String?
 
     /// Where drills leave their evidence.

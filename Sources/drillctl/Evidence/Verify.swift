@@ -5,15 +5,15 @@ import Foundation
 /// Checks a whole evidence folder, offline.
 struct Verify: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Check a whole trail of evidence, offline.",
+        abstract: "Verify the whole evidence chain, offline.",
         discussion: """
-            Reads the chain of the evidence folder and checks order, hashes and signatures, the digests of \
-            the files beside it, and that each verdict is what its journals say when they are judged again. \
-            A case that began and never ended is unproven. docs/evidence.md says what that proves.
+            Checks the order, hashes and signatures of the chain, and the digests of the evidence files. It \
+            also checks that each verdict matches its journals. A case that began and never ended is \
+            unproven. docs/evidence.md says what that proves.
 
-            A head that `drillctl head` printed earlier, kept where nobody could change it, shows every later \
-            change; without one it says what it cannot exclude. With keys, every entry and the head must be \
-            signed by one of them.
+            To detect any later change, give --head an earlier output of `drillctl head` that nobody could \
+            modify. Without --head, it lists the kinds of tampering that it cannot detect. With --key, every \
+            entry and the head must be signed by one of those keys.
 
             Exits 0 when nothing is wrong, 1 when something is, 2 when there is nothing that can be checked.
 
@@ -21,8 +21,9 @@ struct Verify: ParsableCommand {
               $ drillctl verify --head ~/safe/head.json --key ~/.config/recovery-drills/key.pub
             """)
 
-    @Argument(help: "The evidence folder, if not that of `drillctl verdicts`.") var path: String?
-    @Option(help: ArgumentHelp("The head that was kept.", valueName: "file")) var head: String?
+    @Argument(help: "The evidence folder. By default the same as for `drillctl verdicts`.") var path: String?
+    @Option(help: ArgumentHelp("A file with the saved output of `drillctl head`.", valueName: "file"))
+    var head: String?
     @Option(
         parsing: .upToNextOption,
         help: ArgumentHelp("Keys that are trusted: .pub files, or 64 hexadecimal digits.", valueName: "pub"))

@@ -16,14 +16,14 @@ import Machines
 struct ForwardCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "forward",
-        abstract: "Offer the lab's web pages to this host's browser.",
+        abstract: "Forward the lab's web pages to this host's browser.",
         discussion: """
             Listens on 127.0.0.1 until Ctrl-C or the end of the lab, and prints the URLs and what a browser \
-            needs for them. It goes on across `drillctl restore`. Connections go in only: the sandbox gains \
-            no way out.
+            needs for them. It keeps working after `drillctl restore`. Connections are inbound only: the \
+            sandbox still cannot connect out.
 
-            In a GitOps project it finds the Ingress hosts, and writes a kubeconfig of its own for your kubectl \
-            and k9s. It never touches ~/.kube.
+            In a GitOps project it finds the Ingress hosts, and writes a separate kubeconfig for your \
+            kubectl and k9s. It never touches ~/.kube.
 
             Examples:
               $ drillctl forward

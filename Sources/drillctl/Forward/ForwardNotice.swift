@@ -50,7 +50,7 @@ struct ForwardNotice {
         let rows = offers.map {
             ["  \(LoopbackListener.address):\($0.localPort)", "-> \($0.target)", $0.url ?? ""]
         }
-        let table = "\(sandbox) is offered to this host until Ctrl-C:\n\(Table.columns(rows))"
+        let table = "\(sandbox) is forwarded to this host until Ctrl-C:\n\(Table.columns(rows))"
         let cluster = kubeconfig.map {
             "For kubectl and k9s, in another terminal:\n  export KUBECONFIG=\($0)"
         }
@@ -66,11 +66,13 @@ struct ForwardNotice {
             named.map { "MAP \($0.target) \(loopback):\($0.localPort)" }
             + named.map { "MAP \($0.target.host) \(loopback)" } + ["MAP * ~NOTFOUND", "EXCLUDE \(loopback)"]
         return """
-            An ingress routes by name, so the names must lead to \(loopback). This browser finds them, and no others:
+            An ingress routes by name, so the names must resolve to \(loopback). This browser resolves these \
+            names and no others:
               chromium --user-data-dir="$(mktemp -d)" --no-proxy-server \\
                 --host-resolver-rules='\(rules.joined(separator: ", "))' \\
                 \(named.compactMap(\.url).joined(separator: " "))
-            Any other browser needs this line in /etc/hosts first, or a name that production shares leads to production:
+            Any other browser needs this line in /etc/hosts first. Without it, a name that production also \
+            uses opens production:
               \(loopback) \(Set(named.map(\.target.host)).sorted().joined(separator: " "))
             """
     }
@@ -79,11 +81,11 @@ struct ForwardNotice {
         guard let first = offers.first(where: { $0.scheme == "https" }), let url = first.url else {
             return nil
         }
-        let warning = "The browser will warn of the lab's certificates. Go on for these pages"
+        let warning = "The browser will warn about the lab's certificates. Accept the warning for these pages"
         guard let authority else { return warning + "." }
         let resolve = "--resolve \(first.target.host):\(first.localPort):\(LoopbackListener.address) "
         return """
-            \(warning); do not import the CA, whose key the lab has.
+            \(warning); do not import the CA, because the lab has its private key.
               curl --cacert \(authority) \(first.needsName ? resolve : "")\(url)
             """
     }

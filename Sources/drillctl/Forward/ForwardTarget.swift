@@ -19,7 +19,7 @@ struct ForwardTarget: Equatable, CustomStringConvertible {
         }
         func port(_ digits: Substring) throws -> UInt16 {
             guard digits.allSatisfy(\.isNumber), let port = UInt16(digits), port > 0 else {
-                throw ValidationError("`\(digits)` in `\(text)` is no port from 1 to 65535.")
+                throw ValidationError("`\(digits)` in `\(text)` is not a port from 1 to 65535.")
             }
             return port
         }
@@ -43,7 +43,8 @@ struct ForwardTarget: Equatable, CustomStringConvertible {
     func address(among machines: [String: String]) throws -> String {
         guard let found = machines.first(where: { $0.key.lowercased() == host || $0.value == host }) else {
             throw DrillError(
-                "\(host) is no machine of the lab", lastSeen: machines.keys.sorted().joined(separator: ", "),
+                "\(host) is not a machine of the lab",
+                lastSeen: machines.keys.sorted().joined(separator: ", "),
                 next: "name one of these")
         }
         return found.value

@@ -68,7 +68,7 @@ struct GateRun {
             let passed = try await step.passes()
             answer("")
             guard passed else {
-                return tell("stopped, since that did not pass; `gate --run` goes on from here")
+                return tell("stopped, since that did not pass; `gate --run` resumes from here")
             }
         }
     }

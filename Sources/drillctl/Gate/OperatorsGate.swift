@@ -16,18 +16,20 @@ struct OperatorsGate: AsyncParsableCommand {
     @Flag(
         name: .customLong("run"),
         help:
-            "First run what is missing, and commit the signed evidence to the branch drill-evidence. A line in git's pre-push hook sends it."
+            "First run the missing drills and checks, and commit the signed evidence to the branch drill-evidence. A line in git's pre-push hook sends it."
     )
     var runs = false
     @Option(
         help: ArgumentHelp(
-            "Sign that you have read the files with this digest, from the refusal.", valueName: "sha256"))
+            "Sign that you have reviewed the files with this digest. Copy it from the gate's refusal.",
+            valueName: "sha256"))
     var approve: String?
     @OptionGroup var output: OutputChoice
 
     func validate() throws {
         if runs, let option = gate.optionsOnlyForDeciding.first {
-            throw ValidationError("--run does not go with \(option). Run the gate again with it afterwards.")
+            throw ValidationError(
+                "--run cannot be used with \(option). Run the gate again with it afterwards.")
         }
     }
 
@@ -60,7 +62,7 @@ struct OperatorsGate: AsyncParsableCommand {
     /// Runs what is missing, and commits the evidence whatever it shows.
     private func supply(_ shortfall: Shortfall, signedBy key: SigningKey?) async throws {
         guard shortfall.obstacles.isEmpty else {
-            answer("refused: nothing was run, because no drill can change this:")
+            answer("refused: nothing was run, because running drills cannot fix this:")
             for words in shortfall.obstacles { answer("  \(words.withoutControls)") }
             throw ExitStatus.no
         }
@@ -82,7 +84,7 @@ struct OperatorsGate: AsyncParsableCommand {
         let scan = try SecretSearch.scan(knowing: .standard())
         guard let found = try files.flatMap({ try scan.findings(at: $0).1 }).first else { return }
         throw DrillError(
-            "the evidence is not committed, since it holds a secret", lastSeen: found.description,
+            "the evidence is not committed, since it contains a secret", lastSeen: found.description,
             next: "fix what prints it, move the evidence folder away, and run this again")
     }
 }

@@ -13,10 +13,10 @@ struct CacheCommand: AsyncParsableCommand {
     struct ListEntries: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List what the cache holds and what it takes.",
+            abstract: "List the cache's entries and their sizes.",
             discussion: """
-                Images, provisioned disks and checkpoints, last used first. It lies in \
-                ~/.cache/recovery-drills, or where DRILL_CACHE says.
+                Lists images, provisioned disks and checkpoints, most recently used first. The cache is in \
+                ~/.cache/recovery-drills, or in DRILL_CACHE if that is set.
 
                 Example:
                   $ drillctl cache list
@@ -38,10 +38,11 @@ struct CacheCommand: AsyncParsableCommand {
     /// Removes entries that are not in use.
     struct Prune: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Remove from the cache what is not in use.",
+            abstract: "Remove unused entries from the cache.",
             discussion: """
-                What was used longest ago goes first, and what dead builds left goes in any case. What a \
-                living process uses stays. What is removed is built again when it is needed, in minutes.
+                Removes the least recently used entries first. Leftovers of crashed builds are always \
+                removed. Entries that a running process uses are kept. A removed entry is rebuilt when it is \
+                needed, which takes minutes.
 
                 Examples:
                   $ drillctl cache prune --keep 20G
@@ -49,16 +50,17 @@ struct CacheCommand: AsyncParsableCommand {
                   $ drillctl cache prune --all
                 """)
 
-        @Option(help: ArgumentHelp("Keep at most so much, such as 20G.", valueName: "size"))
+        @Option(help: ArgumentHelp("The most space that the cache may keep, such as 20G.", valueName: "size"))
         var keep: ByteSize?
         @Option(
-            help: ArgumentHelp("Remove what was not used for so long, such as 30d or 12h.", valueName: "age"))
+            help: ArgumentHelp("Remove entries not used for this long, such as 30d or 12h.", valueName: "age")
+        )
         var olderThan: Age?
         @Flag(help: "Remove everything.") var all = false
 
         func validate() throws {
             guard [keep != nil, olderThan != nil, all].count(where: \.self) == 1 else {
-                throw ValidationError("Say what is to go: --keep 20G, --older-than 30d or --all.")
+                throw ValidationError("Say what to remove: --keep 20G, --older-than 30d or --all.")
             }
         }
 
@@ -77,11 +79,11 @@ struct CacheCommand: AsyncParsableCommand {
     /// Checks whether entries are still what was built.
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Check that what the cache holds is still what was built.",
+            abstract: "Check the cache for damaged entries.",
             discussion: """
-                Looks at sizes and times of all files; with --deep it reads their contents and compares \
-                digests. What is damaged and not in use is set aside, and the next start builds it again. A \
-                start by itself looks at sizes and times of what it uses.
+                Checks the sizes and times of all files; with --deep it reads their contents and compares \
+                digests. A damaged entry that is not in use is set aside, and the next start rebuilds it. \
+                Every start also checks the sizes and times of the entries that it uses.
 
                 Exits 0 when nothing is damaged, 1 when something is damaged.
 
@@ -97,20 +99,20 @@ struct CacheCommand: AsyncParsableCommand {
             var damaged = 0
             for item in items {
                 guard let damage = try await cache.damage(of: item, deep: deep) else {
-                    print("\(item.kind) \(item.name)  whole")
+                    print("\(item.kind) \(item.name)  intact")
                     continue
                 }
                 damaged += 1
                 let then =
                     try await cache.setAside(item, deep: deep)
-                    ? "set aside, the next start builds it again" : "left, since a living process uses it"
+                    ? "set aside, the next start builds it again" : "kept, since a running process uses it"
                 print("\(item.kind) \(item.name)  DAMAGED: \(damage); \(then)")
             }
             guard damaged == 0 else {
-                print("\(damaged) damaged; to build all again: drillctl cache prune --all")
+                print("\(damaged) damaged; to rebuild everything: drillctl cache prune --all")
                 throw ExitStatus.no
             }
-            print("\(counted(items.count, "entry", "entries")), all whole")
+            print("\(counted(items.count, "entry", "entries")), all intact")
         }
     }
 }

@@ -7,14 +7,14 @@ import Machines
 /// Reports what this host lacks.
 struct Doctor: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Say what this host lacks, and the one command that fixes it.",
+        abstract: "Check this host, and print the command that fixes what is missing.",
         discussion: """
-            Looks for the programs, opens a namespace to see that it truly works, and measures memory, \
-            cores and disk. For a profile with a manifest it also boots one small container machine, or \
-            tries the first steps of that if no image is built yet. It changes nothing.
+            Checks that the required programs are installed, tests that a namespace can be created, and \
+            measures memory, cores and disk. For a profile with a manifest it also boots one small container \
+            machine, or tries the first steps of that if no image is built yet. It changes nothing.
 
-            With --report it also writes doctor-report.txt: how far set-up, the last build and the last run got, \
-            without secrets, for whoever is to fix a failure on this host.
+            With --report it also writes doctor-report.txt, which shows how far set-up, the last build and \
+            the last run got. It contains no secrets. Give it to whoever debugs a failure on this host.
 
             Exits 0 when a lab can be brought up here, 1 when not.
 
@@ -41,7 +41,7 @@ struct Doctor: AsyncParsableCommand {
             try Output.write(
                 DoctorReport(checks: Self.text(found), lab: lab, cache: cache).text(), to: "doctor-report.txt"
             )
-            tell("wrote doctor-report.txt; it names this host's paths, so read it before you pass it on")
+            tell("wrote doctor-report.txt; it names this host's paths, so read it before you share it")
         }
         if !found.isGood { throw ExitStatus.no }
     }
@@ -50,7 +50,7 @@ struct Doctor: AsyncParsableCommand {
         let marks: [HostCheck.State: String] = [.good: "ok", .missing: "MISSING", .note: "note"]
         let rows = report.checks.map { [marks[$0.state] ?? "", $0.name, $0.seen] }
         let table = Table.columns([["", "CHECK", "SEEN"]] + rows)
-        guard !report.isGood else { return table + "\n\nthis host can hold the lab: drillctl up" }
+        guard !report.isGood else { return table + "\n\nthis host can run the lab: drillctl up" }
         let count = report.checks.count { $0.state == .missing }
         return table + "\n\n\(count) missing; fix with: \(remedies(of: report).joined(separator: "; then "))"
     }

@@ -7,10 +7,10 @@ import Machines
 struct MakeCheckpoint: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "checkpoint",
-        abstract: "Build the lab's checkpoint, if it is not there yet.",
+        abstract: "Build the lab's checkpoint, if it does not exist yet.",
         discussion: """
-            The checkpoint is the healthy lab, frozen: every drill begins with it. A changed play gives a \
-            new one; an unchanged one is never built again. Prints the digests of what went into it.
+            The checkpoint is a snapshot of the healthy lab. Every drill starts from it. It is rebuilt when \
+            a play changes, and reused when nothing changed. Prints the digests of its inputs.
 
             Example:
               $ drillctl checkpoint

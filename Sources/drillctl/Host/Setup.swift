@@ -6,11 +6,11 @@ import Machines
 /// Installs what this host lacks.
 struct Setup: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Install what this host lacks, and say so first.",
+        abstract: "List what this host lacks, then install it.",
         discussion: """
-            Installs Debian packages, and gives this user what container machines need, with sudo. In a project \
-            it installs what the chosen profile needs; elsewhere, what any profile on containers needs. It \
-            prints nothing if nothing is missing.
+            Uses sudo to install Debian packages and to set up this user for container machines. In a \
+            project it installs what the chosen profile needs; elsewhere, what any profile on containers \
+            needs. It prints nothing if nothing is missing.
 
             Exits 0 when the host is ready, 1 when it is not.
 
@@ -19,7 +19,7 @@ struct Setup: ParsableCommand {
               $ drillctl setup --provider qemu
             """)
 
-    @Flag(help: "Change nothing, and name what is missing.") var check = false
+    @Flag(help: "List what is missing, but change nothing.") var check = false
     @OptionGroup var choice: ProfileChoice
 
     func run() throws {

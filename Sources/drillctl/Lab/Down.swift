@@ -5,18 +5,18 @@ import Machines
 /// Ends the lab that `up` or `watch` started.
 struct Down: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "End the lab that is up.",
+        abstract: "Stop and delete the running lab.",
         discussion: """
-            Tells the supervisor of `drillctl up`, or `drillctl watch`, to end, and waits until its sandbox is \
-            gone: machines, namespace and folder. The checkpoint stays. The machines of a failed build are ended \
-            in the same way. Another project's lab is ended only if you give its id.
+            Stops the lab of `drillctl up` or `drillctl watch`, and waits until its machines, namespace and \
+            folder are gone. The checkpoint is kept. It also stops the machines of a failed build. To stop \
+            another project's lab, give its id.
 
             Example:
               $ drillctl down
             """)
 
-    @Argument(help: "The lab to end, where several are up.") var id: String?
-    @Flag(help: "End every lab of this project.") var all = false
+    @Argument(help: "The lab to stop, if several are up.") var id: String?
+    @Flag(help: "Stop every lab of this project.") var all = false
 
     func validate() throws {
         if all, id != nil { throw ValidationError("Name one lab or give --all, not both.") }
@@ -47,7 +47,7 @@ struct Down: AsyncParsableCommand {
             let dead = roll.entries.contains { !$0.isOwned }
             throw DrillError(
                 "no lab is up",
-                next: dead ? "`drillctl reap` removes what dead ones left" : "run `drillctl up`")
+                next: dead ? "`drillctl reap` cleans up after crashed labs" : "run `drillctl up`")
         }
         guard roll.labs.count == 1 else {
             throw DrillError(

@@ -43,7 +43,8 @@ struct Keeping {
             "  after an edit:   drillctl up",
             "  end:             drillctl down",
         ]
-        let heading = "the machines are kept as \(sandbox.id), for \(Self.hours) hours and with no way out"
+        let heading =
+            "the machines are kept as \(sandbox.id), for \(Self.hours) hours, without outbound network access"
         return .kept(lines + [heading] + ways.compactMap(\.self))
     }
 
@@ -65,7 +66,7 @@ struct Keeping {
             "`drillctl up` asks", within: .seconds(Self.hours * 3600), every: .milliseconds(200)
         ) {
             () -> ResumeRequest? in
-            guard sandbox.namespace.isOpen, exists(holdFile) else { throw Hopeless("the lab is let go") }
+            guard sandbox.namespace.isOpen, exists(holdFile) else { throw Hopeless("the lab is released") }
             return ResumeRequest.take(from: sandbox)
         }
     }

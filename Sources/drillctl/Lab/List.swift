@@ -9,8 +9,8 @@ struct List: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "List the sandboxes that exist on this host.",
         discussion: """
-            Those of drills and those of `drillctl up` alike. One whose owner is dead is reaped by the next \
-            start, or by `drillctl reap`.
+            Lists the sandboxes of drills and of `drillctl up`. If a sandbox's owner process has died, the \
+            sandbox is removed by the next start, or by `drillctl reap`.
 
             Example:
               $ drillctl list

@@ -4,10 +4,11 @@ import Machines
 /// Removes what dead runs left behind.
 struct Reap: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Remove what runs that died left behind.",
+        abstract: "Clean up after crashed runs.",
         discussion: """
-            Sandboxes die with their owner; what stays of them is a folder. Every start does this by \
-            itself. Sandboxes with a living owner are not touched.
+            A sandbox stops when its owner process dies, but its folder remains. This command removes such \
+            folders. Every start does the same automatically. Sandboxes whose owner is still running are not \
+            touched.
 
             Example:
               $ drillctl reap

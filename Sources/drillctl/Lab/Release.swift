@@ -6,10 +6,10 @@ import Machines
 /// Releases a sandbox that KEEP=1 holds.
 struct Release: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Let a sandbox go that KEEP=1 holds.",
+        abstract: "Delete a sandbox kept by KEEP=1.",
         discussion: """
-            With KEEP=1 in its environment, a drill that has not passed holds its lab at the step that \
-            failed, until this command or Ctrl-C.
+            With KEEP=1 in its environment, a drill that does not pass pauses at the failed step. It keeps \
+            its lab until you run this command or press Ctrl-C.
 
             Example:
               $ KEEP=1 swift test --filter VaultSeal     (in another terminal)
@@ -23,14 +23,15 @@ struct Release: ParsableCommand {
         let entry = try SandboxRoll(runs: try RunFolders.open()).entry(id)
         guard entry.isOwned else {
             throw DrillError(
-                "nothing holds \(id)", lastSeen: "its owner is dead", next: "run `drillctl reap`")
+                "\(id) is not a kept sandbox", lastSeen: "the process that owns it has died",
+                next: "run `drillctl reap`")
         }
         guard entry.isKept else {
             throw DrillError(
-                "nothing holds \(id)", lastSeen: entry.record.map { "it is at work: \($0.purpose)" },
+                "\(id) is not a kept sandbox", lastSeen: entry.record.map { "it is busy: \($0.purpose)" },
                 next: entry.isLab ? "end it with `drillctl down`" : "see `drillctl list`")
         }
         try FileManager.default.removeItem(atPath: entry.holdFile)
-        print("\(id) is let go" + (entry.keptLab == nil ? "; its run goes on" : ", and ends"))
+        print("\(id) is released" + (entry.keptLab == nil ? "; its run continues" : ", and ends"))
     }
 }

@@ -7,22 +7,21 @@ import Machines
 /// Puts the lab that `up` or `watch` started back to its checkpoint.
 struct Restore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Put the lab that is up back to its checkpoint.",
+        abstract: "Reset the running lab to its checkpoint.",
         discussion: """
-            Ends the sandbox of `drillctl up` and brings up a fresh one from the same checkpoint: whatever \
-            was done to the old one is gone. The new one has another id. Where plays were edited, a new \
-            checkpoint is built, which takes minutes; the old lab stays up meanwhile if the host has room \
-            for both.
+            Replaces the sandbox of `drillctl up` with a fresh one from the same checkpoint. All changes to \
+            the old sandbox are lost. The new one has a different id. If plays were edited, a new checkpoint \
+            is built, which takes minutes; the old lab stays up meanwhile if the host has room for both.
 
-            The lab of `drillctl watch` goes back to the checkpoint that it began with, whatever was edited \
-            since, and the edits that it is then without are named.
+            The lab of `drillctl watch` goes back to the checkpoint that it started with, even if files were \
+            edited since. The command lists the edits that the lab then lacks.
 
             Example:
               $ drillctl ssh pi1 sudo rm -rf /var/lib/openbao
               $ drillctl restore
             """)
 
-    @Option(help: ArgumentHelp("Which lab, where several are up.", valueName: "id"))
+    @Option(help: ArgumentHelp("The lab to reset, if several are up.", valueName: "id"))
     var sandbox: String?
 
     func run() async throws {
@@ -45,7 +44,7 @@ struct Restore: AsyncParsableCommand {
             let waiting = try await builder.waiting()
             guard waiting == 0 else {
                 throw DrillError(
-                    "\(old.id) stays as it is: a new lab would wait behind drills, perhaps for hours",
+                    "\(old.id) was not restored: a new lab would wait behind drills, perhaps for hours",
                     lastSeen: "\(waiting) in the queue",
                     next: "restore when they have ended, or queue now: `drillctl down`, then `drillctl up`")
             }

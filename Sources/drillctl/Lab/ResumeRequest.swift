@@ -4,7 +4,7 @@ import Foundation
 import Machines
 import Synchronization
 
-/// How `drillctl up` has the supervisor of a kept lab go on: a file in the sandbox's folder, and one with the answers.
+/// A request to resume a failed build: a file in the sandbox's folder, with the answers in a second file.
 struct ResumeRequest: Codable, Sendable {
     /// The process that waits for the answers.
     let asker: ProcessIdentity
@@ -20,7 +20,7 @@ struct ResumeRequest: Codable, Sendable {
     /// - Throws: `WaitError` if the lab ends instead.
     static func send(to lab: SandboxRoll.Entry, provider: String) async throws -> SupervisorReport {
         guard let asker = ProcessIdentity.current else {
-            throw DrillError("cannot tell when this process started", next: "mount /proc")
+            throw DrillError("cannot read the start time of this process", next: "mount /proc")
         }
         let answers = "\(lab.folder)/resume-\(asker.pid).jsonl"
         try HostFiles.write("", to: answers)

@@ -9,9 +9,9 @@ struct SSH: ParsableCommand {
         commandName: "ssh",
         abstract: "Log in to a machine of the lab, as the operator does.",
         discussion: """
-            Runs `ssh MACHINE` inside the sandbox, with the lab's keys and without a way out. What follows \
-            the machine is the command to run there; put `--` before it if it has options, or drillctl may \
-            take them for its own.
+            Runs `ssh MACHINE` inside the sandbox, with the lab's keys and no access to the outside. \
+            Arguments after the machine are the command to run there. If the command has options, put `--` \
+            before it, or drillctl may read them as its own.
 
             Examples:
               $ drillctl ssh pi1
@@ -42,9 +42,9 @@ struct Shell: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Open the operator's shell in the lab.",
         discussion: """
-            A shell in the place where runbooks are followed: `ssh` and the profile's tools at hand, the lab's \
-            machines by name, nothing of this host, and no way out of the sandbox. What follows `--` \
-            is run in place of the shell, in ~/lab.
+            Opens a shell in the environment where runbook steps run. It has `ssh` and the profile's tools, \
+            and reaches the lab's machines by name. It cannot access this host or anything else outside the \
+            sandbox. A command after `--` runs in ~/lab instead of the shell.
 
             Examples:
               $ drillctl shell

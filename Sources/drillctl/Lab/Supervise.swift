@@ -50,7 +50,7 @@ struct Supervise: AsyncParsableCommand {
         guard let sandbox else { return }
         leaveCaller()
         await sandbox.namespace.waitUntilClosed()
-        if !Task.isCancelled { tell("the namespace of \(sandbox.id) ended by itself") }
+        if !Task.isCancelled { tell("the namespace of \(sandbox.id) ended unexpectedly") }
         await sandbox.close()
         tell("\(sandbox.id) is gone")
     }

@@ -97,7 +97,7 @@ enum Supervisor {
     private static func endKeptLab(of environment: DrillEnvironment) async throws {
         guard let old = SandboxRoll(runs: environment.runs).keptLab(of: environment.profile) else { return }
         try await end(old)
-        environment.say("\(old.id) is ended: a checkpoint comes from blank machines")
+        environment.say("\(old.id) was stopped, because a checkpoint must be built from blank machines")
     }
 
     /// Starts a supervisor and waits until its sandbox is healthy, printing the supervisor's messages meanwhile.
@@ -163,7 +163,7 @@ enum Supervisor {
             throw DrillError(
                 "\(entry.id) is not a lab of `drillctl up`",
                 lastSeen: "pid \(record.owner.pid) owns it: \(record.purpose)",
-                next: entry.isKept ? "let it go with `drillctl release \(entry.id)`" : "stop that run")
+                next: entry.isKept ? "delete it with `drillctl release \(entry.id)`" : "stop that run")
         }
         kill(record.owner.pid, SIGTERM)
         let folder = entry.folder

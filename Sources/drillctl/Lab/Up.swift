@@ -6,14 +6,14 @@ import Machines
 /// Brings the lab up and leaves it to a supervisor.
 struct Up: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Bring the lab up and leave it up.",
+        abstract: "Start the lab and leave it running.",
         discussion: """
-            Restores the lab from its checkpoint and hands it to a supervisor that lives until \
-            `drillctl down`. The first time on a host it builds the checkpoint, which takes minutes and \
-            says how far it is. While this project's lab is up, another `up` only says so.
+            Restores the lab from its checkpoint and keeps it running in the background until `drillctl \
+            down`. The first run on a host builds the checkpoint, which takes minutes and shows its \
+            progress. If this project's lab is already up, `up` only reports that.
 
             If a play fails or the lab does not become healthy, its machines are kept. After an edit, `up` \
-            goes on with them from the step that failed.
+            resumes on those machines from the step that failed.
 
             Example:
               $ drillctl up
@@ -43,7 +43,7 @@ struct Up: AsyncParsableCommand {
     /// Goes on with the profile's kept machines; false if there are none, or none that can.
     private func resume(in roll: SandboxRoll, _ environment: DrillEnvironment) async throws -> Bool {
         guard let kept = roll.keptLab(of: environment.profile) else { return false }
-        tell("going on with the machines of \(kept.id)")
+        tell("resuming with the machines of \(kept.id)")
         switch try await ResumeRequest.send(to: kept, provider: environment.provider.name) {
         case .ready(let lab):
             Self.introduce(lab, safe: "\(kept.folder)/safe")
@@ -54,11 +54,12 @@ struct Up: AsyncParsableCommand {
         case .kept(let lines):
             throw BringUpFailure(lines: lines)
         case .outdated(let part):
-            tell("\(part) has changed, which takes new machines")
+            tell("\(part) has changed, which requires new machines")
             try await Supervisor.end(kept)
             return false
         case let other:
-            throw DrillError("\(kept.id) did not go on", lastSeen: "\(other)", next: "run `drillctl down`")
+            throw DrillError(
+                "\(kept.id) could not be resumed", lastSeen: "\(other)", next: "run `drillctl down`")
         }
     }
 
@@ -68,7 +69,7 @@ struct Up: AsyncParsableCommand {
             return print("\(lab.id) is coming up already (profile \(profile)); see `drillctl list`")
         }
         let owner = lab.isWatched ? ", under `drillctl watch`" : ""
-        print("\(lab.id) is up already (profile \(profile)\(owner)); `drillctl restore` puts it back")
+        print("\(lab.id) is up already (profile \(profile)\(owner)); `drillctl restore` resets it")
     }
 
     /// Prints what is up and how to get in.

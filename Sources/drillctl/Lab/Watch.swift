@@ -7,12 +7,13 @@ import Machines
 /// Keeps a lab up, and applies and judges each saved file.
 struct Watch: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Keep the lab up, and apply and judge each file that is saved.",
+        abstract: "Keep the lab running, and apply and check each file that you save.",
         discussion: """
-            A saved file gets only what `changes` in profile.yml says for it, such as a push or a `tofu \
-            apply`; for another file that the plays read, they run again. One line then says healthy, or \
-            what broke, with its last log lines. A saved runbook is checked, and its edited sections are \
-            drilled in a second sandbox. Nothing here counts for the gate. docs/watch.md has the details.
+            When you save a file, it runs only the action that `changes` in profile.yml gives for that file, \
+            such as a push or a `tofu apply`. For any other file that the plays read, the plays run again. \
+            It then prints one line: healthy, or what broke, with its last log lines. A saved runbook is \
+            checked, and its edited sections are drilled in a second sandbox. Nothing here counts for the \
+            gate. docs/watch.md has the details.
 
             In a repository of Argo CD Applications, each save is pushed and synced: see docs/gitops.md.
 
@@ -60,7 +61,7 @@ struct Watch: AsyncParsableCommand {
                 ? "\(lab.id) is being watched already"
                 : "\(lab.id) is up, and a watch needs a lab of its own",
             lastSeen: lab.record.map { "`\($0.purpose)`, pid \($0.owner.pid), profile \($0.profile)" },
-            next: "end it with `drillctl down`, which loses what was done to it")
+            next: "end it with `drillctl down`, which discards all changes to it")
     }
 
     @Sendable private static func show(_ event: WatchEvent) {

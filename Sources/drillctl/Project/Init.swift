@@ -7,20 +7,20 @@ import ProjectSetup
 /// Makes a user's repository a project.
 struct Init: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Describe the lab of the git repository here, so that it can be drilled.",
+        abstract: "Create a drill profile for the lab in this git repository.",
         discussion: """
-            Finds the Ansible inventory, the playbooks, requirements.yml and the runbook, first in the current \
-            folder, and prints what it chose and what else it found. Writes a commented \
-            manifest and an inventory for the sandbox into drills/NAME/, and RECOVERY_MAP.md and .gate/ at the \
-            top. The inventory's addresses become `production`, which no sandbox may reach. It makes the key \
-            that signs evidence, unless you have one. After `drillctl up`, run it again: it fills in probes, \
+            Finds the Ansible inventory, the playbooks, requirements.yml and the runbook, first in the \
+            current folder, and prints what it chose and what else it found. Writes a commented manifest and \
+            an inventory for the sandbox into drills/NAME/, and RECOVERY_MAP.md and .gate/ at the top. The \
+            inventory's addresses become `production`, which no sandbox may reach. It creates the key that \
+            signs evidence, unless you have one. After `drillctl up`, run it again: it fills in probes, \
             stores and drills from the running lab.
 
             In a repository with Argo CD Applications and no inventory, or with --from one-node, it describes a \
             one-node cluster for `drillctl watch`. It first downloads that cluster's tools, to render your charts.
 
             With --package and --sha256 it also writes the gate's workflow for Gitea or GitHub Actions, here \
-            and in each clone that the profile seeds. In a project that exists, it writes only these.
+            and in each clone that the profile seeds. In an existing project, it writes only these workflows.
 
             To choose differently, run it again with options: it replaces its own draft, but never a file that \
             you have edited. It contacts none of your hosts. The inventory is read without a network and without \
@@ -46,7 +46,7 @@ struct Init: AsyncParsableCommand {
         help: ArgumentHelp(
             "Begin with a copy of this built-in profile, or with the base one-node.", valueName: "name"))
     var from: String?
-    @Flag(help: "Only write the sandbox's inventory again, after production's has changed.") var refresh =
+    @Flag(help: "Only regenerate the sandbox's inventory, after production's has changed.") var refresh =
         false
     @Option(help: ArgumentHelp("The Debian package that the gate's workflow installs.", valueName: "url"))
     var package: String?
@@ -62,13 +62,13 @@ struct Init: AsyncParsableCommand {
     func validate() throws {
         let others = [from, package, profile].compactMap(\.self)
         if swiftPackage != nil, describesLab || refresh || !others.isEmpty {
-            throw ValidationError("--swift-package goes with no other option.")
+            throw ValidationError("--swift-package cannot be used with other options.")
         }
         guard (package == nil) == (sha256 == nil) else {
             throw ValidationError("--package and --sha256 go together.")
         }
         if [describesLab, from != nil, refresh].count(where: \.self) > 1 || (refresh && package != nil) {
-            throw ValidationError("--from and --refresh go with no other option but --profile.")
+            throw ValidationError("--from and --refresh can be combined only with --profile.")
         }
     }
 

@@ -14,13 +14,14 @@ import StrictYAML
 /// Checks all of a project that can be checked without a machine.
 struct Validate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Check a profile and all that it names, without a machine.",
+        abstract: "Check a profile and the files it names, without starting a machine.",
         discussion: """
-            Reads the manifest, parity.yml, the sandbox's inventory, the playbooks, the sections that are drilled, \
-            RECOVERY_MAP.md and .gate/. It names each mistake by file and line, each TODO that `drillctl init` has \
-            left, any address of prod in the inventory, each task that only a kernel can do, and each file that \
-            the plays need and no sandbox gets. Ansible runs without a network and without your home folder. It \
-            prints `valid` only if it could read all of the plays.
+            Reads the manifest, parity.yml, the sandbox's inventory, the playbooks, the sections that are \
+            drilled, RECOVERY_MAP.md and .gate/. It reports each mistake with its file and line. It also \
+            reports each TODO that `drillctl init` has left, any address of prod in the inventory, each task \
+            that needs its own kernel, and each file that the plays need but a sandbox would not get. \
+            Ansible runs without a network and without your home folder. It prints `valid` only if it could \
+            read all of the plays.
 
             Exits 0 when nothing is wrong, 1 when something is, 2 when there is no project.
 

@@ -45,11 +45,11 @@ struct MapCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Check whether map, runbooks and drills agree.",
             discussion: """
-                Names by line: a section that neither a drill plays nor a waiver excuses, a waiver that ended, a \
-                drill or a waiver without a section, a drill without a row, cases other than the drill declares, \
-                an unknown change class, anything that is written twice. Stale sections are listed, and are no \
-                error: they passed with another text than they have now, or not at all. A loss budget that is \
-                shorter than the time between production's backups gets a warning.
+                Reports these errors with their lines: a section with no drill and no waiver, an expired \
+                waiver, a drill or waiver without a section, a drill without a row, cases that differ from \
+                the drill's, an unknown change class, and duplicates. It also lists stale sections, whose \
+                current text has never passed. They are not errors. A loss budget that is shorter than the \
+                time between production's backups gets a warning.
 
                 Exits 0 when all agree, 1 when something does not, 2 when a file cannot be read.
 
@@ -57,7 +57,9 @@ struct MapCommand: ParsableCommand {
                   $ drillctl map check
                 """)
 
-        @Option(help: ArgumentHelp("RECOVERY_MAP.md, if not the checkout's own.", valueName: "path"))
+        @Option(
+            help: ArgumentHelp(
+                "The path of RECOVERY_MAP.md. By default the checkout's own.", valueName: "path"))
         var map: String?
 
         func run() throws {
@@ -99,20 +101,21 @@ struct MapCommand: ParsableCommand {
     /// Lists the drills that have not passed with their section's present text.
     struct Stale: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List the drills that an edit of their section made stale.",
+            abstract: "List the drills that are stale because their section was edited.",
             discussion: """
-                A drill is stale when RECOVERY_MAP.md has no passed verdict of it for the section's text as it is \
-                now. `drillctl run --stale` runs just those.
+                A drill is stale when RECOVERY_MAP.md has no passed verdict for the current text of its \
+                section. `drillctl run --stale` runs just those.
 
-                Exits 0 when none is, 1 when one is, 2 when a file cannot be read or a row names no section.
+                Exits 0 when no drill is stale, 1 when one is, 2 when a file cannot be read or a row names \
+                no section.
 
                 Examples:
                   $ drillctl map stale
                   $ drillctl map stale --names
                 """)
 
-        @Flag(help: "Print the drills' names alone, one a line.") var names = false
-        @Option(help: ArgumentHelp("Of this profile alone.", valueName: "name"))
+        @Flag(help: "Print only the drills' names, one per line.") var names = false
+        @Option(help: ArgumentHelp("Only the drills of this profile.", valueName: "name"))
         var profile: String?
 
         func run() throws {

@@ -10,9 +10,9 @@ struct MapUpdate: ParsableCommand {
         commandName: "update", abstract: "Write the newest verdicts into RECOVERY_MAP.md.",
         discussion: """
             Writes the newest evidence into the last four columns of a row: the section's digest, the \
-            verdict, the time and the longest recovery. A row is written once all its cases have ended or one \
-            has failed; nothing else changes. Verdicts on the section's present text come first: if the map \
-            has one, no older one replaces it, and none on another text.
+            verdict, the time and the longest recovery. A row is written once all its cases have ended or \
+            one has failed; nothing else changes. Verdicts for the section's current text have priority: if \
+            the map has one, it is never replaced by an older verdict or by one for a different text.
 
             Exits 0 when the map is up to date, 2 when evidence or map cannot be read or written, or a \
             row names no section.
@@ -32,15 +32,15 @@ struct MapUpdate: ParsableCommand {
                 in: verdicts)
             guard let outcome else {
                 tell(
-                    "\(check.map.name):\(row.line): \(row.drill) "
-                        + "has no verdicts of all cases on one text; row left as it is")
+                    "\(check.map.name):\(row.line): \(row.drill) lacks verdicts for all cases on the "
+                        + "same section text; the row was not changed")
                 continue
             }
             let since = Self.minute(Self.moment(of: outcome, against: row, in: verdicts))
             guard !standing.outweighs(text: outcome.sectionSHA256, at: since) else {
                 tell(
-                    "\(check.map.name):\(row.line): \(row.drill) \(standing.reason); "
-                        + "the evidence here is older or of another text")
+                    "\(check.map.name):\(row.line): \(row.drill) \(standing.reason); the evidence "
+                        + "here is older or for a different text")
                 continue
             }
             written[row.line] = .init(
@@ -83,7 +83,7 @@ struct MapUpdate: ParsableCommand {
         }
         if let damage = trail.problems.first(where: { $0.folder == nil }) {
             throw DrillError(
-                "\(damage): a newer failure may be missing, so that no verdict here counts",
+                "\(damage): a newer failure may be missing, so no verdict here counts",
                 next: "drillctl verify")
         }
         let wrong = trail.cases.count { !$0.problems.isEmpty }

@@ -14,13 +14,13 @@ struct RunbookCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show what a drill would do with a runbook, and what keeps it from starting.",
             discussion: """
-                Starts no machine and runs no step, so it is fit for any runbook, also one of prod, and it \
+                Starts no machine and runs no step, so it is safe for any runbook, including prod's. It \
                 needs no checkout. For each section it prints the plan: each step with its line and where it \
                 will be typed, what will not be run, and the findings, each with its fix. docs/runbooks.md \
                 explains the settings that it asks for.
 
                 Without a file it checks the section of every drill; with a Markdown file, every section in \
-                it; with a YAML file that has `sections`, the sections that drills play.
+                it; with a YAML file that has `sections`, the sections that drills test.
 
                 Exits 0 when all of those are drillable, 1 when one is not, 2 when a file cannot be read.
 
@@ -32,16 +32,18 @@ struct RunbookCommand: ParsableCommand {
         @Argument(help: "A Markdown file, or a YAML file with a `runbook` key. (default: the profile's own)")
         var path: String?
         @Option(
-            help: ArgumentHelp("The profile that would play it. (default: the chosen one)", valueName: "name")
+            help: ArgumentHelp("The profile that would run it. (default: the chosen one)", valueName: "name")
         )
         var profile: String?
         @Option(
             help: ArgumentHelp("That profile's profile.yml, if it is not in a checkout.", valueName: "path"))
         var manifest: String?
-        @Option(help: ArgumentHelp("RECOVERY_MAP.md, if not the checkout's own.", valueName: "path"))
+        @Option(
+            help: ArgumentHelp(
+                "The path of RECOVERY_MAP.md. By default the checkout's own.", valueName: "path"))
         var map: String?
         @Flag(help: "Print sections, steps and findings as JSON.") var json = false
-        @Flag(help: "Print the manifest's lines that would settle the findings.") var suggest = false
+        @Flag(help: "Print the manifest lines that would fix the findings.") var suggest = false
 
         func validate() throws {
             if json, suggest {

@@ -5,13 +5,13 @@ import DrillKit
 struct ProfileChoice: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The profile: a folder in drills/ or Fixtures/. By default DRILL_PROFILE, else the one of `drillctl use`, else the first in drills/, else lab.",
+            "The profile: a folder in drills/ or Fixtures/. By default DRILL_PROFILE, else the one set by `drillctl use`, else the first in drills/, else lab.",
             valueName: "name"))
     var profile: String?
 
     @Option(
         help: ArgumentHelp(
-            "What makes the machines: containers or qemu. By default DRILL_PROVIDER, else the profile's own.",
+            "How to run the machines: containers or qemu. By default DRILL_PROVIDER, else the profile's own.",
             valueName: "name"))
     var provider: String?
 
@@ -36,7 +36,7 @@ struct OutputChoice: ParsableArguments {
     @Flag(name: .shortAndLong, help: "Print only errors and the result.") var quiet = false
 
     func validate() throws {
-        guard !(verbose && quiet) else { throw ValidationError("--verbose does not go with --quiet.") }
+        guard !(verbose && quiet) else { throw ValidationError("--verbose cannot be used with --quiet.") }
         Reporter.shared.showCases(verbose ? .verbose : quiet ? .quiet : .normal)
     }
 }
@@ -46,13 +46,13 @@ struct CaseChoice: ParsableArguments {
     @Option(
         name: .customLong("case"),
         help: ArgumentHelp(
-            "Only the case of this name, or else those whose name contains it. May be repeated.",
+            "Only the case with this name or, if there is none, the cases whose names contain it. May be repeated.",
             valueName: "text"))
     var texts: [String] = []
 }
 
 /// The option `--sandbox`, for every command that enters a sandbox.
 struct SandboxChoice: ParsableArguments {
-    @Option(help: ArgumentHelp("Which sandbox, where several are open.", valueName: "id"))
+    @Option(help: ArgumentHelp("The sandbox to use, if several are open.", valueName: "id"))
     var sandbox: String?
 }

@@ -20,7 +20,8 @@ struct DetachedProcess {
     /// Starts `drillctl ARGUMENTS` with no standard input and its standard error in a log of its own.
     static func start(_ arguments: [String], log: String) throws -> DetachedProcess {
         guard let program = Bundle.main.executablePath else {
-            throw DrillError("this program cannot find itself", next: "call it by its absolute path")
+            throw DrillError(
+                "this program cannot find its own executable", next: "call it by its absolute path")
         }
         let pipe = Pipe()
         let writer = pipe.fileHandleForWriting.fileDescriptor

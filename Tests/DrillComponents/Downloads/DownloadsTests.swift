@@ -39,7 +39,7 @@ struct DownloadsTests {
     }
 
     @Test(arguments: [
-        (1, "{duringDrills: a.test}", "and so `schema: 2`"),
+        (1, "{duringDrills: a.test}", "which needs `schema: 2`"),
         (2, "{hosts: dockerhub}", "did you mean `docker-hub`?"),
         (2, "{duringDrills: git.prod.test}", "`git.prod.test` is production's"),
         (2, "{duringDrills: \"nas.lan:3142\"}", "expected a name such as"),

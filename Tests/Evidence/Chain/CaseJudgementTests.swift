@@ -59,7 +59,7 @@ import Testing
         #expect(try await complaints(.apply, holds: [true], ledger: sound) == [])
         for holds in [[], [true, false]] {
             let said = try await complaints(.gate, holds: holds, ledger: nil)
-            #expect(said.count == 1 && said[0].contains("no checks or one that does not hold"))
+            #expect(said.count == 1 && said[0].contains("no checks or a failed check"))
         }
         #expect(
             try await complaints(.apply, holds: [true], ledger: nil).contains {
@@ -68,34 +68,35 @@ import Testing
     }
 
     @Test func `a ledger that says otherwise`() async throws {
-        let words = "its ledger, judged again, tells of other writes than the verdict"
+        let words = "the writes in its ledger do not match the verdict"
         #expect(try await complaints(ledger: sound) { $0.ledger.acknowledged = 3 } == [words])
         #expect(try await complaints(ledger: sound) { $0.outageSeconds = ["app": 3] } == [words])
         #expect(
             try await complaints(ledger: SampleTrail.ledger(answer: "refused"))
-                == [words, "it passed, and its ledger is not sound: app: invented: 1"])
+                == [words, "it passed, but its ledger shows a problem: app: invented: 1"])
         #expect(try await complaints(ledger: nil) == ["it has no ledger.jsonl to judge"])
         #expect(
-            try await complaints(ledger: "nonsense\n\n").first?.contains("line 1: it is no line") == true)
+            try await complaints(ledger: "nonsense\n\n").first?.contains(
+                "line 1: it is not a valid ledger line") == true)
     }
 
     @Test func `a journal that says otherwise`() async throws {
         let untold =
-            "it passed, and its journal does not tell of a fault, its confirmation and a lab that is whole again"
+            "it passed, but its journal does not record a fault, its confirmation and a healthy lab afterwards"
         #expect(try await complaints(ledger: sound, confirms: false) == [untold])
         #expect(try await complaints(ledger: sound, isWholeFirst: true) == [untold])
         // Negative, because the test writes its journal in almost no time: any real duration would be long enough.
         #expect(
             try await complaints(ledger: sound) { $0.recoverySeconds = -1 }
-                == ["its journal tells of a longer recovery than the verdict"])
+                == ["its journal records a longer recovery than the verdict"])
         #expect(
             try await complaints(ledger: sound) { $0.recoverySeconds = 700 }
-                == ["it passed, and took longer than its budget"])
+                == ["it passed, but took longer than its budget"])
     }
 
     @Test func `an end that is not of its beginning`() async throws {
         #expect(
             try await complaints(ledger: sound) { $0.drillSHA256 = nil }
-                == ["it ends as another case than it began"])
+                == ["its end entry names a different case than its start entry"])
     }
 }

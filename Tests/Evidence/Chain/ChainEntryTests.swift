@@ -38,7 +38,7 @@ import Testing
     }
 
     private static let broken =
-        "this line has a signature that is not of its statement: one of them was changed"
+        "this line has a signature that does not match its statement: one of them was changed"
 
     @Test func `an end whose signature does not hold speaks for nobody`() async throws {
         #expect(

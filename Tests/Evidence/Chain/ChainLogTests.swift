@@ -29,7 +29,7 @@ import Testing
                 #expect(read.isSound && read.entries == 2)
                 #expect(
                     read.notes.first
-                        == "chain.jsonl:2: took the place of \(length - whole.count) bytes that a crash had torn"
+                        == "chain.jsonl:2: replaced \(length - whole.count) bytes of an entry that a crash left incomplete"
                 )
             }
             // The very first entry may be torn, too.

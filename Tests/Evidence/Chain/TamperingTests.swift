@@ -92,7 +92,7 @@ import Testing
             #expect(complaints(entry.files[0].name) == [])
             let elsewhere = String(repeating: "x", count: entry.folder.count) + "/\(CaseFiles.journal)"
             for name in [elsewhere, entry.files[1].name] {
-                #expect(complaints(name) == ["its entry names files that are not those of a case"])
+                #expect(complaints(name) == ["its entry names files that do not belong to a case"])
             }
         }
     }
@@ -170,7 +170,7 @@ import Testing
             let against = try EvidenceTrail(verifying: trail.root, against: own, trusting: [key.publicKey])
             #expect(
                 against.problems.map(\.words)
-                    == ["the head is not signed by a trusted key, so it shows nothing"])
+                    == ["the head is not signed by a trusted key, so it proves nothing"])
         }
     }
 
@@ -184,7 +184,8 @@ import Testing
             try trail.write([lines[0], String(decoding: end.line, as: UTF8.self)])
             let read = try EvidenceTrail(verifying: trail.root)
             #expect(read.problems.count == 1)
-            #expect(read.problems[0].words.hasSuffix("and is not signed as its beginning is"))
+            #expect(
+                read.problems[0].words.hasSuffix("but has a different signer than its start entry"))
         }
     }
 
@@ -202,7 +203,7 @@ import Testing
             let alone = try EvidenceTrail(verifying: trail.root)
             #expect(
                 alone.problems.map(\.description) == [
-                    "chain.jsonl:3: this line has a signature that is not of its statement: one of them was changed"
+                    "chain.jsonl:3: this line has a signature that does not match its statement: one of them was changed"
                 ])
         }
     }

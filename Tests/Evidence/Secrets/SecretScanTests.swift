@@ -135,7 +135,7 @@ import Testing
         let found = try await findings { one, _ in
             try Data([0x1F, 0x8B, 8, 0]).write(to: one.folder.appending(path: "log.gz"))
         }
-        #expect(found == ["log.gz:0: an archive, not looked into"])
+        #expect(found == ["log.gz:0: an archive, which was not searched"])
     }
 
     @Test func `does not pass over what it cannot read`() throws {

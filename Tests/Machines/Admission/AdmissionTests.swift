@@ -181,7 +181,7 @@ import Testing
         #expect(rule.obstacle(to: Demand(memoryMB: 2900, cores: 8), beside: [], on: host) == nil)
         #expect(
             rule.obstacle(to: Demand(memoryMB: 3000, cores: 1), beside: [], on: host)
-                == "it needs 3000 MB beside the host's own 1024 MB, and only 4000 MB are available")
+                == "it needs 3000 MB in addition to the host's own 1024 MB, and only 4000 MB are available")
         #expect(
             rule.obstacle(
                 to: Demand(memoryMB: 10, cores: 1), beside: [Demand(memoryMB: 10, cores: 2)], on: host)

@@ -72,7 +72,7 @@ import Testing
             try await qmp.execute("stop", deadline: .seconds(3))
         }
         #expect(error?.kind == .timedOut)
-        #expect(error?.detail.hasPrefix("last seen: a line of 5 bytes that is no JSON, ") == true)
+        #expect(error?.detail.hasPrefix("last seen: a line of 5 bytes that is not JSON, ") == true)
     }
 
     @Test func aCancelledWaitEndsAtOnce() async throws {

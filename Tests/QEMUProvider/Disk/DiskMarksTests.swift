@@ -48,7 +48,7 @@ import Testing
                 inside: ServedDisk.inside, namespace: disk.namespace)
             await disk.cutPower()
             let error = await #expect(throws: MachineError.self) { try await marks.read() }
-            #expect(error?.lastSeen == "the machine had ended before its power did")
+            #expect(error?.lastSeen == "the machine had stopped before its power was cut")
         }
     }
 }
