@@ -11,7 +11,7 @@ import Testing
         var program = program
         program.environment["COLUMNS"] = columns
         let ended = try await program.run(["cache", "prune", "--help"])
-        #expect(ended.exit == 0 && ended.out.contains("The most space"), "\(ended)")
+        #expect(ended.exit == 0 && ended.out.contains("--older-than"), "\(ended)")
     }
 
     @Test func `the commands that the overview leaves out are one option away`() async throws {

@@ -61,7 +61,7 @@ def read_production(projects: list[Path]) -> tuple[dict[Network, str], list[str]
                     try:
                         networks[ip_network(entry, strict=False)] = f"{file}:{line}"
                     except ValueError:
-                        errors.append(f"{file}:{line}: `{entry}` is no IPv4 or IPv6 network")
+                        errors.append(f"{file}:{line}: `{entry}` is not an IPv4 or IPv6 network")
     return networks, errors
 
 

@@ -68,7 +68,7 @@ struct ProvisioningStep: Sendable {
 }
 
 extension ManifestProfile {
-    /// The first steps that say what they read. The lab is saved after each, unless it is the last of all.
+    /// The first steps that say what they read; the lab is saved after each, unless it is the last of all.
     var savedSteps: ArraySlice<ProvisioningStep> { steps.dropLast().prefix { $0.reads != nil } }
 
     /// The files of `~/lab` that a step without `reads` could read.

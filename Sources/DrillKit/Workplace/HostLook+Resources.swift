@@ -27,8 +27,7 @@ extension HostLook {
 
     private var cores: HostCheck {
         let count = ProcessInfo.processInfo.activeProcessorCount
-        let seen = "\(count), 3 machines share them"
-        return count >= 2 ? .good("cores", seen) : .note("cores", seen)
+        return count >= 2 ? .good("cores", "\(count)") : .note("cores", "\(count); drills may time out")
     }
 
     private func disk(_ name: String, _ folder: String, _ neededMB: Int) -> HostCheck {

@@ -36,7 +36,7 @@ package enum ResourceLimits {
     /// The controllers that a container gets; k3s does not start without one of them.
     package static let controllers = ["cpu", "cpuset", "memory", "pids"]
 
-    /// Why containers cannot have it on this host; nil if they can. Nothing is changed to find that out.
+    /// Why containers cannot have it on this host, found without changing anything; nil if they can.
     package static let obstacle: Obstacle? = {
         guard let own = try? ControlGroup.own() else { return .notOnHost(controllers) }
         return obstacle(in: own, user: geteuid(), hasSystemd: exists("/run/systemd/system"))

@@ -100,7 +100,7 @@ struct DownloadsTests {
         let check = PullingPods(
             of: try manifest(downloads: "{hosts: [k3s, quay], duringDrills: ghcr}", schema: 2))
         #expect(
-            check.warnings(for: pods).map { $0.split(separator: "reaches: ")[1] } == [
+            check.warnings(for: pods).map { $0.split(separator: "cannot reach: ")[1] } == [
                 "n/argocd; next: set `IfNotPresent`, or add under `downloads`: duringDrills: [quay]",
                 "n/web; next: set `IfNotPresent`, or add under `downloads`: duringDrills: [docker-hub]",
             ])

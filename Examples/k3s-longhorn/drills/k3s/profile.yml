@@ -40,7 +40,7 @@ operator:
 
 runbook:
   path: drills/k3s/CLUSTER_RECOVERY.md
-  files: [drills/k3s/scripts]
+  files: [scripts]
 
 probes:
   nodes: {use: kubernetes.nodes-ready}

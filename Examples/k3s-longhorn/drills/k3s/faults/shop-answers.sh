@@ -7,5 +7,5 @@ pod_on() { kubectl -n shop get pods --field-selector "spec.nodeName=$1" -o "json
 first=$(pod_on pi1 status.podIP)
 for node in pi1 pi2 pi3; do
     kubectl -n shop exec "$(pod_on "$node" metadata.name)" -- \
-        wget -q -T 3 -O - http://shop.shop.svc.cluster.local/hostname "http://$first:8080/hostname"
+        timeout 5 wget -q -O - http://shop.shop.svc.cluster.local/hostname "http://$first:8080/hostname"
 done
