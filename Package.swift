@@ -79,9 +79,10 @@ let package = Package(
             ]),
         .systemLibrary(
             name: "CPQ", pkgConfig: "libpq", providers: [.apt(["libpq-dev"]), .brew(["libpq"])]),
+        module("Basics", []),
         module("StrictYAML", [yams]),
         module(
-            "Runbooks", ["CCMark", "StrictYAML", crypto],
+            "Runbooks", ["Basics", "CCMark", "StrictYAML", crypto],
             embedding: ["Words/languages.yml", "Check/operator-programs.txt"]),
         module("Ledger", []),
         module(
@@ -90,7 +91,7 @@ let package = Package(
                 "start", "survey", "place", "rows", "system", "kubernetes", "vault", "postgres", "mariadb",
                 "sqlite", "folders",
             ].map { "Readers/\($0).py" }),
-        module("Evidence", ["Ledger", "StrictYAML", crypto]),
+        module("Evidence", ["Basics", "Ledger", "StrictYAML", crypto]),
         module("Gate", ["Runbooks", "Evidence", "StrictYAML", "DrillManifest", argumentParser]),
         module(
             "Report", ["Evidence", "Ledger", mustache],
@@ -98,7 +99,8 @@ let package = Package(
                 "Templates/\($0).mustache"
             } + ["Templates/style.css"]),
         module(
-            "Boundary", ["CCurl", subprocess, system], embedding: ["Namespace/as_root.py", "Wall/probe.py"]),
+            "Boundary", ["Basics", "CCurl", subprocess, system],
+            embedding: ["Namespace/as_root.py", "Wall/probe.py"]),
         module("Machines", ["Boundary", crypto, subprocess]),
         module(
             "ContainerProvider", ["Boundary", "Machines"],
@@ -110,7 +112,7 @@ let package = Package(
             embedding: ["kernel.sh", "pack.sh", "zeros.py"].map { "Scripts/\($0)" }),
         module(
             "Operator", ["Runbooks", "Boundary", "StrictYAML", subprocess, system], embedding: ["driver.sh"]),
-        module("DrillManifest", ["Runbooks", "StrictYAML"]),
+        module("DrillManifest", ["Basics", "Runbooks", "StrictYAML"]),
         module("DrillEngine", engineParts + [subprocess]),
         module(
             "DrillComponents", engineParts + ["DrillEngine", subprocess],
@@ -123,12 +125,17 @@ let package = Package(
         module(
             "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams],
             embedding: ["Plays/read_plays.py"]),
+        module("HostDoctor", ["DrillEngine", "DrillComponents", "ContainerProvider"]),
+        module("DrillRunner", engineParts + ["DrillEngine", "DrillComponents"]),
+        module(
+            "LiveLab", engineParts + ["DrillEngine", "DrillComponents", "DrillRunner", subprocess, system]),
+        module("GameDay", ["Runbooks", "Evidence", "Report", "Machines", "DrillEngine"]),
         module(
             "DrillKit",
-            engineParts + ["DrillEngine", "DrillComponents", "ContainerProvider", "QEMUProvider", subprocess]),
-        module("DrillRunner", engineParts + ["DrillKit", "DrillComponents"]),
-        module("LiveLab", engineParts + ["DrillKit", "DrillComponents", "DrillRunner", subprocess, system]),
-        module("GameDay", ["Runbooks", "Evidence", "Report", "Machines", "DrillKit"]),
+            engineParts + [
+                "DrillEngine", "DrillComponents", "HostDoctor", "ContainerProvider", "QEMUProvider",
+                subprocess,
+            ]),
         module("DrillTesting", ["DrillKit", "DrillRunner", "Evidence"]),
         .executableTarget(
             name: "ledger-client", dependencies: ["Ledger", "CCurl", "CPQ"],

@@ -15,6 +15,7 @@ rules:
   - paths:
       - "Sources/Gate/**"
       - "Sources/drill-gate/**"
+      - "Sources/Basics/**"
       - "Sources/Evidence/**"
       - "Sources/Ledger/**"
       - "Sources/Runbooks/**"

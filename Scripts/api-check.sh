@@ -6,6 +6,9 @@ set -euo pipefail
 
 cd "$(dirname "$0")/.."
 [ $# -gt 0 ] || set -- f6080b7 d273c50 a29ae56
+# A user's package can import the library's two targets, and all that they depend on.
+modules=(DrillTesting DrillKit DrillRunner HostDoctor DrillComponents DrillEngine DrillManifest Operator QEMUProvider
+    ContainerProvider Machines Boundary Evidence Surveys Ledger Runbooks StrictYAML Basics)
 status=0
 for release in "$@"; do
     echo "api-check: comparing with $release" >&2
@@ -13,6 +16,7 @@ for release in "$@"; do
     [ -f "$allowed" ] || allowed=/dev/null
     # The comparison needs only the modules' interfaces. They are built in a folder of their own, and without any code.
     swift package --build-system native --scratch-path .build/api --experimental-prepare-for-indexing \
-        diagnose-api-breaking-changes "$release" --breakage-allowlist-path "$allowed" || status=1
+        diagnose-api-breaking-changes "$release" --breakage-allowlist-path "$allowed" \
+        "${modules[@]/#/--targets=}" || status=1
 done
 exit $status

@@ -1,3 +1,4 @@
+import Basics
 import Runbooks
 public import StrictYAML
 

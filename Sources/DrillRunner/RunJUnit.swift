@@ -1,60 +1,26 @@
 import Evidence
 import Foundation
 
-/// A run as a JUnit file, with one test for each case; an unproven case is an error.
-struct RunJUnit {
-    private struct Test {
-        let drill: String
-        let name: String
-        var seconds = 0.0
-        /// The element that says why it has not passed.
-        let outcome: String?
-        let reason: String
-    }
-
-    private let profile: String
-    private let tests: [Test]
-
+extension JUnitSuite {
+    /// A run, with one test for each case; an unproven case is an error.
+    ///
     /// - Parameter missing: The cases that should have a verdict and have none.
     init(_ list: VerdictList, of profile: String, missing: [(drill: String, name: String)]) {
-        let judged = list.verdicts.map { verdict in
-            Test(
-                drill: verdict.drill, name: verdict.case,
-                seconds: verdict.finished?.date.timeIntervalSince(verdict.started.date) ?? 0,
-                outcome: verdict.result == .passed ? nil : verdict.result == .failed ? "failure" : "error",
-                reason: verdict.reason)
+        self.init(profile)
+        for verdict in list.verdicts {
+            add(
+                verdict.case, of: "\(profile).\(verdict.drill)",
+                verdict.result == .passed ? nil : verdict.result == .failed ? .failure : .error,
+                reasons: [verdict.reason],
+                seconds: verdict.finished?.date.timeIntervalSince(verdict.started.date))
         }
-        let skipped = list.skipped.map {
-            Test(drill: $0.drill, name: $0.case, outcome: "skipped", reason: "run it with: \($0.command)")
+        for one in list.skipped {
+            add(one.case, of: "\(profile).\(one.drill)", .skipped, reasons: ["run it with: \(one.command)"])
         }
-        self.profile = profile
-        tests =
-            judged + skipped
-            + missing.map { Test(drill: $0, name: $1, outcome: "error", reason: "no verdict") }
+        for (drill, name) in missing { add(name, of: "\(profile).\(drill)", .error, reasons: ["no verdict"]) }
     }
 
-    func write(into folder: URL) throws {
-        func count(_ outcome: String) -> Int { tests.count { $0.outcome == outcome } }
-        let text = """
-            <?xml version="1.0" encoding="UTF-8"?>
-            <testsuite name=\(Self.quoted(profile)) tests="\(tests.count)" failures="\(count("failure"))" \
-            errors="\(count("error"))" skipped="\(count("skipped"))">
-            \(tests.map(element).joined(separator: "\n"))
-            </testsuite>
-
-            """
-        try Data(text.utf8).write(to: folder.appending(path: "junit.xml"), options: .atomic)
-    }
-
-    private func element(of test: Test) -> String {
-        let names = "classname=\(Self.quoted("\(profile).\(test.drill)")) name=\(Self.quoted(test.name))"
-        let body = test.outcome.map { "<\($0) message=\(Self.quoted(test.reason))/>" } ?? ""
-        return "  <testcase \(names) time=\"\(String(format: "%.1f", test.seconds))\">\(body)</testcase>"
-    }
-
-    private static func quoted(_ text: String) -> String {
-        "\""
-            + text.withoutControls.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(
-                "\"", with: "&quot;") + "\""
+    func write(into run: URL) throws {
+        try Data(text.utf8).write(to: run.appending(path: "junit.xml"), options: .atomic)
     }
 }

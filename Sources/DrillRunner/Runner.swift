@@ -1,4 +1,5 @@
-package import DrillKit
+package import DrillEngine
+import DrillManifest
 import Evidence
 import Foundation
 import Machines
@@ -105,7 +106,7 @@ package struct Runner: Sendable {
         }
         // A game day calls this for one drill after the other, and concludes in its own way.
         if let folder = run.folders?.evidence {
-            try RunJUnit(VerdictList(run: folder), of: environment.profile.name, missing: []).write(
+            try JUnitSuite(VerdictList(run: folder), of: environment.profile.name, missing: []).write(
                 into: folder)
         }
         return isClean
@@ -121,8 +122,8 @@ package struct Runner: Sendable {
         let takesColor = isatty(STDOUT_FILENO) == 1 && environment.settings.allowsColor
         print("\n" + list.table(color: takesColor) + "evidence: \(folder.path)")
         let missing = expectsAll ? Self.missing(of: chosen, in: list) : []
-        try RunJUnit(list, of: environment.profile.name, missing: missing).write(into: folder)
-        let search = try SecretSearch(in: [folder], for: [SafeKeeping(folder: secrets)])
+        try JUnitSuite(list, of: environment.profile.name, missing: missing).write(into: folder)
+        let search = try SecretSearch(in: [folder], for: [secrets], readBy: environment.profile.secrets(in:))
         print(search.text)
         let names = missing.map { $0 == $1 ? $0 : "\($0) / \($1)" }
         if !names.isEmpty { print("no verdict: \(names.joined(separator: "; "))") }

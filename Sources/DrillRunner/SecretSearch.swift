@@ -1,4 +1,4 @@
-package import DrillKit
+import DrillComponents
 package import Evidence
 package import Foundation
 package import Machines
@@ -9,16 +9,19 @@ package struct SecretSearch {
     package let findings: [String]
     private let counts: String
 
-    /// Searches files and folders.
+    /// Gives the secrets in a secret store's folder, by name.
+    package typealias Reader = (_ folder: String) throws -> [String: String]
+
+    /// Searches files and folders for the secrets in the stores of some checkpoints.
     ///
     /// - Throws: `DrillError` if there is nothing to read.
-    package init(in places: [URL], for checkpoints: [SafeKeeping]) throws {
-        let secrets = try checkpoints.map { try $0.secrets() }
+    package init(in places: [URL], for checkpoints: [String], readBy read: Reader) throws {
+        let secrets = try checkpoints.map(read)
         let scan = try Self.scan(for: secrets)
         let results = try places.map { try scan.findings(at: $0) }
         findings =
             try results.flatMap(\.1).map(\.description)
-            + (checkpoints + Self.sandboxes()).flatMap { try $0.problems() }
+            + (checkpoints + Self.sandboxes()).flatMap { try SecretStore(folder: $0).problems() }
         let empty = zip(places, results).filter { $1.0 == 0 }.map(\.0.path)
         guard empty.isEmpty || !findings.isEmpty else {
             throw DrillError(
@@ -38,8 +41,8 @@ package struct SecretSearch {
     }
 
     /// What finds the secrets of the checkpoints in a cache, and whatever looks like one.
-    package static func scan(knowing cache: Cache) throws -> SecretScan {
-        try scan(for: stores(in: cache).map { try $0.secrets() })
+    package static func scan(knowing cache: Cache, readBy read: Reader) throws -> SecretScan {
+        try scan(for: stores(in: cache).map(read))
     }
 
     private static func scan(for secrets: [[String: String]]) throws -> SecretScan {
@@ -49,7 +52,7 @@ package struct SecretSearch {
     /// The secret stores of the checkpoints in a cache.
     ///
     /// - Throws: `DrillError` if there is none.
-    package static func checkpoints(in cache: Cache) throws -> [SafeKeeping] {
+    package static func checkpoints(in cache: Cache) throws -> [String] {
         let stores = try stores(in: cache)
         guard !stores.isEmpty else {
             throw DrillError(
@@ -59,16 +62,16 @@ package struct SecretSearch {
         return stores
     }
 
-    private static func stores(in cache: Cache) throws -> [SafeKeeping] {
+    private static func stores(in cache: Cache) throws -> [String] {
         try cache.list().filter { $0.kind == "checkpoint" && [.ready, .inUse].contains($0.state) }
-            .map { SafeKeeping(folder: "\($0.path)/safe") }
+            .map { "\($0.path)/safe" }
     }
 
     /// The secret stores of all sandboxes, those of dead runs included: the sandbox's own and the operator's.
-    private static func sandboxes() throws -> [SafeKeeping] {
+    private static func sandboxes() throws -> [String] {
         let runs = try RunFolders.open()
         return runs.sandboxes.flatMap { id in
-            ["safe", "operator-safe"].map { SafeKeeping(folder: "\(runs.folder(of: id))/\($0)") }
+            ["safe", "operator-safe"].map { "\(runs.folder(of: id))/\($0)" }
         }
     }
 }

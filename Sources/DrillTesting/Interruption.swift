@@ -15,9 +15,7 @@ enum Interruption {
     static func watch() {
         source.withLock { source in
             guard source == nil else { return }
-            signal(SIGINT, SIG_IGN)
-            let made = DispatchSource.makeSignalSource(signal: SIGINT, queue: .global())
-            made.setEventHandler {
+            source = onSignal(SIGINT) {
                 Reporter.shared.tell("interrupted: ending \(OpenSandboxes.count) sandboxes")
                 Task {
                     await OpenSandboxes.closeAll()
@@ -25,8 +23,6 @@ enum Interruption {
                     _exit(130)
                 }
             }
-            made.resume()
-            source = made
             // `swift test` forwards only SIGINT. If another signal ends it, this process and its labs would be left
             // running.
             let parent = getppid()

@@ -1,10 +1,11 @@
-public import DrillKit
+package import DrillEngine
+package import DrillManifest
 import Evidence
 import Machines
 import Runbooks
 
 /// The commit and the digests that a game day's verdicts depend on: if one of them changes, the game day starts over.
-public struct GameDayBinding: Sendable, Codable, Equatable {
+package struct GameDayBinding: Sendable, Codable, Equatable {
     /// The commit and the digests, by the name of what they cover.
     var parts: [String: String]
 
@@ -13,7 +14,7 @@ public struct GameDayBinding: Sendable, Codable, Equatable {
 
     /// Reads the parts from a checkout: commit, drills and harness, the map's human columns, and each profile with its
     /// runbook.
-    public init(of checkout: Checkout, plan: GameDayPlan) async throws {
+    package init(of checkout: Checkout, plan: GameDayPlan, profiles: [any Profile]) async throws {
         var harness = CacheKey()
         if !checkout.isSourceOfThisProgram { harness.add("version", string: PackageVersion.number) }
         for name in ["Sources", "Drills", "Scripts", "Package.swift"] where checkout.isSourceOfThisProgram {
@@ -27,8 +28,8 @@ public struct GameDayBinding: Sendable, Codable, Equatable {
             "commit": await Commit(of: checkout).id, "drills and harness": harness.digest,
             "RECOVERY_MAP.md": map.digest,
         ]
-        for profile in plan.profiles {
-            let files = try checkout.profile(named: profile)
+        for files in profiles {
+            let profile = files.name
             var key = CacheKey()
             // Drills see the user's own folder empty.
             try key.add(profile, folder: files.folder, except: "mine")
@@ -52,7 +53,7 @@ public struct GameDayBinding: Sendable, Codable, Equatable {
     }
 
     /// The names of what differs, sorted.
-    public func differences(from other: GameDayBinding) -> [String] {
+    package func differences(from other: GameDayBinding) -> [String] {
         Set(parts.keys).union(other.parts.keys).filter { parts[$0] != other.parts[$0] }.sorted()
     }
 }

@@ -1,18 +1,18 @@
-public import Evidence
+package import Evidence
 import Report
 import Runbooks
 
 /// The results of a game day so far, read from the evidence alone, where each run names its game day.
-public struct GameDayBoard: Sendable {
+package struct GameDayBoard: Sendable {
     /// The runs, oldest first.
-    public let runs: [String]
+    package let runs: [String]
     private let verdicts: [VerdictList.Case]
 
     /// Reads the runs of a game day, without those of another commit or runbook: an edit in the middle may have been
     /// undone before the end.
     ///
     /// - Throws: `EvidenceError` when the folder or the chain cannot be read.
-    public init(_ state: GameDayState, in store: EvidenceStore) throws {
+    package init(_ state: GameDayState, in store: EvidenceStore) throws {
         // Runs' names begin with the time at which they started, so older runs need not be opened.
         runs = try store.runs().filter { $0 >= state.started.compact }.filter {
             guard let run = try? RunRecord(run: store.runFolder($0)) else { return false }

@@ -2,17 +2,17 @@ import Evidence
 import Runbooks
 
 /// The summary at the end of a game day: one line for each section.
-public struct GameDayClosing: Sendable {
+package struct GameDayClosing: Sendable {
     /// The lines, in the plan's order.
-    public let lines: [[String]]
+    package let lines: [[String]]
     /// Whether every case of every section passed.
-    public let allPassed: Bool
+    package let allPassed: Bool
 
     /// The headings of the lines' columns.
-    public static let heads = ["PROFILE", "SECTION", "VERDICT", "CASES", "RECOVERY AT MOST"]
+    package static let heads = ["PROFILE", "SECTION", "VERDICT", "CASES", "RECOVERY AT MOST"]
 
     /// Sums up the results of a plan.
-    public init(_ plan: GameDayPlan, _ board: GameDayBoard) {
+    package init(_ plan: GameDayPlan, _ board: GameDayBoard) {
         var allPassed = true
         lines = plan.rows.map { row in
             let verdicts = row.asked.map(board.verdict)

@@ -1,8 +1,8 @@
-public import Report
-public import Runbooks
+package import Report
+package import Runbooks
 
 /// What a game day goes through: every row of RECOVERY_MAP.md, one after the other.
-public struct GameDayPlan: Sendable {
+package struct GameDayPlan: Sendable {
     /// The rows, in the order in which they are drilled.
     ///
     /// Profiles come in the order in which the map first names them. Within a profile, the row with the shortest
@@ -11,7 +11,7 @@ public struct GameDayPlan: Sendable {
     let rows: [RecoveryMap.Row]
 
     /// Orders the rows of a map.
-    public init(_ map: [RecoveryMap.Row]) {
+    package init(_ map: [RecoveryMap.Row]) {
         rows = Self.profiles(of: map).flatMap { profile in
             map.filter { $0.profile == profile }
                 .sorted { ($0.recoveryBudget.seconds, $0.line) < ($1.recoveryBudget.seconds, $1.line) }
@@ -19,10 +19,10 @@ public struct GameDayPlan: Sendable {
     }
 
     /// All of their cases, in the same order.
-    public var cases: [AskedCase] { rows.flatMap(\.asked) }
+    package var cases: [AskedCase] { rows.flatMap(\.asked) }
 
     /// The profiles, in order.
-    var profiles: [String] { Self.profiles(of: rows) }
+    package var profiles: [String] { Self.profiles(of: rows) }
 
     private static func profiles(of rows: [RecoveryMap.Row]) -> [String] {
         var names: [String] = []

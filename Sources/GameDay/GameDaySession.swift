@@ -1,6 +1,7 @@
-package import DrillKit
+package import DrillEngine
+package import DrillManifest
 package import Evidence
-import Machines
+package import Machines
 import Report
 import Runbooks
 
@@ -17,17 +18,17 @@ package struct GameDaySession: Sendable {
 
     /// Prepares a game day, in which each case runs on the fastest provider that can represent it.
     package init(
-        _ plan: GameDayPlan, of checkout: Checkout, in store: EvidenceStore,
+        _ plan: GameDayPlan, of profiles: [any Profile], on fastestFirst: [any Provider],
+        in store: EvidenceStore,
         say: @escaping @Sendable (String) -> Void,
         drill: @escaping Drilling
-    ) throws {
+    ) {
         (self.plan, self.store, self.say, self.drill) = (plan, store, say, drill)
         var providers: [AskedCase: String] = [:]
-        for name in plan.profiles {
-            let profile = try checkout.profile(named: name)
-            let candidates = [try Providers.named(profile.defaultProvider)] + Providers.all
+        for profile in profiles {
+            let candidates = fastestFirst.filter { $0.name == profile.defaultProvider } + fastestFirst
             for one in profile.drills.flatMap(\.cases) {
-                providers[AskedCase(profile: name, drill: one.drill, case: one.name)] =
+                providers[AskedCase(profile: profile.name, drill: one.drill, case: one.name)] =
                     candidates.first { one.missing(from: $0).isEmpty }?.name
             }
         }

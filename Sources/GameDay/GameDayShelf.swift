@@ -1,22 +1,23 @@
-import DrillKit
-public import Evidence
-public import Foundation
+import DrillEngine
+import DrillManifest
+package import Evidence
+package import Foundation
 
 /// The game days of an evidence folder, each with a folder of its own under `gameday/`.
-public struct GameDayShelf: Sendable {
+package struct GameDayShelf: Sendable {
     /// The folder that holds them.
     let root: URL
 
     /// Uses the folder of a store; no file is created yet.
-    public init(of store: EvidenceStore) { root = store.root.appending(path: "gameday") }
+    package init(of store: EvidenceStore) { root = store.root.appending(path: "gameday") }
 
     /// The folder of a game day.
-    public func folder(of state: GameDayState) -> URL { root.appending(path: state.id) }
+    package func folder(of state: GameDayState) -> URL { root.appending(path: state.id) }
 
     /// The game day that began last; nil if there is none.
     ///
     /// - Throws: `DrillError` if its file cannot be read, because its results must not be dropped silently.
-    public func latest() throws -> GameDayState? {
+    package func latest() throws -> GameDayState? {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
         let file = { (name: String) in root.appending(path: "\(name)/state.json") }
         guard let name = names.filter({ FileManager.default.fileExists(atPath: file($0).path) }).max() else {
@@ -36,7 +37,7 @@ public struct GameDayShelf: Sendable {
     }
 
     /// Marks a game day as finished, once its report is written and its evidence checked; the next start begins a new one.
-    public func finish(_ state: GameDayState) throws {
+    package func finish(_ state: GameDayState) throws {
         var state = state
         state.finished = .now
         try save(state)

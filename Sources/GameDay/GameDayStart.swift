@@ -1,14 +1,15 @@
-import DrillKit
-public import Evidence
+import DrillEngine
+import DrillManifest
+package import Evidence
 import Foundation
 import Machines
 
 /// Decides whether to resume the last game day or to begin a new one, and says why.
-public struct GameDayStart: Sendable {
+package struct GameDayStart: Sendable {
     /// The game day to be held.
-    public let state: GameDayState
+    package let state: GameDayState
     /// The reason, for the person who started it; nil if there was no earlier game day.
-    public let reason: String?
+    package let reason: String?
 
     /// How long after its start a game day can be resumed, in seconds.
     ///
@@ -18,7 +19,7 @@ public struct GameDayStart: Sendable {
     /// Compares the last game day with the present state of the checkout, and decides.
     ///
     /// - Throws: `DrillError` if the last one still runs, since two at once would share its verdicts.
-    public init(
+    package init(
         after last: GameDayState?, binding: GameDayBinding, isNew: Bool = false, now: Timestamp = .now
     ) throws {
         let fresh = GameDayState(binding: binding, started: now)

@@ -42,6 +42,9 @@ struct MutationTests {
         ("echo fixed >/etc/motd", false),
         ("ssh db 'ls; sudo reboot'", false),
         ("name=$(rm -v file)", false),
+        ("ssh db 'echo fixed >/etc/motd'", false),
+        ("for n in 1 2; do ssh \"db$n\" sudo journalctl -u db; done", true),
+        ("journalctl --vacuum-size=1M", false),
     ])
     func aStepThatNoCaseNeedsEitherLooksOrIsNeedless(script: String, onlyLooks: Bool) throws {
         let result = MutationReport.StepResult(try step(script), without: [verdict(.passed)])

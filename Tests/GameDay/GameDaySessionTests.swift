@@ -45,7 +45,9 @@ final class GameDaySessionTests: Sendable {
             }
             return isClean
         }
-        let session = try GameDaySession(plan, of: checkout, in: store, say: { _ in }, drill: drill)
+        let session = GameDaySession(
+            plan, of: [try checkout.profile(named: "cluster")], on: Providers.all, in: store, say: { _ in },
+            drill: drill)
         let ended = try await Task { try await session.hold(state) }.value
         return (ended, GameDayClosing(plan, try GameDayBoard(ended, in: store)), asked.withLock(\.self))
     }

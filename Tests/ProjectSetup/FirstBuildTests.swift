@@ -49,6 +49,13 @@ struct FirstBuildTests {
         #expect(try repository.text("drills/sandbox/parity.yml").contains("with \(system)"))
     }
 
+    @Test(arguments: [("apt", true), ("dnf", false)])
+    func mysqlFromAptMeansUbuntu(module: String, isUbuntu: Bool) async throws {
+        let repository = try UsersRepository(tasks: "\(module): {name: [nginx, mysql-server]}")
+        try await repository.initialize()
+        #expect(try repository.profile().manifest.image.packages.contains("ufw") == isUbuntu)
+    }
+
     @Test func factsAndParityFollowTheRelease() async throws {
         let repository = try UsersRepository(
             tasks: "assert: {that: ansible_distribution_release == 'trixie'}",

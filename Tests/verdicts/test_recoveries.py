@@ -79,6 +79,8 @@ def test_what_only_the_author_can_know_takes_one_line(new_project, wrong, comman
 def test_an_older_schema_only_warns(new_project):
     project = new_project(CLUB)
     project.edit(PROFILE, "schema: 3", "schema: 2")
+    # This schema's sshd refuses a user without a password.
+    project.edit("site.yml", "useradd ", "useradd --password '*' ")
     case = follow(project, "05", "DatabaseGone")
     assert case["result"] == "passed" and case["checks"] is None
     assert "warning: DatabaseGone: With `schema: 3`, case `dropped` would fail: db: table" in project.printed

@@ -37,7 +37,7 @@ package struct AnsibleConfiguration: Sendable {
                 self["collections_path"] ?? self["collections_paths"],
                 then: ["/collections", "\(AnsibleSetup.inside)/collections"]),
             "ANSIBLE_ROLES_PATH": searchPath(self["roles_path"], then: ["\(AnsibleSetup.inside)/roles"]),
-            // Nobody is there to ask, and the errors of plays are found in the default's output.
+            // Nobody is there to ask, and another callback may need a library that the sandbox lacks.
             "ANSIBLE_ASK_PASS": "no", "ANSIBLE_BECOME_ASK_PASS": "no", "ANSIBLE_ASK_VAULT_PASS": "no",
             "ANSIBLE_STDOUT_CALLBACK": "default", "ANSIBLE_FORCE_COLOR": "no",
         ]

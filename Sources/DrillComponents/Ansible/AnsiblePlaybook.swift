@@ -21,6 +21,8 @@ struct AnsiblePlaybook: Provisioner {
     private static let timeout = Duration.seconds(4 * 3600)
     /// The output of the one that runs, in the operator's home.
     private static let log = ".ansible.log"
+    /// The file of its ``PlaybookResults``, in the same place.
+    private static let results = ".ansible-results.json"
 
     /// One for each playbook of an `ansible` step, in their order.
     static func all(in node: YAMLNode, files: ProfileFiles) throws -> [AnsiblePlaybook] {
@@ -60,38 +62,54 @@ struct AnsiblePlaybook: Provisioner {
 
     /// Runs it, and reports each play when it begins.
     func provision(_ testbed: Testbed, progress: BringUp) async throws {
-        let log = SharedPath("\(testbed.root.home)/\(Self.log)")
+        let (exit, output, file) = try await run(in: testbed) { progress.note("  \($0)") }
+        let secrets = (try? Redactor(SecretStore(folder: testbed.sandbox.safe).secrets())) ?? .none
+        let (log, results) = (secrets.redact(output), PlaybookResults(file, without: secrets))
+        let full = testbed.sandbox.log(Self.fullLog)
+        try HostFiles.write("\(HostFiles.text(full) ?? "")# \(summary)\n\(log)\n", to: full)
+        for failure in results.ignored { progress.note("  ignored: \(failure)") }
+        guard exit != 0 else { return }
+        let (cause, details) = results.cause(log: log)
+        var seen = details
+        if seen.contains("journalctl") { seen += await secrets.redact(Self.failedUnits(in: testbed)) }
+        throw DrillError(
+            "\(cause ?? "Ansible exited with \(exit)") (\(playbook))", lastSeen: seen,
+            next: Self.remedy(for: seen))
+    }
+
+    /// Runs it with further options, and calls `began` with each play.
+    ///
+    /// - Returns: Its status, all that it printed, and the file of its results; both may contain secrets.
+    func run(
+        with options: [String] = [], in testbed: Testbed,
+        began: @escaping @Sendable (String) -> Void = { _ in }
+    ) async throws -> (exit: Int, log: String, results: Data?) {
+        let home = testbed.root.home
+        let (log, results) = (SharedPath("\(home)/\(Self.log)"), SharedPath("\(home)/\(Self.results)"))
         try log.remove()
-        let command =
-            [
-                "sh", "-c", #"umask 022; exec ansible-playbook "$@" >"$HOME/$0" 2>&1"#, Self.log,
-            ] + arguments
+        defer { try? results.remove() }
+        let script = """
+            umask 022
+            export PLAY_RESULTS="$HOME/\(Self.results)"
+            export ANSIBLE_CALLBACKS_ENABLED="recovery_drills.sandbox.results${ANSIBLE_CALLBACKS_ENABLED:+,$ANSIBLE_CALLBACKS_ENABLED}"
+            exec ansible-playbook "$@" >"$HOME/\(Self.log)" 2>&1
+            """
         let ended = Mutex(false)
         let reported = Mutex(0)
         async let reporting: Void = eventually(
             "the plays end", within: Self.timeout * testbed.slowdown * 2, every: .seconds(1)
         ) {
-            let plays = Self.plays(in: (try? log.text()) ?? "")
-            for play in plays.dropFirst(reported.withLock { $0 }) { progress.note("  \(play)") }
-            reported.withLock { $0 = plays.count }
-            if !ended.withLock({ $0 }) { throw NotYet("they still run") }
+            let hasEnded = ended.withLock { $0 }
+            let plays = PlaybookResults(try? results.data(), without: .none).plays
+            for play in plays.dropFirst(reported.withLock { $0 }) { began(play) }
+            reported.withLock { $0 = max($0, plays.count) }
+            if !hasEnded { throw NotYet("they still run") }
         }
-        let output = try await testbed.with { $0.environment.merge(PlaybookOutput.settings) { $1 } }.run(
-            command, timeout: Self.timeout)
+        let output = try await testbed.run(
+            ["sh", "-c", script, "sh"] + options + arguments, timeout: Self.timeout)
         ended.withLock { $0 = true }
         try await reporting
-        let secrets = (try? Redactor(SecretStore(folder: testbed.sandbox.safe).secrets())) ?? .none
-        let text = (try? log.text()) ?? output.stderr
-        let full = testbed.sandbox.log(Self.fullLog)
-        try HostFiles.write("\(HostFiles.text(full) ?? "")# \(summary)\n\(secrets.redact(text))\n", to: full)
-        let failures = PlaybookFailures(in: secrets.redact(text))
-        for failure in failures.ignored { progress.note("  ignored: \(failure.summary)") }
-        guard output.exit != 0 else { return }
-        var seen = failures.details
-        if seen.contains("journalctl") { seen += await secrets.redact(Self.failedUnits(in: testbed)) }
-        throw DrillError(
-            "\(failures.summary ?? "Ansible exited with \(output.exit)") (\(playbook))", lastSeen: seen,
-            next: Self.remedy(for: seen))
+        return (output.exit, (try? log.text()) ?? output.stderr, try? results.data())
     }
 
     /// What to do about an error; some are no mistake of the play, but the sandbox's difference from a server.
@@ -136,15 +154,10 @@ struct AnsiblePlaybook: Provisioner {
         if error.contains(/in name resolution|Could not resolve|Name or service not known|no such host/) {
             return "a sandbox reaches only its machines and the hosts under `downloads`: add the host there"
         }
+        if error.contains(/certificate verify failed|signed by unknown authority|SSL certificate problem/) {
+            return "if your network or server has its own CA, install that in a `run` step before the plays"
+        }
         return "fix the play and run again"
-    }
-
-    /// Runs it with further options, and returns its status and all that it printed, as ``PlaybookOutput`` reads it.
-    func run(with options: [String], in testbed: Testbed) async throws -> (exit: Int, log: String) {
-        let output = try await testbed.with { $0.environment.merge(PlaybookOutput.settings) { $1 } }.run(
-            ["sh", "-c", #"umask 022; exec ansible-playbook "$@" 2>&1"#, "sh"] + options + arguments,
-            timeout: Self.timeout)
-        return (output.exit, output.stdout + output.stderr)
     }
 
     /// What systemd's failed units have logged last, since their machines may be gone when the error is read.
@@ -160,9 +173,5 @@ struct AnsiblePlaybook: Provisioner {
             if !log.isEmpty { seen += "\n\(machine) logged: \(log.suffix(1000))" }
         }
         return seen
-    }
-
-    static func plays(in log: String) -> [Substring] {
-        log.split(separator: "\n").compactMap { $0.prefixMatch(of: /PLAY \[(.*)\]/)?.1 }
     }
 }

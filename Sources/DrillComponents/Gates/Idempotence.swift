@@ -48,10 +48,11 @@ struct Idempotence: GateComponent {
             for playbook in playbooks {
                 let name = "\(playbook.title) \(mode.rawValue)"
                 run.say(name)
-                let (exit, log) = try await playbook.run(with: mode.options, in: testbed)
+                let (exit, log, file) = try await playbook.run(with: mode.options, in: testbed)
                 // A play that is not idempotent may have made new secrets, and a diff has both the old and the new.
                 secrets = try secrets.adding(store.secrets())
-                for check in Self.checks(name, exit: exit, log: secrets.redact(log)) {
+                let results = PlaybookResults(file, without: secrets)
+                for check in Self.checks(name, exit: exit, results: results, log: secrets.redact(log)) {
                     await run.record(check.name, holds: check.holds, seen: check.seen)
                 }
             }
@@ -59,32 +60,32 @@ struct Idempotence: GateComponent {
     }
 
     /// What one run of a playbook shows: a check for each task that changed, and then one for the run.
-    static func checks(_ name: String, exit: Int, log: String) -> [Verdict.Check] {
-        let output = PlaybookOutput(log)
-        let tasks = output.changes.map { change in
+    static func checks(_ name: String, exit: Int, results: PlaybookResults, log: String) -> [Verdict.Check] {
+        let tasks = results.changes.map { change in
             let place = "changed on \(change.hosts.joined(separator: ", ")), in play \"\(change.play)\""
             return Verdict.Check(
                 name: "task \"\(change.task)\" of \(name)", holds: false,
                 seen: ([place] + shortened(change.diff)).joined(separator: "\n"))
         }
-        guard exit == 0, output.unfinished.isEmpty else {
-            let why = output.unfinished.isEmpty ? ["exit status \(exit)"] : output.unfinished
+        guard exit == 0, results.unfinished.isEmpty else {
+            let why = results.unfinished.isEmpty ? ["exit status \(exit)"] : results.unfinished
             // A verdict's reason has only the first line.
-            let failures = PlaybookFailures(in: log)
-            let seen =
-                "\(why.joined(separator: ", "))\(failures.summary.map { ": \($0)" } ?? "")\n\(failures.details)"
+            let (summary, details) = results.cause(log: log)
+            let seen = "\(why.joined(separator: ", "))\(summary.map { ": \($0)" } ?? "")\n\(details)"
             return [Verdict.Check(name: name, holds: false, seen: seen)] + tasks
         }
-        guard !output.recap.isEmpty else {
+        guard !results.recap.isEmpty else {
             return [Verdict.Check(name: name, holds: false, seen: "no task ran on any host")]
         }
-        let tallies = output.recap.map { "\($0.host) ok=\($0.ok) changed=\($0.changed)" }
-        // Without a change in the recap, a line that looks like one was a rescued failure.
-        return (output.changed == 0 ? [] : tasks)
-            + [Verdict.Check(name: name, holds: output.changed == 0, seen: tallies.joined(separator: ", "))]
+        let tallies = results.recap.map { "\($0.host) ok=\($0.ok) changed=\($0.changed)" }
+        let holds = results.recap.allSatisfy { $0.changed == 0 }
+        return (holds ? [] : tasks) + [
+            Verdict.Check(name: name, holds: holds, seen: tallies.joined(separator: ", "))
+        ]
     }
 
-    private static func shortened(_ diff: [String]) -> [String] {
+    private static func shortened(_ text: String) -> [String] {
+        let diff = text.split(whereSeparator: \.isNewline).map(String.init)
         let (lines, width) = diffLimit
         return diff.prefix(lines).map { $0.count > width ? "\($0.prefix(width))…" : $0 }
             + (diff.count > lines ? ["… and \(diff.count - lines) more lines"] : [])

@@ -10,6 +10,14 @@ package protocol CheckableProfile: Profile {
     func checked(cache: Cache?) -> CheckedProfile
 }
 
+extension Profile {
+    /// All that the check of a runbook can know of its lab.
+    package func knowledge(cache: Cache) throws -> CheckedProfile {
+        try ((self as? any CheckableProfile)?.checked(cache: cache) ?? CheckedProfile())
+            .with(manualSteps: manualSteps(), production: production())
+    }
+}
+
 extension CheckedProfile {
     /// The same with the manual steps that are played, and the addresses that no step may name.
     package func with(manualSteps: HumanTable, production: ProdAddresses) -> CheckedProfile {
@@ -90,12 +98,11 @@ extension DrillEnvironment {
     package func judge(_ cases: [DrillCase]) async throws -> [String] {
         guard !cases.isEmpty else { return [] }
         let runbook = try profile.runbook()
-        let known = (profile as? any CheckableProfile)?.checked(cache: cache) ?? CheckedProfile()
+        let known = try profile.knowledge(cache: cache)
         let judgement = try await RunbookJudgement(
             of: runbook,
             rows: RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: profile.name),
-            profile: known.with(manualSteps: profile.manualSteps(), production: profile.production()),
-            only: cases)
+            profile: known, only: cases)
         let (obstacles, notPlayed) = (judgement.obstacles, judgement.notPlayed)
         guard obstacles.isEmpty else {
             let next =

@@ -14,15 +14,9 @@ extension Checkout {
     public func profile(
         named name: String, environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> any Profile {
-        let folder = try folder(ofProfile: name)
-        let other = Settings(variables: environment).runbook
-        let file = "\(folder)/\(ProfileManifest.fileName)"
-        guard FileManager.default.fileExists(atPath: file) else {
-            return try BuiltInProfile(name: name, in: self, otherRunbook: other)
-        }
-        return try ManifestProfile(
-            name: name, manifest: ProfileManifest(folder: folder, name: relativePath(of: file)),
-            collections: ansibleCollections, otherRunbook: other)
+        let settings = Settings(variables: environment)
+        return try manifestProfile(named: name, as: settings)
+            ?? BuiltInProfile(name: name, in: self, otherRunbook: settings.runbook)
     }
 
     /// The profile that some settings choose.

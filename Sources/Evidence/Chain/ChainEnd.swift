@@ -36,7 +36,7 @@ struct ChainEnd {
     func next(in path: String) throws -> ChainLink {
         let cut = torn > 0 ? torn : nil
         guard let lastLine else {
-            let trail = SHA256Hex.text((0..<16).map { _ in UInt8.random(in: .min ... .max) })
+            let trail = (0..<16).map { _ in UInt8.random(in: .min ... .max) }.hex
             return ChainLink(trail: trail, index: 0, cutBytes: cut)
         }
         guard case .success(let last) = ChainEntry.read(lastLine), case .success = last.signer() else {

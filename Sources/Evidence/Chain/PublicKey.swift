@@ -10,7 +10,7 @@ public struct PublicKey: Sendable, Hashable, CustomStringConvertible {
 
     init(_ key: Curve25519.Signing.PublicKey) {
         self.key = key
-        id = SHA256Hex.text(key.rawRepresentation)
+        id = key.rawRepresentation.hex
     }
 
     /// The key that 64 hexadecimal digits stand for; nil for any other text.

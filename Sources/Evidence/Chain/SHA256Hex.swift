@@ -4,19 +4,7 @@ import Foundation
 /// SHA-256 as evidence writes it: 64 lower-case hexadecimal digits.
 enum SHA256Hex {
     /// The digest of some bytes.
-    static func of(_ data: some DataProtocol) -> String { text(SHA256.hash(data: data)) }
-
-    /// Bytes in hexadecimal.
-    static func text(_ bytes: some Sequence<UInt8>) -> String {
-        let digits = Array("0123456789abcdef".utf8)
-        var text: [UInt8] = []
-        text.reserveCapacity(64)
-        for byte in bytes {
-            text.append(digits[Int(byte >> 4)])
-            text.append(digits[Int(byte & 15)])
-        }
-        return String(decoding: text, as: UTF8.self)
-    }
+    static func of(_ data: some DataProtocol) -> String { SHA256.hash(data: data).hex }
 
     /// Decodes lower-case hexadecimal digits; nil for any other text.
     static func bytes(_ text: some StringProtocol) -> [UInt8]? {

@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 
 /// Takes named secrets out of text: every occurrence becomes `[redacted:name]`.
 ///
@@ -79,6 +79,11 @@ public struct Redactor: Sendable {
     /// The value with every string in it redacted, keys included.
     func redact(_ value: JSONValue) -> JSONValue {
         patterns.isEmpty ? value : value.mapStrings(redact)
+    }
+
+    /// The same for a JSON document, in which a secret may be escaped.
+    package func redact(json: Data) throws -> Data {
+        try JSONEncoder().encode(redact(JSONDecoder().decode(JSONValue.self, from: json)))
     }
 
     /// The names of the secrets in the text, each with the UTF-8 offset at which it begins.

@@ -5,9 +5,9 @@ import Foundation
 import Runbooks
 
 /// Decides whether a change may be promoted: `drillctl gate`, and the program `drill-gate`.
-public struct GateCommand: ParsableCommand {
+package struct GateCommand: ParsableCommand {
     /// The command's name and help.
-    public static let configuration = CommandConfiguration(
+    package static let configuration = CommandConfiguration(
         commandName: "gate",
         abstract: "Decide whether a change is covered by evidence.",
         discussion: """
@@ -53,10 +53,10 @@ public struct GateCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Write a JUnit report as well.", valueName: "file")) var junit: String?
 
     /// Required by ArgumentParser.
-    public init() {}
+    package init() {}
 
     /// Judges the change, prints the decision, and exits with its status.
-    public func run() throws {
+    package func run() throws {
         let told: DecisionJSON
         do {
             let promotion = try promotion(isForRun: false)

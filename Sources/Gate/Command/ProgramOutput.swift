@@ -5,7 +5,7 @@
 #endif
 
 /// Prepares a program's output for narrow terminals, and detects an answer that could not be written.
-public enum ProgramOutput {
+package enum ProgramOutput {
     private static let narrowest = 40
     private static let answer = 1 << 20
 
@@ -13,7 +13,7 @@ public enum ProgramOutput {
     ///
     /// ArgumentParser 1.x traps when it has fewer than 27 columns. The buffer takes a whole answer, so that ``flush()``
     /// notices a full disk: `print` ignores write errors.
-    public static func prepare() {
+    package static func prepare() {
         var size = winsize()
         let seen = ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0
         let told = getenv("COLUMNS").flatMap { Int(String(cString: $0)) }
@@ -28,7 +28,7 @@ public enum ProgramOutput {
     ///
     /// A closed pipe is no failure: its reader has seen enough. Only standard output is flushed. `fflush(nil)` would
     /// block while another thread waits for a line from the terminal, because that thread holds standard input's lock.
-    public static func flush() -> Int32? {
+    package static func flush() -> Int32? {
         guard fflush(stdout) != 0, errno != EPIPE else { return nil }
         return errno
     }

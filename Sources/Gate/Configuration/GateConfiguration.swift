@@ -4,7 +4,7 @@ import Runbooks
 import StrictYAML
 
 /// The files that the gate decides by, all from one revision.
-public struct GateConfiguration: Sendable {
+package struct GateConfiguration: Sendable {
     /// The path of the rules.
     static let rulesFile = ".gate/rules.yml"
     /// The path of the policy.

@@ -1,3 +1,4 @@
+import Basics
 import DrillManifest
 import Runbooks
 import StrictYAML

@@ -1,5 +1,6 @@
 import DrillComponents
-package import DrillKit
+package import DrillEngine
+import DrillManifest
 package import Machines
 
 /// The lab that `drillctl forward` leads to: a sandbox, and those that `drillctl restore` puts in its place.
@@ -55,6 +56,6 @@ package struct ForwardedLab: Sendable {
     }
 
     private func manifest() throws -> ProfileManifest? {
-        try first.record.flatMap { try Checkout().profile(named: $0.profile) as? ManifestProfile }?.manifest
+        try first.record.flatMap { try Checkout().manifestProfile(named: $0.profile) }?.manifest
     }
 }

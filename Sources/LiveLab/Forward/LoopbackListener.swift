@@ -1,4 +1,5 @@
-import DrillKit
+import DrillEngine
+import DrillManifest
 import Foundation
 
 #if canImport(System)

@@ -1,5 +1,6 @@
 import Boundary
-package import DrillKit
+package import DrillEngine
+import DrillManifest
 import Foundation
 import Subprocess
 

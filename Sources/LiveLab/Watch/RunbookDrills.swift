@@ -1,4 +1,5 @@
-import DrillKit
+import DrillEngine
+import DrillManifest
 import DrillRunner
 import Evidence
 import Foundation
@@ -40,10 +41,11 @@ actor RunbookDrills {
 
     private func follow(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) async throws {
         let environment = fixture.environment
-        let input = try RunbookCheckInput(
-            path: environment.settings.runbook, profile: profile.name, manifest: nil, map: nil)
-        let edit = RunbookEdit(before: settled, now: input.runbook, rows: input.rows ?? [])
-        let judgement = try await input.judgement()
+        let runbook = try profile.runbook()
+        let rows = try RecoveryMap(contentsOf: environment.checkout.recoveryMap).rows(profile: profile.name)
+        let edit = RunbookEdit(before: settled, now: runbook, rows: rows)
+        let judgement = try await RunbookJudgement(
+            of: runbook, rows: rows, profile: profile.knowledge(cache: environment.cache))
         try Task.checkCancellation()
         // A real runbook has sections that no drill plays yet, which would be named at every save.
         let faulty = judgement.sections.filter {
@@ -70,7 +72,7 @@ actor RunbookDrills {
         for one in cases {
             allPassed = try await drill(one, of: profile, savedAt: save.time) && allPassed
         }
-        if allPassed { settled = input.runbook }
+        if allPassed { settled = runbook }
     }
 
     /// Drills a case from the checkpoint that the standing lab began with, and returns whether it passed.

@@ -1,4 +1,5 @@
-import DrillKit
+import DrillEngine
+import DrillManifest
 import Runbooks
 
 /// What differs between two versions of a runbook, as far as drills can tell.

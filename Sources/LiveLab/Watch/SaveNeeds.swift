@@ -1,5 +1,6 @@
 import DrillComponents
-import DrillKit
+import DrillEngine
+import DrillManifest
 import Foundation
 import Runbooks
 

@@ -1,6 +1,7 @@
 import Boundary
 import DrillComponents
-package import DrillKit
+package import DrillEngine
+import DrillManifest
 import DrillRunner
 import Evidence
 import Foundation
@@ -94,7 +95,7 @@ package final class WatchSession {
         held.formUnion(save.files)
         do {
             // At every save, since a profile holds the text of its scripts and the list of its files.
-            guard let read = try fixture.environment.checkout.profile(named: first.name) as? ManifestProfile
+            guard let read = try fixture.environment.checkout.manifestProfile(named: first.name)
             else { throw DrillError("\(first.manifestFile) is gone") }
             profile = read
         } catch {

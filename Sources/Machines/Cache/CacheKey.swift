@@ -1,3 +1,4 @@
+import Basics
 import Boundary
 import Crypto
 import Foundation
@@ -59,5 +60,5 @@ public struct CacheKey: Sendable {
         if HostFiles.isFolder(path) { try add(name, folder: path) } else { try add(name, file: path) }
     }
 
-    private static func hash(_ data: Data) -> String { FileDigest.hex(SHA256.hash(data: data)) }
+    private static func hash(_ data: Data) -> String { SHA256.hash(data: data).hex }
 }

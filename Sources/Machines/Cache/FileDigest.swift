@@ -26,12 +26,8 @@ package enum FileDigest {
         while true {
             let count = read(descriptor, chunk.baseAddress, chunk.count)
             guard count >= 0 else { throw MachineError.system("cannot read \(path)") }
-            guard count > 0 else { return hex(hash.finalize()) }
+            guard count > 0 else { return hash.finalize().hex }
             hash.update(bufferPointer: UnsafeRawBufferPointer(rebasing: chunk[..<count]))
         }
-    }
-
-    static func hex(_ digest: SHA256.Digest) -> String {
-        digest.map { String($0 >> 4, radix: 16) + String($0 & 15, radix: 16) }.joined()
     }
 }

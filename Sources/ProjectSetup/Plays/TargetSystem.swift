@@ -36,8 +36,11 @@ struct TargetSystem {
         let byTask = Self.derivatives.compactMap { system in
             texts.first { one in system.signs.contains { one.text.contains($0) } }.map { (system, $0.place) }
         }
+        // Debian has only MariaDB.
+        let byPackage = tasks.filter { $0.runs && ["apt", "package"].contains($0.shortModule) }
+            .filter { $0["name", "pkg"].contains("mysql-server") }.map { (Self.derivatives[0], $0.place) }
         let byUser = Self.derivatives.filter { users.contains($0.user) }.map { ($0, "the user \($0.user)") }
-        if let first = (byTask + byUser).first { (derivative, sign) = (first.0, first.1) }
+        if let first = (byTask + byPackage + byUser).first { (derivative, sign) = (first.0, first.1) }
         // Ubuntu 24.04, noble, was made from what became trixie. A list of releases asks for none of them.
         let (newer, older) = (/\b(trixie|noble)\b|major_version[^=<]*[>=]= *['"]?13\b/, /bookworm|jammy/)
         if texts.contains(where: { $0.text.contains(newer) && !$0.text.contains(older) }) {

@@ -1,54 +1,54 @@
-public import Evidence
+package import Evidence
 import Ledger
 
 /// One case of a drill over all runs that include it, oldest first.
-public struct CaseHistory: Sendable, Encodable, Equatable {
+package struct CaseHistory: Sendable, Encodable, Equatable {
     /// The case's result in one run.
-    public struct Entry: Sendable, Encodable, Equatable {
+    package struct Entry: Sendable, Encodable, Equatable {
         /// The run's name.
-        public var run: String
+        package var run: String
         /// When the case began.
-        public var started: Timestamp
+        package var started: Timestamp
         /// The result.
-        public var result: Verdict.Result
+        package var result: Verdict.Result
         /// The verdict's reason.
-        public var reason: String
+        package var reason: String
         /// Whether it was cut off before it had a verdict.
-        public var wasCutOff: Bool
+        package var wasCutOff: Bool
         /// From the fault until everything was whole again, in seconds; nil if it never was.
-        public var recoverySeconds: Double?
+        package var recoverySeconds: Double?
         /// The recovery budget at that time, in seconds.
-        public var budgetSeconds: Double?
+        package var budgetSeconds: Double?
         /// How long the case took, in seconds; nil when it did not end.
-        public var tookSeconds: Double?
+        package var tookSeconds: Double?
         /// The digest of the section's text then.
-        public var section: String?
+        package var section: String?
     }
 
     /// The profile it ran in.
-    public let profile: String
+    package let profile: String
     /// The drill.
-    public let drill: String
+    package let drill: String
     /// The case within it.
-    public let `case`: String
+    package let `case`: String
     /// The section's title, as of the latest run.
-    public let section: String
+    package let section: String
     /// Its results, run by run.
-    public let entries: [Entry]
+    package let entries: [Entry]
 
     /// Recoveries in seconds, oldest first, of the runs in which everything was whole again.
-    public var recoveries: [Double] { entries.compactMap(\.recoverySeconds) }
+    package var recoveries: [Double] { entries.compactMap(\.recoverySeconds) }
     /// The recovery of the newest run that was not cut off, in seconds; nil if that one never recovered.
-    public var latestRecovery: Double? { entries.last { !$0.wasCutOff }?.recoverySeconds }
+    package var latestRecovery: Double? { entries.last { !$0.wasCutOff }?.recoverySeconds }
     /// The median recovery, in seconds; nil if it never recovered.
-    public var median: Double? { recoveries.median }
+    package var median: Double? { recoveries.median }
     /// How long the case usually takes if it passes, in seconds; nil if it never has.
-    public var usualSeconds: Double? {
+    package var usualSeconds: Double? {
         entries.filter { $0.result == .passed }.compactMap(\.tookSeconds).median
     }
 
     /// The runs that ended with the section's latest text, and did not pass.
-    public var misses: [Entry] { comparable.filter { $0.result != .passed } }
+    package var misses: [Entry] { comparable.filter { $0.result != .passed } }
 
     /// Of the runs that ended with the section's latest text: how many did not pass, their number, and a bound for the
     /// true rate.
@@ -67,7 +67,7 @@ public struct CaseHistory: Sendable, Encodable, Equatable {
 
 extension CaseHistory {
     /// The flakes in words: `0 of 12, at most 23 %`.
-    public var flakeWords: String {
+    package var flakeWords: String {
         let flakes = flakes
         guard flakes.of > 0 else { return "no end yet" }
         guard flakes.seen < flakes.of else { return "none of \(flakes.of) passed" }

@@ -1,27 +1,27 @@
-public import Evidence
-public import Foundation
+package import Evidence
+package import Foundation
 
 /// How long each phase of one case took, read from its journal.
-public struct DrillPhases: Sendable, Equatable {
+package struct DrillPhases: Sendable, Equatable {
     /// Seconds until the fault was injected: by then the lab is healthy, every client has an acknowledged write, and
     /// the fault is prepared.
-    public let steady: Double
+    package let steady: Double
     /// Seconds from the injection until another vantage saw the fault.
-    public let confirm: Double
+    package let confirm: Double
     /// Seconds of the section's steps.
-    public let section: Double
+    package let section: Double
     /// Seconds from the last step until everything was whole again.
-    public let settle: Double
+    package let settle: Double
     /// Seconds until every write was read back.
-    public let ledger: Double
+    package let ledger: Double
 
     /// All phases together, without the restore before them.
-    public var total: Double { steady + confirm + section + settle + ledger }
+    package var total: Double { steady + confirm + section + settle + ledger }
 
     /// Reads the journal of a case; nil if the case ended before its writes were read back.
     ///
     /// - Throws: `EvidenceError` if the journal cannot be read.
-    public init?(journal: URL) throws {
+    package init?(journal: URL) throws {
         var moments: [JournalEntry.Kind: Double] = [:]
         for event in try Journal.read(journal).events {
             // A fault that strikes again belongs to the recovery from the first one.
@@ -43,7 +43,7 @@ public struct DrillPhases: Sendable, Equatable {
     /// The newest phases of each case whose writes were read back, by drill and by the case's folder.
     ///
     /// - Throws: `EvidenceError` if a journal cannot be read.
-    public static func newest(in store: EvidenceStore) throws -> [String: [String: DrillPhases]] {
+    package static func newest(in store: EvidenceStore) throws -> [String: [String: DrillPhases]] {
         var newest: [String: [String: DrillPhases]] = [:]
         for run in try store.runs() {
             let files = FileManager.default.enumerator(

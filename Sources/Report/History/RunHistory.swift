@@ -1,41 +1,41 @@
-public import Evidence
+package import Evidence
 import Foundation
 
 /// Runs in the evidence folder, and each case's results over them.
-public struct RunHistory: Sendable, Encodable {
+package struct RunHistory: Sendable, Encodable {
     /// One run in short.
-    public struct Run: Sendable, Encodable, Equatable {
+    package struct Run: Sendable, Encodable, Equatable {
         /// Its name.
-        public var name: String
+        package var name: String
         /// When it opened; nil if `run.json` cannot be read.
-        public var started: Timestamp?
+        package var started: Timestamp?
         /// The lab's profile.
-        public var profile: String?
+        package var profile: String?
         /// The commit of the checkout.
-        public var commit: String?
+        package var commit: String?
         /// Whether the checkout differed from the commit.
-        public var dirty: Bool?
+        package var dirty: Bool?
         /// The game day that it was part of.
-        public var gameDay: String?
+        package var gameDay: String?
         /// The number of cases with each result, by the result's name.
-        public var counts: [String: Int]
+        package var counts: [String: Int]
         /// How many writes were acknowledged in its cases.
-        public var acknowledged: Int
+        package var acknowledged: Int
         /// How many of these are gone, conceded ones included.
-        public var lost: Int
+        package var lost: Int
         /// From its opening to the end of its last case, in seconds.
-        public var tookSeconds: Double?
+        package var tookSeconds: Double?
     }
 
     /// The runs, oldest first.
-    public let runs: [Run]
+    package let runs: [Run]
     /// The cases, sorted by profile, drill and name; an unreadable verdict counts in its run but belongs to no case.
-    public let cases: [CaseHistory]
+    package let cases: [CaseHistory]
 
     /// Reads the runs of a store that have these names, or all.
     ///
     /// - Throws: `EvidenceError` when its folder cannot be listed, or has no run of such a name.
-    public init(of store: EvidenceStore, only names: Set<String>? = nil) throws {
+    package init(of store: EvidenceStore, only names: Set<String>? = nil) throws {
         var runs: [Run] = []
         var entries: [[String]: [(Verdict, CaseHistory.Entry)]] = [:]
         for name in try names?.sorted() ?? store.runs() {

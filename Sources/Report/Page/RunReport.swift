@@ -1,9 +1,9 @@
-public import Evidence
+package import Evidence
 import Foundation
 import Mustache
 
 /// Runs of drills as one page: a single HTML file that needs no network and no script.
-public struct RunReport: Sendable {
+package struct RunReport: Sendable {
     private let runs: [RunEvidence]
     private let history: RunHistory
     private let asked: [AskedCase]
@@ -13,7 +13,7 @@ public struct RunReport: Sendable {
     /// - Parameter asked: The cases that the runs were to drill together, as on a game day. Only one of several
     ///   attempts at a case then counts, and a case that was never begun is listed. Without it every attempt counts.
     /// - Throws: `EvidenceError` when one of the runs does not exist.
-    public init(runs names: [String] = [], asked: [AskedCase] = [], in store: EvidenceStore) throws {
+    package init(runs names: [String] = [], asked: [AskedCase] = [], in store: EvidenceStore) throws {
         var once: [String] = []
         for name in names where !once.contains(name) { once.append(name) }
         runs =
@@ -24,7 +24,7 @@ public struct RunReport: Sendable {
     }
 
     /// The page; every text in it that came from a run is escaped.
-    public func html() throws -> String {
+    package func html() throws -> String {
         let names = runs.map(\.name)
         let title = names.count == 1 ? "Drill report \(names[0])" : "Drill report, \(names.count) runs"
         let page = ReportPage(

@@ -1,23 +1,23 @@
-public import Evidence
+package import Evidence
 
 /// A case that was to be drilled; a report lists it even if it was never begun.
-public struct AskedCase: Hashable, Sendable {
+package struct AskedCase: Hashable, Sendable {
     /// Its lab's profile.
-    public let profile: String
+    package let profile: String
     /// Its drill.
-    public let drill: String
+    package let drill: String
     /// Its name.
-    public let name: String
+    package let name: String
 
     /// Names a case as RECOVERY_MAP.md does.
-    public init(profile: String, drill: String, case name: String) {
+    package init(profile: String, drill: String, case name: String) {
         self.profile = profile
         self.drill = drill
         self.name = name
     }
 
     /// The case that a verdict is of.
-    public init(of verdict: Verdict) {
+    package init(of verdict: Verdict) {
         self.init(profile: verdict.sandbox.profile, drill: verdict.drill, case: verdict.case)
     }
 }

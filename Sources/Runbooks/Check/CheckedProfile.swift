@@ -1,3 +1,4 @@
+import Basics
 import Foundation
 
 /// What the check knows of the profile that would play a runbook; what is nil is not checked, and the report says so.

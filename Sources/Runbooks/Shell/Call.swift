@@ -15,6 +15,8 @@ struct Call {
     var hasInput: Bool
     /// Whether `timeout` ends it.
     var isBounded = false
+    /// Whether it only starts the calls that follow it, as `sudo` does.
+    var isWrapper = false
 
     /// The program's name without its folder.
     var name: String { program.text.lastName }
@@ -34,12 +36,14 @@ struct Call {
     private static func all(in words: ArraySlice<ShellScript.Word>, hasInput: Bool, depth: Int) -> [Call] {
         guard let program = words.first, depth < 8 else { return [] }
         let rest = words.dropFirst()
-        let call = Call(program: program, arguments: rest.map(\.text), hasInput: hasInput)
+        var call = Call(program: program, arguments: rest.map(\.text), hasInput: hasInput)
         func run(_ words: ArraySlice<ShellScript.Word>) -> [Call] {
             all(in: words, hasInput: hasInput || call.name == "xargs", depth: depth + 1)
         }
+        var writesFile = false
         func parse(_ words: ArraySlice<ShellScript.Word>) -> [Call] {
             let script = ShellScript(words.map(\.text).joined(separator: " "))
+            writesFile = script.writesFile
             return script.commands
                 .flatMap { all(in: $0.words[...], hasInput: hasInput || $0.hasInput, depth: depth + 1) }
                 .filter { !script.functions.contains($0.program.text) }
@@ -58,6 +62,7 @@ struct Call {
         } else if let words = call.containerCommand(rest) {
             (inner, place) = (run(words), .container)
         }
+        call.isWrapper = !inner.isEmpty && !writesFile && (place != .container || !call.has("run", "debug"))
         return [call]
             + inner.map { nested in
                 var nested = nested

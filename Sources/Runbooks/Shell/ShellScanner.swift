@@ -32,6 +32,7 @@ struct ShellScanner {
     private(set) var comments: [Range<Int>] = []
     private(set) var functions: Set<String> = []
     private(set) var loops: [[ShellScript.Word]] = []
+    private(set) var writesFile = false
 
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
@@ -133,13 +134,15 @@ struct ShellScanner {
 
     private mutating func scanRedirection(_ list: inout List, closer: UInt8?) {
         let isHereDocument = next(is: "<<") && !next(is: "<<<")
-        if next(is: "<") { list.command.hasInput = true }
+        let (isInput, isCopy) = (next(is: "<"), next(is: ">&"))
+        if isInput { list.command.hasInput = true }
         skip(1)
         skip { $0.isOne(of: "<>&|") }
         if isHereDocument, next(is: "-") { skip(1) }
         skip(while: \.isBlank)
         let target = scanWord(until: closer)
         if isHereDocument { hereDocuments.append(target.text) }
+        if !isInput, !isCopy, target.text != "/dev/null" { writesFile = true }
         list.command.range = (list.start ?? index)..<index
     }
 

@@ -52,6 +52,8 @@ struct ShellScript {
     let functions: Set<String>
     /// The words after each `for`: the variable, `in` and its values.
     let loops: [[Word]]
+    /// Whether it redirects output to a file.
+    let writesFile: Bool
     private let lineStarts: [Int]
 
     init(_ script: String) {
@@ -69,6 +71,7 @@ struct ShellScript {
         comments = scanner.comments
         functions = scanner.functions
         loops = scanner.loops
+        writesFile = scanner.writesFile
         statements = scanner.statements.map { range, commands in
             let first = Self.line(at: range.lowerBound, starts)
             return Statement(

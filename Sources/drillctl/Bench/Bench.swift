@@ -50,7 +50,7 @@ struct Bench: AsyncParsableCommand {
 
     func run() async throws {
         let environment = try choice.environment()
-        if let gitOps = (environment.profile as? ManifestProfile)?.gitOps, drills.isEmpty, against == nil {
+        if let gitOps = environment.manifestProfile?.gitOps, drills.isEmpty, against == nil {
             let (bench, runs) = (GitOpsBench(environment: environment, gitOps: gitOps), runs ?? 5)
             return print(try await Interrupt.guarding("the bench") { try await bench.report(runs: runs) })
         }
@@ -60,7 +60,7 @@ struct Bench: AsyncParsableCommand {
                 "profile \(environment.profile.name) has no change to measure",
                 next: "give an entry of `changes` in profile.yml an `example`")
         }
-        guard environment.profile is ManifestProfile else {
+        guard environment.manifestProfile != nil else {
             return try await measureLab(environment.profile.name)
         }
         if !changes { try await measureCases(in: environment) }

@@ -14,7 +14,7 @@ struct ChangeBench {
 
     /// Returns nil for a profile without examples.
     init?(_ environment: DrillEnvironment) {
-        let changes = (environment.profile as? ManifestProfile)?.manifest.changes ?? []
+        let changes = environment.manifestProfile?.manifest.changes ?? []
         examples = changes.compactMap { change in change.example.map { (change.name, $0) } }
         self.environment = environment
         if examples.isEmpty { return nil }

@@ -55,11 +55,14 @@ struct GameDayCommand: AsyncParsableCommand {
         }
         let plan = try plan(of: checkout)
         let shelf = GameDayShelf(of: store)
-        let binding = try await GameDayBinding(of: checkout, plan: plan)
+        let profiles = try plan.profiles.map { try checkout.profile(named: $0) }
+        let binding = try await GameDayBinding(of: checkout, plan: plan, profiles: profiles)
         let last = new ? try? shelf.latest() : try shelf.latest()
         let start = try GameDayStart(after: last, binding: binding, isNew: new)
         if let reason = start.reason { tell(reason) }
-        let session = try GameDaySession(plan, of: checkout, in: store, say: DrillEnvironment.announce) {
+        let session = GameDaySession(
+            plan, of: profiles, on: Providers.all, in: store, say: DrillEnvironment.announce
+        ) {
             selection, settings in
             let runner = try Runner(selection, in: DrillEnvironment(settings: settings))
             try await runner.check()
@@ -119,7 +122,10 @@ struct GameDayCommand: AsyncParsableCommand {
     /// The parts of a game day's binding that have changed; a checkout that cannot be read counts as changed.
     private func changed(since binding: GameDayBinding, in checkout: Checkout) async -> [String] {
         do {
-            return try await GameDayBinding(of: checkout, plan: plan(of: checkout)).differences(from: binding)
+            let plan = try plan(of: checkout)
+            let profiles = try plan.profiles.map { try checkout.profile(named: $0) }
+            return try await GameDayBinding(of: checkout, plan: plan, profiles: profiles).differences(
+                from: binding)
         } catch {
             return ["\(error)"]
         }

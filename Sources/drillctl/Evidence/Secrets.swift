@@ -32,7 +32,8 @@ struct Secrets: ParsableCommand {
         let search = try SecretSearch(
             in: paths.isEmpty
                 ? [Verdicts.store.runFolder()] : paths.map { URL(filePath: $0).resolvingSymlinksInPath() },
-            for: checkpoints)
+            for: checkpoints
+        ) { try SafeKeeping(folder: $0).secrets() }
         answer(search.text)
         if !search.findings.isEmpty { throw ExitStatus.no }
     }

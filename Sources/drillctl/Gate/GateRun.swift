@@ -158,7 +158,7 @@ struct GateRun {
         what: String, seconds: Double?
     )] {
         guard try await !environment.builder().hasCheckpoint() else { return [] }
-        let last = (environment.profile as? ManifestProfile)?.lastProvisioning(by: environment.timings)
+        let last = environment.manifestProfile?.lastProvisioning(by: environment.timings)
         return [("build \(lab)\(place(environment))", last?.seconds)]
     }
 

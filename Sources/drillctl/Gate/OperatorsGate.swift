@@ -81,7 +81,7 @@ struct OperatorsGate: AsyncParsableCommand {
 
     /// Nothing can be taken off a protected branch, so its new files are searched once more.
     private static func refuseSecrets(in files: [URL]) throws {
-        let scan = try SecretSearch.scan(knowing: .standard())
+        let scan = try SecretSearch.scan(knowing: .standard()) { try SafeKeeping(folder: $0).secrets() }
         guard let found = try files.flatMap({ try scan.findings(at: $0).1 }).first else { return }
         throw DrillError(
             "the evidence is not committed, since it contains a secret", lastSeen: found.description,

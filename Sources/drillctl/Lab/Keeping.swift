@@ -16,7 +16,7 @@ struct Keeping {
 
     /// Whether the machines of a failed bring-up are kept; nobody is there to look at them in CI.
     static func isWanted(for environment: DrillEnvironment) -> Bool {
-        environment.profile is ManifestProfile && !environment.settings.isCI
+        environment.manifestProfile != nil && !environment.settings.isCI
     }
 
     /// Opens the machines to visitors, and shows them as held.

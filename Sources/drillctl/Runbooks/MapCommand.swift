@@ -88,7 +88,7 @@ struct MapCommand: ParsableCommand {
         private func warnings(about map: RecoveryMap) throws -> [String] {
             let checkout = try Checkout()
             return try checkout.profileNames.flatMap { name -> [String] in
-                let profile = try checkout.profile(named: name, environment: [:]) as? ManifestProfile
+                let profile = try checkout.manifestProfile(named: name, as: Settings(variables: [:]))
                 return map.rows(profile: name).compactMap { row in
                     profile?.backupWarning(for: row).map {
                         "\(map.name):\(row.line): warning: \(row.drill): \($0)"

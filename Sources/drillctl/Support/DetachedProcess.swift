@@ -1,12 +1,6 @@
 import DrillKit
 import Foundation
 
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
-
 /// A second instance of this program, in a session of its own, so that neither a closed terminal nor Ctrl-C ends it.
 ///
 /// It is not started with swift-subprocess, which ends its processes together with their caller. That is right
@@ -24,52 +18,19 @@ struct DetachedProcess {
                 "this program cannot find its own executable", next: "call it by its absolute path")
         }
         let pipe = Pipe()
-        let writer = pipe.fileHandleForWriting.fileDescriptor
-        #if canImport(Glibc)
-            var actions = posix_spawn_file_actions_t()
-            var attributes = posix_spawnattr_t()
-        #else
-            var actions: posix_spawn_file_actions_t?
-            var attributes: posix_spawnattr_t?
-        #endif
-        posix_spawn_file_actions_init(&actions)
-        posix_spawnattr_init(&attributes)
-        defer {
-            posix_spawn_file_actions_destroy(&actions)
-            posix_spawnattr_destroy(&attributes)
+        defer { try? pipe.fileHandleForWriting.close() }
+        let errors = open(log, O_WRONLY | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, 0o600)
+        guard errors >= 0 else {
+            throw DrillError("cannot write \(log)", lastSeen: String(cString: strerror(errno)))
         }
-        posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0)
-        posix_spawn_file_actions_adddup2(&actions, writer, 1)
-        posix_spawn_file_actions_addopen(&actions, 2, log, O_WRONLY | O_CREAT | O_TRUNC | O_APPEND, 0o600)
-        // The new process would inherit the signals that this one blocks or ignores, but it must react to SIGINT and
-        // SIGTERM.
-        var none = sigset_t()
-        var heard = sigset_t()
-        sigemptyset(&none)
-        sigemptyset(&heard)
-        sigaddset(&heard, SIGINT)
-        sigaddset(&heard, SIGTERM)
-        posix_spawnattr_setsigmask(&attributes, &none)
-        posix_spawnattr_setsigdefault(&attributes, &heard)
-        #if canImport(Glibc)
-            let newSession: Int16 = 0x80  // POSIX_SPAWN_SETSID, which glibc shows to GNU sources only
-            let flags = newSession | Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF)
-        #else
-            let flags = Int16(
-                POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF)
-        #endif
-        posix_spawnattr_setflags(&attributes, flags)
-        Exec.closeDescriptorsAtExec()
-        var pid: pid_t = 0
-        let code = withArgumentVector([program] + arguments) {
-            posix_spawn(&pid, program, &actions, &attributes, $0, environ)
+        defer { close(errors) }
+        let command = BlockingCommand(words: [program] + arguments, environment: Settings.current.variables)
+        do {
+            let pid = try command.detach(output: pipe.fileHandleForWriting.fileDescriptor, errors: errors)
+            return DetachedProcess(pid: pid, output: pipe.fileHandleForReading)
+        } catch {
+            throw DrillError("\(program) could not be started again", lastSeen: "\(error)")
         }
-        try pipe.fileHandleForWriting.close()
-        guard code == 0 else {
-            throw DrillError(
-                "\(program) could not be started again", lastSeen: String(cString: strerror(code)))
-        }
-        return DetachedProcess(pid: pid, output: pipe.fileHandleForReading)
     }
 
     /// Its standard output, line by line, until its end; it can be read only once.
@@ -92,19 +53,5 @@ struct DetachedProcess {
         defer { free(buffer) }
         guard getline(&buffer, &capacity, file) >= 0, let buffer else { return nil }
         return String(cString: buffer).trimmingCharacters(in: .newlines)
-    }
-}
-
-/// Calls `body` with the words as a C argument vector, which ends in a null pointer.
-func withArgumentVector<Result>(
-    _ words: [String], _ body: (UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>) -> Result
-) -> Result {
-    var vector: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
-    defer { for word in vector { free(word) } }
-    vector.append(nil)
-    return vector.withUnsafeMutableBufferPointer { buffer in
-        // The array holds at least the terminating null pointer.
-        guard let start = buffer.baseAddress else { preconditionFailure("an argument vector is never empty") }
-        return body(start)
     }
 }

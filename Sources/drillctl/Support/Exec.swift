@@ -27,10 +27,24 @@ enum Exec {
     }
 
     /// Marks every descriptor above 2 close-on-exec, so that no other program inherits it.
-    static func closeDescriptorsAtExec() {
+    private static func closeDescriptorsAtExec() {
         let open = (try? FileManager.default.contentsOfDirectory(atPath: "/dev/fd")) ?? []
         for descriptor in open.compactMap({ Int32($0) }) where descriptor > 2 {
             _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC)
         }
+    }
+}
+
+/// Calls `body` with the words as a C argument vector, which ends in a null pointer.
+func withArgumentVector<Result>(
+    _ words: [String], _ body: (UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>) -> Result
+) -> Result {
+    var vector: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
+    defer { for word in vector { free(word) } }
+    vector.append(nil)
+    return vector.withUnsafeMutableBufferPointer { buffer in
+        // The array holds at least the terminating null pointer.
+        guard let start = buffer.baseAddress else { preconditionFailure("an argument vector is never empty") }
+        return body(start)
     }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import Dispatch
 import Foundation
 import Machines
@@ -25,10 +26,7 @@ enum Interrupt {
         signal(SIGPIPE, SIG_IGN)
         let signals = [SIGINT, SIGTERM] + (isDetached ? [] : [SIGHUP])
         let sources = signals.map { number in
-            // Turns off the default action, which would end the process; the dispatch source still gets the signal.
-            signal(number, SIG_IGN)
-            let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
-            source.setEventHandler {
+            onSignal(number) {
                 guard caught.note(number) else {
                     if number != SIGHUP { _exit(128 + number) }
                     return
@@ -37,8 +35,6 @@ enum Interrupt {
                 tell("\(names[number] ?? "signal \(number)"): \(what) is being torn down …")
                 work.cancel()
             }
-            source.resume()
-            return source
         }
         defer {
             for source in sources { source.cancel() }

@@ -1,12 +1,14 @@
 import ContainerProvider
-import DrillComponents
+package import DrillComponents
+package import DrillEngine
+import DrillManifest
 import Foundation
-public import Machines
+package import Machines
 
 /// Everything that a sandbox needs from this host: what is there, and how to fix the rest.
 public struct HostReport: Sendable {
     /// The command that installs and downloads everything that can be.
-    static let setup = "make setup"
+    package static let setup = "make setup"
 
     /// The checks, in the order of a bring-up.
     public let checks: [HostCheck]
@@ -24,14 +26,13 @@ public struct HostReport: Sendable {
         return found.filter { $0 == Self.setup } + found.filter { $0 != Self.setup }
     }
 
-    /// Checks this host for one profile on one provider; it opens a namespace for a moment and changes nothing.
-    public static func check(for environment: DrillEnvironment) async -> HostReport {
-        let (cache, runs) = (environment.cache, environment.runs)
-        guard let profile = environment.profile as? ManifestProfile else {
-            return await look(cache: cache, runs: runs)
-        }
-        var host = HostLook(cache: cache, runs: runs, path: Settings.current.variables["PATH"] ?? "")
-        host.neededMemoryMB = environment.provider.memoryMB(of: profile.plan) + LabPlan.hostReserveMB
+    /// Checks this host for a manifest's lab; it opens a namespace for a moment and changes nothing.
+    package static func check(for profile: ManifestProfile, in environment: DrillEnvironment) async
+        -> HostReport
+    {
+        let host = HostLook(
+            cache: environment.cache, runs: environment.runs,
+            machinesMB: environment.provider.memoryMB(of: profile.plan))
         let usesVMs = environment.provider.capabilities.contains(.ownKernel)
         var findings = await environment.provider.hostChecks()
         // Plays that need no kernel run on containers first, whichever provider the drills use.
@@ -63,14 +64,15 @@ public struct HostReport: Sendable {
             name, "\(obstacle), so k3s and memory limits need VMs", remedy: obstacle.remedy)
     }
 
-    /// Looks at this host; it opens a namespace for a moment and changes nothing.
-    public static func look(cache: Cache, runs: RunFolders) async -> HostReport {
-        let host = HostLook(
-            cache: cache, runs: runs, path: Settings.current.variables["PATH"] ?? "")
+    /// The same for VMs with this much memory, whose profile builds its own image and has checked its own tools.
+    package static func check(forVMs machinesMB: Int, tools: HostCheck?, cache: Cache, runs: RunFolders) async
+        -> HostReport
+    {
+        let host = HostLook(cache: cache, runs: runs, machinesMB: machinesMB)
         return HostReport(
             checks: host.programs(HostLook.needed) + [
                 await host.namespaces(), await host.owners(), host.tunnels, host.acceleration,
             ]
-                + host.resources + [host.tools, host.checkpoint].compactMap(\.self))
+                + host.resources + [tools, host.checkpoint].compactMap(\.self))
     }
 }

@@ -15,7 +15,7 @@ package struct Git: Sendable {
         "GIT_DIR", "GIT_COMMON_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_DIFF_OPTS",
     ]
 
-    let folder: String
+    package let folder: String
 
     package init(in folder: String) { self.folder = folder }
 
@@ -72,7 +72,7 @@ package struct Git: Sendable {
     private static func command(_ words: [String], variables: [String: String] = [:]) -> BlockingCommand {
         BlockingCommand(
             words: ["/usr/bin/env"] + words,
-            environment: Settings.current.variables.filter { !overriding.contains($0.key) }
+            environment: ProcessInfo.processInfo.environment.filter { !overriding.contains($0.key) }
                 .merging(variables) { $1 })
     }
 

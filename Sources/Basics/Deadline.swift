@@ -2,7 +2,7 @@
 ///
 /// It returns only when `body` has ended, so `body` must heed cancellation. Cancelling the caller throws
 /// `CancellationError`.
-func withDeadline<Value: Sendable>(
+package func withDeadline<Value: Sendable>(
     _ limit: Duration, _ body: @escaping @Sendable () async throws -> Value
 ) async throws -> Value? {
     try await withThrowingTaskGroup(of: Value?.self) { group in

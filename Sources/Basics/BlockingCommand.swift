@@ -1,10 +1,10 @@
-import Foundation
+package import Foundation
 
-/// A program that runs to its end while the calling thread waits.
+/// A program that is started without a task: the calling thread waits for its end, or nobody does.
 ///
 /// swift-subprocess has no synchronous call, and Foundation's `Process` opens IP sockets, which fails the socket trace.
 /// A status is that of a shell: 128 and the signal's number for a program that was killed.
-struct BlockingCommand {
+package struct BlockingCommand {
     /// A system call has failed.
     private struct Failure: Error, CustomStringConvertible {
         var code = errno
@@ -12,8 +12,12 @@ struct BlockingCommand {
     }
 
     /// The program's path, and its arguments.
-    let words: [String]
-    let environment: [String: String]
+    private let words: [String]
+    private let environment: [String: String]
+
+    package init(words: [String], environment: [String: String]) {
+        (self.words, self.environment) = (words, environment)
+    }
 
     /// Runs it in a process group of its own, where Ctrl-C does not cut it off.
     func capture(input: String?) throws -> (status: Int32, output: Data, errors: Data) {
@@ -35,6 +39,18 @@ struct BlockingCommand {
     /// Runs it with this program's input and terminal, and returns its status; all that it prints goes to standard error.
     func runOnTerminal() throws -> Int32 {
         try Self.status(of: spawn(streams: [STDIN_FILENO, STDERR_FILENO, STDERR_FILENO], flags: 0))
+    }
+
+    /// Starts it without input in a session of its own, and returns at once; it outlives this process.
+    package func detach(output: Int32, errors: Int32) throws -> pid_t {
+        #if canImport(Darwin)
+            let newSession = POSIX_SPAWN_SETSID
+        #else
+            let newSession: Int32 = 0x80  // POSIX_SPAWN_SETSID, which glibc shows to GNU sources only
+        #endif
+        let input = try Self.descriptor(reading: nil)
+        defer { close(input) }
+        return try spawn(streams: [input, output, errors], flags: newSession)
     }
 
     /// Starts it with three standard streams and no other descriptor, and with no signal blocked or ignored.

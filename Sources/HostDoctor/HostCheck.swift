@@ -19,11 +19,13 @@ public struct HostCheck: Sendable, Encodable, Equatable {
     /// How to fix it, mostly a command; nil if it is good, and for some notes.
     public let remedy: String?
 
-    static func good(_ name: String, _ seen: String) -> HostCheck {
+    package static func good(_ name: String, _ seen: String) -> HostCheck {
         HostCheck(name: name, state: .good, seen: seen, remedy: nil)
     }
 
-    static func missing(_ name: String, _ seen: String, remedy: String = HostReport.setup) -> HostCheck {
+    package static func missing(_ name: String, _ seen: String, remedy: String = HostReport.setup)
+        -> HostCheck
+    {
         HostCheck(name: name, state: .missing, seen: seen, remedy: remedy)
     }
 

@@ -1,4 +1,5 @@
 import Boundary
+import DrillManifest
 import Foundation
 import Machines
 
@@ -6,11 +7,11 @@ import Machines
 struct HostLook {
     let cache: Cache
     let runs: RunFolders
-    /// Where programs are looked for, as in PATH.
-    let path: String
+    /// The memory of all machines of a sandbox.
+    let machinesMB: Int
 
-    /// The memory that must be free before a sandbox starts: that of its machines, and the host's reserve.
-    var neededMemoryMB = ServicesProfile.machines.reduce(LabPlan.hostReserveMB) { $0 + $1.memoryMB }
+    /// The memory that must be free before a sandbox starts.
+    var neededMemoryMB: Int { machinesMB + LabPlan.hostReserveMB }
 
     /// The programs that every sandbox needs, and what for.
     private static let common = [
@@ -36,6 +37,7 @@ struct HostLook {
 
     private func find(_ program: String) -> String? {
         // Servers are started by their full path, which an ordinary user's PATH lacks.
+        let path = Settings.current.variables["PATH"] ?? ""
         let folders: [Substring] = path.split(separator: ":") + ["/usr/sbin"]
         return folders.map { "\($0)/\(program)" }.first { FileManager.default.isExecutableFile(atPath: $0) }
     }
@@ -129,15 +131,6 @@ struct HostLook {
         return .note(
             "acceleration",
             "/dev/kvm can be opened; the first start of a lab tests whether a guest boots with it")
-    }
-
-    /// The programs of profile `lab` that no Debian package provides; nil outside a project, where nothing needs them.
-    var tools: HostCheck? {
-        guard let checkout = try? Checkout() else { return nil }
-        guard let tools = try? checkout.tools(in: cache) else {
-            return .missing("bao, vault", "not in the cache at \(cache.root)")
-        }
-        return .good("bao, vault", tools)
     }
 
     var checkpoint: HostCheck {

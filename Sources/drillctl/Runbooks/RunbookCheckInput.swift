@@ -1,27 +1,27 @@
 import Boundary
 import DrillComponents
-package import DrillKit
+import DrillKit
 import Foundation
 import Machines
 import Operator
-package import Runbooks
+import Runbooks
 import StrictYAML
 
 /// The runbook, the map and the profile that `runbook check` is asked about, as far as they can be found.
-package struct RunbookCheckInput {
-    package let runbook: Runbook
+struct RunbookCheckInput {
+    let runbook: Runbook
     /// The profile's rows of the map; nil if there is no map.
-    package let rows: [RecoveryMap.Row]?
-    package let profile: CheckedProfile
+    let rows: [RecoveryMap.Row]?
+    let profile: CheckedProfile
     /// What the author wants to know, as the kind of file tells.
-    package let question: CheckAnswer.Question
+    let question: CheckAnswer.Question
 
     /// Judges every section.
-    package func judgement() async throws -> RunbookJudgement {
+    func judgement() async throws -> RunbookJudgement {
         try await RunbookJudgement(of: runbook, rows: rows, profile: profile)
     }
 
-    package init(path: String?, profile named: String?, manifest file: String?, map: String?) throws {
+    init(path: String?, profile named: String?, manifest file: String?, map: String?) throws {
         let folder = file.map { URL(filePath: $0).standardizedFileURL.deletingLastPathComponent().path }
         let checkout = try? Checkout(from: folder ?? FileManager.default.currentDirectoryPath)
         let document = try file.map { try YAMLNode(contentsOf: $0) }
@@ -36,7 +36,7 @@ package struct RunbookCheckInput {
             described = try ManifestProfile(
                 name: name, manifest: ProfileManifest(document, folder: folder), collections: "")
         } else {
-            described = try checkout?.profile(named: name, environment: [:]) as? ManifestProfile
+            described = try checkout?.manifestProfile(named: name, as: Settings(variables: [:]))
         }
         let builtIn = try checkout.flatMap {
             described == nil ? try ProfileFolder(name: name, checkout: $0.path) : nil

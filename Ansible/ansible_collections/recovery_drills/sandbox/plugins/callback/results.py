@@ -1,0 +1,93 @@
+"""results: keeps what a playbook has changed, and where it has failed, in the JSON file that PLAY_RESULTS names.
+
+PlaybookResults.swift reads it. Ansible's own `junit` callback drops diffs and unreachable hosts.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+from pathlib import Path
+from typing import Any
+
+from ansible.plugins.callback import CallbackBase
+
+Json = dict[str, Any]
+
+
+class CallbackModule(CallbackBase):  # type: ignore[misc]
+    CALLBACK_VERSION = 2.0
+    CALLBACK_TYPE = "aggregate"
+    CALLBACK_NAME = "recovery_drills.sandbox.results"
+    CALLBACK_NEEDS_ENABLED = True
+
+    def __init__(self) -> None:
+        super().__init__()
+        # A playbook that a task starts must not write to this file too.
+        self.file = os.environ.pop("PLAY_RESULTS", None)
+        self.plays: list[str] = []
+        self.changes: dict[str, Json] = {}
+        self.failures: list[Json] = []
+        self.recap: list[Json] = []
+
+    def save(self) -> None:
+        if self.file is None:
+            return
+        changes = [change for change in self.changes.values() if change["hosts"]]
+        text = json.dumps(
+            {"plays": self.plays, "changes": changes, "failures": self.failures, "recap": self.recap},
+            ensure_ascii=False,
+        )
+        draft = Path(f"{self.file}.new")
+        draft.write_text(text, encoding="utf-8", errors="replace")
+        draft.replace(self.file)
+
+    def change_of(self, task: Any) -> Json:
+        new = {"play": self.plays[-1], "task": task.get_name().strip(), "hosts": [], "diff": ""}
+        return self.changes.setdefault(task._uuid, new)
+
+    def v2_playbook_on_play_start(self, play: Any) -> None:
+        self.plays.append(play.get_name().strip())
+        self.save()
+
+    def v2_on_file_diff(self, result: Any) -> None:
+        for item in items_of(result):
+            if item.get("changed") and item.get("diff"):
+                self.change_of(result._task)["diff"] += self._get_diff(item["diff"])
+
+    def v2_runner_on_ok(self, result: Any) -> None:
+        if result._result.get("changed"):
+            hosts = self.change_of(result._task)["hosts"]
+            if result._host.name not in hosts:
+                hosts.append(result._host.name)
+
+    def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
+        if ignore_errors:
+            # The recap counts its change too.
+            self.v2_runner_on_ok(result)
+        failed = [item for item in items_of(result) if item.get("failed") or item.get("unreachable")]
+        failed = failed or [result._result]
+        self.failures.append(
+            {
+                "task": result._task.get_name().strip(),
+                "host": result._host.name,
+                "isIgnored": bool(ignore_errors),
+                "message": str(failed[0].get("msg", "")),
+                "stderr": str(failed[0].get("stderr", "")),
+                "details": "\n".join(self._dump_results(item) for item in failed),
+            }
+        )
+        self.save()
+
+    def v2_runner_on_unreachable(self, result: Any) -> None:
+        self.v2_runner_on_failed(result, ignore_errors=result._task.ignore_unreachable)
+
+    def v2_playbook_on_stats(self, stats: Any) -> None:
+        self.recap = [{"host": host, **stats.summarize(host)} for host in sorted(stats.processed)]
+        self.save()
+
+
+def items_of(result: Any) -> list[Json]:
+    """The result of each item of a loop, or else the task's one result."""
+    items = result._result.get("results") if result._task.loop or result._task.loop_with else None
+    return [item for item in items if isinstance(item, dict)] if isinstance(items, list) else [result._result]

@@ -1,0 +1,2 @@
+// `DrillError` was released as part of this module, and `import DrillManifest` still reaches it.
+@_exported public import Basics

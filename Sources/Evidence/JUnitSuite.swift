@@ -1,0 +1,47 @@
+import Foundation
+
+/// Some tests as a JUnit file, which every CI can show.
+package struct JUnitSuite {
+    /// Why a test has not passed; the raw value is its element.
+    package enum Outcome: String { case failure, error, skipped }
+
+    private let name: String
+    private var tests: [(outcome: Outcome?, element: String)] = []
+
+    package init(_ name: String) { self.name = name }
+
+    /// Adds a test; it has passed if `outcome` is nil.
+    ///
+    /// - Parameter reasons: The first is the outcome's message, and all are its text.
+    package mutating func add(
+        _ test: String, of group: String, _ outcome: Outcome?, reasons: [String], seconds: Double? = nil,
+        output: String? = nil
+    ) {
+        let time = seconds.map { String(format: " time=\"%.1f\"", $0) } ?? ""
+        let head = "  <testcase classname=\"\(Self.escaped(group))\" name=\"\(Self.escaped(test))\"\(time)"
+        let (first, all) = (Self.escaped(reasons.first ?? ""), Self.escaped(reasons.joined(separator: "\n")))
+        let body =
+            (outcome.map { "<\($0) message=\"\(first)\">\(all)</\($0)>" } ?? "")
+            + (output.map { "<system-out>\(Self.escaped($0))</system-out>" } ?? "")
+        tests.append((outcome, head + (body.isEmpty ? "/>" : ">\(body)</testcase>")))
+    }
+
+    /// The file's content.
+    package var text: String {
+        func count(_ outcome: Outcome) -> Int { tests.count { $0.outcome == outcome } }
+        return """
+            <?xml version="1.0" encoding="UTF-8"?>
+            <testsuite name="\(Self.escaped(name))" tests="\(tests.count)" failures="\(count(.failure))" \
+            errors="\(count(.error))" skipped="\(count(.skipped))">
+            \(tests.map(\.element).joined(separator: "\n"))
+            </testsuite>
+
+            """
+    }
+
+    private static func escaped(_ text: String) -> String {
+        text.split(separator: "\n").map { String($0).withoutControls }.joined(separator: "\n")
+            .replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(">", with: "&gt;")
+            .replacing("\"", with: "&quot;")
+    }
+}
