@@ -41,7 +41,9 @@ struct DraftCompletion {
         let original = manifest
         let store = lab.machines.map(ProjectDraft.openStore).first(where: manifest.has)
         let started = try await PlayCheck(of: profile, cache: .standard()).startedUnits
-        let tried = try await TriedLab(lab, started: started, triesStores: store != nil)
+        let tried = try await Reporter.shared.preparing("trying the lab") { [lab] in
+            try await TriedLab(lab, started: started, triesStores: store != nil)
+        }
         result.notes = tried.gaps.map { "not covered: \($0)" }
         if manifest.has(ProjectDraft.openProbe) {
             let new = tried.probes.filter { !profile.manifest.probes.map(\.key).contains($0.name) }

@@ -1,5 +1,6 @@
 """Reads each MariaDB or MySQL server of a machine with that server's own client, also inside a container."""
 
+import os
 from collections import defaultdict
 from collections.abc import Iterator
 
@@ -30,7 +31,10 @@ def quoted(name: str) -> str:
 
 def read_server(place: Place, process: Process, home: str, where: str) -> None:
     sockets = [word for word in process.read("cmdline").split("\0") if word.startswith("--socket=")]
-    command = process.beside("sh", "-c", CLIENT, "sh", "--default-character-set=utf8mb4", *sockets)
+    command = ["sh", "-c", CLIENT, "sh", "--default-character-set=utf8mb4", *sockets]
+    # Debian's unit hides /root from the server, and /root/.my.cnf may have the password.
+    if where or process.link("ns/pid") != os.readlink("/proc/self/ns/pid"):
+        command = process.beside(*command)
     password = process.setting("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD")
 
     def lines(script: str) -> Iterator[bytes]:

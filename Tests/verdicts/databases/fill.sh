@@ -8,7 +8,9 @@ CREATE DATABASE wiki;
 CREATE TABLE wiki.users(id int AUTO_INCREMENT PRIMARY KEY, name text, picture blob, visits int);
 INSERT INTO wiki.users VALUES (1, 'two\nlines', x'000aff09', 0), (2, 'a\ttab', NULL, 0);
 GRANT SELECT ON wiki.* TO reader@localhost IDENTIFIED BY 'example';
+ALTER USER root@localhost IDENTIFIED BY 'example';
 SQL
+printf '[client]\npassword = example\n' >/root/.my.cnf
 mkdir -p /srv/wiki /opt/feeds
 sqlite3 /opt/feeds/feeds.db "CREATE TABLE feeds(url); INSERT INTO feeds VALUES ('a'), ('b')"
 cd /srv/wiki
