@@ -35,7 +35,7 @@ extension ProfileManifest {
             (hosts, mirrors, self.duringDrills) = (duringDrills, [], duringDrills)
         }
 
-        init(_ node: YAMLNode, production: Production, schema: Schema) throws {
+        init(_ node: YAMLNode, production: Production, schema: Version) throws {
             let keys = try node.mapping(keys: ["hosts", "mirrors", "duringDrills"])
             if let node = keys["duringDrills"], !schema.hasResolver {
                 throw node.error("`duringDrills` needs the sandbox's resolver, which needs `schema: 2`")
@@ -89,7 +89,7 @@ extension ProfileManifest {
         }
 
         /// The one host that an item names, or those of a set, whose name has no dot.
-        private static func hosts(_ node: YAMLNode, schema: Schema) throws -> [Source] {
+        private static func hosts(_ node: YAMLNode, schema: Version) throws -> [Source] {
             let host = try node.string(
                 matching: /(?![0-9.]+$)[A-Za-z0-9*_-]+(?:\.[A-Za-z0-9*_-]+)*/,
                 "a name such as `get.k3s.io` or `*.docker.io` (an address or a port belongs under `mirrors`)"

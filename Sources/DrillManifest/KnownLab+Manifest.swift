@@ -5,7 +5,7 @@ extension KnownLab {
     /// Adds what a manifest says; a file with a `runbook` key alone says nothing.
     mutating func read(_ manifest: YAMLMapping, in folder: String) throws {
         guard let number = try manifest["schema"]?.int(),
-            let schema = ProfileManifest.Schema(rawValue: number),
+            let schema = ProfileManifest.Version(rawValue: number),
             let entries = manifest["machines"]
         else { return }
         for machine in try ProfileManifest.MachineEntry.all(in: entries, schema: schema) {

@@ -36,7 +36,7 @@ extension ProfileManifest {
         /// Its further disks.
         public let disks: [Disk]
 
-        static func all(in node: YAMLNode, schema: Schema) throws -> [MachineEntry] {
+        static func all(in node: YAMLNode, schema: Version) throws -> [MachineEntry] {
             let entries = try node.entries()
             guard (1...64).contains(entries.count) else { throw node.error("name 1 to 64 machines") }
             var taken = Set(entries.map(\.key))

@@ -18,7 +18,7 @@ public struct ProfileManifest: Sendable {
     ]
 
     /// The rules by which it is read and judged.
-    public let schema: Schema
+    package let version: Version
     /// The folder that holds the manifest, `parity.yml` and `tools.lock`.
     public let folder: String
     /// The profile's files, and the check of the paths that the manifest names.
@@ -87,10 +87,10 @@ public struct ProfileManifest: Sendable {
     public init(_ document: YAMLNode, folder: String) throws {
         // The schema comes first: a newer manifest would otherwise be refused for a key that is new.
         let number = try document.anyMapping().require("schema")
-        guard let schema = Schema(rawValue: try number.int()) else {
+        guard let schema = Version(rawValue: try number.int()) else {
             throw number.error("this version reads schemas 1 to 3 only; install a newer one")
         }
-        self.schema = schema
+        version = schema
         let keys = try document.mapping(keys: Self.keys)
         let files = try ProfileFiles(ofProfile: folder, root: keys["root"])
         (self.folder, self.files, self.document) = (folder, files, document)

@@ -22,7 +22,7 @@ package struct SeededClone: Sendable {
     /// - Parameter paths: The profile's own files. A folder with some of them is no other repository.
     package static func all(in manifest: YAMLNode, among paths: [String]) throws(YAMLError) -> [SeededClone] {
         let keys = try manifest.anyMapping()
-        guard try ProfileManifest.Schema(rawValue: keys.require("schema").int())?.bindsClones == true else {
+        guard try ProfileManifest.Version(rawValue: keys.require("schema").int())?.bindsClones == true else {
             return []
         }
         var folders = try keys["gitops"]?.anyMapping()["repositories"]?.entries().map(\.value) ?? []

@@ -59,7 +59,8 @@ public struct Block: Sendable, Hashable {
         found += StandIn.capitals(in: parsed).filter { taken.isDisjoint(with: $0) }.map { ($0, .slight) }
         guard !found.isEmpty else { return [] }
         let isOpen = openness()
-        return found.filter { isOpen($0.0) }.map {
+        // A machine may well be called `your-server`.
+        return found.filter { isOpen($0.0) && wording.machines[parsed.text($0.0)] == nil }.map {
             (parsed.text($0.0), firstLine + parsed.line(at: $0.0.lowerBound), $0.1)
         }
     }

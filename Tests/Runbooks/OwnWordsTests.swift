@@ -5,7 +5,10 @@ import Testing
 /// Runbooks in their authors' own words, in a lab whose machines have ordinary words as names.
 struct OwnWordsTests {
     private static let lab = KnownLab(
-        machines: ["store": "store", "store.lab.example": "store", "file-safe": "file-safe"], groups: ["web"])
+        machines: [
+            "store": "store", "store.lab.example": "store", "file-safe": "file-safe",
+            "your-server": "your-server",
+        ], groups: ["web"])
 
     private func wild(_ text: String, _ settings: String = "") throws -> Wild {
         var wild = try Wild(text, "  reading: wide\n" + settings, lab: Self.lab)
@@ -54,6 +57,11 @@ struct OwnWordsTests {
         #expect(try findings(sh(script)).map(\.kind) == [.login])
         let placed = try suggested(sh(script))
         #expect(try placed.isDrillable() && placed.typed() == script.lines.map { "store: \($0)" })
+    }
+
+    @Test func aMachineIsNoPlaceholder() throws {
+        #expect(try findings(sh("ssh your-server uptime")).isEmpty)
+        #expect(try !findings(sh("ssh store ls your-folder")).isEmpty)
     }
 
     @Test func noSuggestionSkipsACommandForLackOfItsProgram() throws {

@@ -26,7 +26,7 @@ package struct OwnCollection: Sendable {
 
     /// Those that a profile's Ansible finds.
     package static func all(of manifest: ProfileManifest) -> [OwnCollection] {
-        manifest.schema.findsOwnCollections ? manifest.files.tree.map(all(in:)) ?? [] : []
+        manifest.version.findsOwnCollections ? manifest.files.tree.map(all(in:)) ?? [] : []
     }
 
     private init(_ file: String, in tree: WorkingTree) throws {

@@ -42,7 +42,7 @@ struct PullingPods {
             }
         }
         return byRegistry.sorted { $0.key < $1.key }.map { registry, names in
-            let canStay = manifest.schema.hasResolver && has(downloads?.hosts, registry)
+            let canStay = manifest.version.hasResolver && has(downloads?.hosts, registry)
             let line = "duringDrills: [\(HostSet(having: registry)?.rawValue ?? registry)]"
             return
                 "warning: these pods will not start again, since `imagePullPolicy: Always` needs "

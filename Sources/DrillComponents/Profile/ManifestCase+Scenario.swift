@@ -6,7 +6,7 @@ extension ManifestCase {
     /// Adds the case's rules, and what its components and real backups need, to a scenario.
     func complete(_ scenario: inout Scenario, in system: ManifestSystem) {
         let (profile, testbed) = (system.profile, system.testbed)
-        var rules = RecoveryRules(areEnforced: profile.manifest.schema.judgesBySurvey)
+        var rules = RecoveryRules(areEnforced: profile.manifest.version.judgesBySurvey)
         (rules.mayDiffer, rules.discards) = (entry.mayDiffer, entry.discards)
         rules.lagging = backup.isEmpty ? entry.allowedLoss : []
         rules.skipRestart = profile.manifest.drills.first { $0.name == declared.drill }?.skipRestart

@@ -23,7 +23,7 @@ struct ManifestCase: Sendable {
     /// Decodes a case of a drill; `shared` are the capabilities that every case of the profile needs.
     init(
         _ entry: ProfileManifest.CaseEntry, drill: String, needs shared: Set<Capability>,
-        schema: ProfileManifest.Schema, components: Components
+        schema: ProfileManifest.Version, components: Components
     ) throws {
         self.entry = entry
         backup = try entry.backup.map(components.action)

@@ -7,7 +7,7 @@ import Synchronization
 final class ManifestFault: RecheckedFault {
     private let of: ManifestCase
     private let health: HealthCheck
-    private let schema: ProfileManifest.Schema
+    private let schema: ProfileManifest.Version
     private let testbed: Testbed
     private let lasting: LastingFaults
     /// Why a `confirm` might have held before the fault too; only `schema: 1` goes on then.
@@ -16,7 +16,7 @@ final class ManifestFault: RecheckedFault {
     private let isSeenOtherwise = Atomic(false)
 
     init(of one: ManifestCase, in system: ManifestSystem) {
-        (of, health, schema) = (one, system.profile.health, system.profile.manifest.schema)
+        (of, health, schema) = (one, system.profile.health, system.profile.manifest.version)
         (testbed, lasting) = (system.testbed, system.lasting)
     }
 

@@ -27,12 +27,12 @@ struct ManifestLab: ServedLab, SteppedLab {
             architecture: .host, machines: machines,
             diskMB: profile.manifest.image.diskMB + (furtherMB.max() ?? 0), forwards: [])
         plan.folderEntry = snapshot
-        plan.isBounded = profile.manifest.schema.boundsMachines
-        plan.limitsContainers = profile.manifest.schema.limitsContainers
+        plan.isBounded = profile.manifest.version.boundsMachines
+        plan.limitsContainers = profile.manifest.version.limitsContainers
         plan.playsNeedVMs = !profile.needs.isEmpty
-        plan.hasStockServers = profile.manifest.schema.hasStockServers
-        plan.hasStockSSHServer = profile.manifest.schema.hasStockSSHServer
-        plan.hasResolver = profile.manifest.schema.hasResolver
+        plan.hasStockServers = profile.manifest.version.hasStockServers
+        plan.hasStockSSHServer = profile.manifest.version.hasStockSSHServer
+        plan.hasResolver = profile.manifest.version.hasResolver
         for (entry, machine) in zip(entries, machines) {
             for alias in entry.aliases {
                 if alias.hasPrefix("*") {

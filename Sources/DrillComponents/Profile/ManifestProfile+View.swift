@@ -13,7 +13,7 @@ extension ManifestProfile {
     /// - Parameter step: If it has `reads`, all other files are there and cannot be opened. If they were empty or
     ///   missing, a play could silently build another lab than production's.
     func viewOfPlays(in testbed: Testbed, for step: ProvisioningStep? = nil) throws -> Testbed {
-        guard manifest.schema.hidesDrillFilesFromPlays || step?.reads != nil else { return testbed }
+        guard manifest.version.hidesDrillFilesFromPlays || step?.reads != nil else { return testbed }
         let (inputs, files) = (ProvisioningInputs(of: self), FileManager.default)
         let all = inputs.all + filesOfClones
         let closed = Set(step?.undeclared(among: all) ?? [])

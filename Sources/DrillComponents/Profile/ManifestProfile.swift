@@ -80,7 +80,7 @@ package struct ManifestProfile: DownloadingProfile {
         cases = try manifest.drills.flatMap { drill in
             try drill.cases.map {
                 try ManifestCase(
-                    $0, drill: drill.name, needs: needs, schema: manifest.schema, components: components)
+                    $0, drill: drill.name, needs: needs, schema: manifest.version, components: components)
             }
         }
         gateComponents = try manifest.gates.reduce(into: [:]) { $0[$1.key] = try components.gate($1) }
@@ -225,7 +225,7 @@ package struct ManifestProfile: DownloadingProfile {
         var image = DebianImage(
             suite: manifest.image.debian, packages: manifest.image.packages, user: user,
             programs: tools.machines)
-        (image.isStockServer, image.offers) = (manifest.schema.hasStockServers, manifest.image.offers)
+        (image.isStockServer, image.offers) = (manifest.version.hasStockServers, manifest.image.offers)
         return CheckpointBuilder(
             profile: lab(with: snapshot, progress: progress), provider: provider, image: image, cache: cache,
             runs: runs,

@@ -61,7 +61,7 @@ struct ManifestSystem: SurveyedSystem {
         profile.health.probes.map { name, probe in (name, { _ = try await probe.check(in: testbed) }) }
     }
 
-    var mustBeginCalm: Bool { profile.manifest.schema.mustBeginCalm }
+    var mustBeginCalm: Bool { profile.manifest.version.mustBeginCalm }
 
     func services(since seconds: Double) async throws -> [Service] {
         try await testbed.services(since: seconds)

@@ -67,7 +67,7 @@ extension ManifestProfile: CheckableProfile {
             plan.machines.flatMap { [$0.name, $0.address] } + manifest.machines.flatMap(\.aliases)
             + hostsDuringDrills
         profile.variables = Set(operatorSide.environment.keys)
-        profile.stoppingWeight = manifest.schema.stoppingWeight
+        profile.stoppingWeight = manifest.version.stoppingWeight
         let programs = cache.flatMap(ProgramList(of: manifest).read)
         let named = manifest.tools.filter { $0.users.contains(.operator) }.map(\.programs)
         let tools = programs?.tools ?? (named.contains(nil) ? nil : named.flatMap { $0 ?? [] })

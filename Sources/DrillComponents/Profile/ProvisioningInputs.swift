@@ -28,7 +28,7 @@ struct ProvisioningInputs {
             paths.merge(GitOps.provisioningInputs) { $1 }
             return
         }
-        if manifest.schema.hidesDrillFilesFromPlays { settings += "\nthe other files are hidden" }
+        if manifest.version.hidesDrillFilesFromPlays { settings += "\nthe other files are hidden" }
         if let tree = manifest.files.tree {
             add(tree.keeping(tree.paths.filter(includes)), as: "profile")
         } else {

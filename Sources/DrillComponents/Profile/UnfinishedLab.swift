@@ -43,7 +43,7 @@ package actor UnfinishedLab {
                 && original.manifest.image.users == edited.manifest.image.users,
             "`machines`": old.plan.machines == new.plan.machines && old.plan.hosts == new.plan.hosts
                 && old.plan.wildcards == new.plan.wildcards,
-            "`schema`": original.manifest.schema == edited.manifest.schema,
+            "`schema`": original.manifest.version == edited.manifest.version,
             "`needs`": original.needs == edited.needs,
             "`production`": old.plan.production == new.plan.production,
         ]

@@ -35,7 +35,10 @@ struct FoundData: Sendable {
         return (databases + ofUnits + ofContainers + folders).filter { machines.contains($0.store.machine) }
             .map { data in
                 var data = data
-                while !taken.insert(data.name).inserted { data.name += "-\(data.store.machine)" }
+                let longer = "\(data.name)-\(data.store.machine)"
+                let names = [data.name, longer] + (0...taken.count).map { "\(longer)-\($0 + 2)" }
+                data.name = names.first { !taken.contains($0) } ?? longer
+                taken.insert(data.name)
                 return data
             }
     }

@@ -14,7 +14,7 @@ extension PlayCheck {
             "\($0.place): this removes the sandbox's SSH key, so nobody could log in; "
                 + "add \(ProjectDraft.quoted($0.label)) to `ansible.leaveOut`"
         }
-        if manifest.schema.refusesWhatMustFail { problems += failures } else { notes += failures }
+        if manifest.version.refusesWhatMustFail { problems += failures } else { notes += failures }
 
         // These are only notes, because a role, a package or a mirror may bring what seems to be missing.
         guard manifest.files.tree != nil else { return }
@@ -40,7 +40,7 @@ extension PlayCheck {
 
     /// What k3s would lack on container machines of this host, and what provides it.
     private var lackOfK3s: String? {
-        guard manifest.schema.limitsContainers else { return "cgroup controllers; set `schema: 3`" }
+        guard manifest.version.limitsContainers else { return "cgroup controllers; set `schema: 3`" }
         if let obstacle = ResourceLimits.obstacle {
             return "cgroup controllers, and \(obstacle); \(obstacle.remedy)"
         }

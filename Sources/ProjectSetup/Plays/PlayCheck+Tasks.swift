@@ -10,7 +10,7 @@ extension PlayCheck {
         let all = playbooks.flatMap(\.tasks)
         let tasks = all.filter { !manifest.ansible.leaveOut.contains(where: $0.isMeant) }
         let lacking = (onVMs ? [] : tasks.compactMap(Self.kernelChoice)) + missingUsers(of: playbooks)
-        if manifest.schema.refusesWhatMachinesLack { problems += lacking } else { notes += lacking }
+        if manifest.version.refusesWhatMachinesLack { problems += lacking } else { notes += lacking }
         for task in tasks {
             startedUnits = (startedUnits + task.units(made: "started")).distinct.filter {
                 !task.units(made: "stopped").contains($0)

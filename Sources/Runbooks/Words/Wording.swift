@@ -38,7 +38,7 @@ struct Wording: Sendable {
     private static let widestGap = 6
 
     let languages: [Language]
-    private let machines: [String: String]
+    let machines: [String: String]
     /// These spell the names of the lab's machines and groups like a host that every language knows.
     private let asHosts: (machines: Replacement, groups: Replacement)
 

@@ -5,7 +5,7 @@ extension ProfileManifest {
     ///
     /// A correction of a wrong verdict applies to all of them. A rule that could also fail a case which rightly passed
     /// belongs to the newer one, and under the older one a run only notes what that rule would say.
-    public enum Schema: Int, Sendable, CaseIterable {
+    package enum Version: Int, Sendable {
         /// The first.
         case one = 1
         /// Machines are stock servers.
@@ -74,4 +74,17 @@ extension ProfileManifest {
         /// Whether a manifest may name a built-in `base`, and have drills without a runbook.
         var mayLeavePartsOut: Bool { self == .three }
     }
+}
+
+extension ProfileManifest {
+    /// The released form of a manifest's `schema`; it gets no new case, since programs may switch over it.
+    public enum Schema: Int, Sendable, CaseIterable {
+        /// The first.
+        case one = 1
+        /// The second, or a newer one.
+        case two
+    }
+
+    /// Whether it has the first schema or a later one.
+    public var schema: Schema { version == .one ? .one : .two }
 }
