@@ -1,22 +1,46 @@
 #!/bin/bash
 # api-check.sh [RELEASE...]: fails if a public declaration of a release is gone or has changed; by default, of any release.
 # api-allowed/RELEASE.txt lists what has moved to another module or has a new name since then. A program still reaches it by
-# its old name and import, which the comparison cannot see. Tests/ReleasedDrills uses what has moved through `import DrillKit`.
+# its old name and import, which the comparison cannot see. Tests/ReleasedDrills uses what has moved through those imports.
 set -euo pipefail
 
 cd "$(dirname "$0")/.."
 [ $# -gt 0 ] || set -- f6080b7 d273c50 a29ae56
 # A user's package can import the library's two targets, and all that they depend on.
-modules=(DrillTesting DrillKit DrillRunner HostDoctor DrillComponents DrillEngine DrillManifest Operator QEMUProvider
-    ContainerProvider Machines Boundary Evidence Surveys Ledger Runbooks StrictYAML Basics)
+importable='DrillTesting|DrillKit|DrillRunner|DrillComponents|DrillEngine|DrillManifest|Operator|QEMUProvider|ContainerProvider'
+importable+='|Machines|Boundary|Evidence|Ledger|Runbooks|StrictYAML'
+
+# baseline RELEASE MODULE...: prints a commit like the release, whose library has these targets; SwiftPM compares no others.
+baseline() {
+    local release=$1 targets manifest tree
+    shift
+    targets=$(printf '"%s", ' "$@")
+    manifest=$(git show "$release:Package.swift" | sed "/\.library(/s/targets: \[.*\]/targets: [$targets]/" | git hash-object -w --stdin)
+    tree=$(git ls-tree "$release" | sed -E "s/[0-9a-f]+(\tPackage\.swift)$/$manifest\1/" | git mktree)
+    # The same commit each time, so that SwiftPM finds what it has read before.
+    GIT_AUTHOR_DATE='@0 +0000' GIT_COMMITTER_DATE='@0 +0000' \
+        git -c user.name=api-check -c user.email=api-check@example.org commit-tree --no-gpg-sign -m "$release" "$tree"
+}
+
+# The comparison needs only the modules' interfaces. They are built in a folder of their own, and without any code.
+compare() {
+    swift package --build-system native --scratch-path .build/api --experimental-prepare-for-indexing \
+        diagnose-api-breaking-changes --baseline-dir .build/api/baselines "$@"
+}
+
 status=0
 for release in "$@"; do
     echo "api-check: comparing with $release" >&2
-    allowed=Scripts/api-allowed/$release.txt
-    [ -f "$allowed" ] || allowed=/dev/null
-    # The comparison needs only the modules' interfaces. They are built in a folder of their own, and without any code.
-    swift package --build-system native --scratch-path .build/api --experimental-prepare-for-indexing \
-        diagnose-api-breaking-changes "$release" --breakage-allowlist-path "$allowed" \
-        "${modules[@]/#/--targets=}" || status=1
+    mapfile -t modules < <(git ls-tree --name-only "$release:Sources" | grep -Ex "$importable")
+    commit=$(baseline "$release" "${modules[@]}")
+    arguments=("$commit" "${modules[@]/#/--targets=}")
+    # The first comparison reads the release. It also counts what is only `package`, which is then taken out.
+    [ -d ".build/api/baselines/$commit" ] || compare "${arguments[@]}" >/dev/null || true
+    for module in "${modules[@]}"; do
+        file=.build/api/baselines/$commit/$module.json
+        jq 'del(.. | select(.isInternal? == true))' "$file" >"$file.new"
+        mv "$file.new" "$file"
+    done
+    compare "${arguments[@]}" --breakage-allowlist-path "Scripts/api-allowed/$release.txt" || status=1
 done
 exit $status
