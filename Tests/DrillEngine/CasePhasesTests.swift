@@ -89,6 +89,15 @@ struct CasePhasesTests {
         #expect(verdict.notes == ["The lab has no store, so no loss of writes was measured."])
     }
 
+    @Test func `a pause counts although the sandbox is busy after it, and its own load is no pause`() {
+        func share(queued: Double, isOwnLoad: Bool) -> Double? {
+            HostDelays.delay(in: 0...11, queued: queued, share: 0.1) { isOwnLoad }?.share
+        }
+        #expect(share(queued: 0.1, isOwnLoad: true) == 0)
+        #expect(share(queued: 10, isOwnLoad: true) == nil)
+        #expect(share(queued: 10, isOwnLoad: false) == 0.1)
+    }
+
     @Test func `only a delay within the expired wait excuses it`() {
         func excuse(_ span: ClosedRange<Double>, share: Double) -> String? {
             let host = HostDelays(now: { 100 }, delays: [.init(span: span, share: share)])

@@ -39,7 +39,10 @@ final class HostDelays: Sendable {
     /// - Parameter isOwnLoad: Whether the sandbox itself keeps the processors busy, which is no excuse.
     func watch(isOwnLoad: @escaping @Sendable () -> Bool) {
         Thread.detachNewThread { [weak self] in
-            while self?.sample(isOwnLoad: isOwnLoad) != nil { Thread.sleep(forTimeInterval: 1) }
+            var queued = Self.secondsInRunQueue()
+            while self?.sample(queued: &queued, isOwnLoad: isOwnLoad) != nil {
+                Thread.sleep(forTimeInterval: 1)
+            }
         }
     }
 
@@ -77,22 +80,35 @@ final class HostDelays: Sendable {
             + "which took \((paused + starved).asTime) of \((span.upperBound - span.lowerBound).asTime)"
     }
 
-    private func sample(isOwnLoad: () -> Bool) {
-        let share = Self.shareOfProcessor()
+    /// What the host has taken from the span between two samples; nil if nothing.
+    ///
+    /// - Parameters:
+    ///   - queued: For how many seconds of it the sampling thread waited for a processor.
+    ///   - share: The share of a processor that the thread got at its end.
+    static func delay(in span: ClosedRange<Double>, queued: Double, share: Double, isOwnLoad: () -> Bool)
+        -> Delay?
+    {
+        // Load makes a sample late too, but only by the time in the queue. The share cannot tell the two apart, because a
+        // sandbox is busy right after a pause, when all its timers expire at once.
+        if span.upperBound - span.lowerBound - queued > pause { return Delay(span: span, share: 0) }
+        return share < starving && !isOwnLoad() ? Delay(span: span, share: share) : nil
+    }
+
+    private func sample(queued: inout Double, isOwnLoad: () -> Bool) {
+        let (share, before) = (Self.shareOfProcessor(), queued)
+        queued = Self.secondsInRunQueue()
         let span = state.withLock(\.sampled)...now()
-        // Work that gets a hundredth of a processor makes a sample late too, so the load is asked about first.
-        let delay: Delay? =
-            if share < Self.starving, isOwnLoad() {
-                nil
-            } else if span.upperBound - span.lowerBound > Self.pause {
-                Delay(span: span, share: 0)
-            } else {
-                share < Self.starving ? Delay(span: span, share: share) : nil
-            }
+        let delay = Self.delay(in: span, queued: queued - before, share: share, isOwnLoad: isOwnLoad)
         state.withLock {
             $0.sampled = span.upperBound
             if let delay { $0.delays.append(delay) }
         }
+    }
+
+    /// For how long this thread has waited for a processor so far; 0 if the kernel does not count that.
+    private static func secondsInRunQueue() -> Double {
+        let fields = HostFiles.text("/proc/thread-self/schedstat")?.split(separator: " ")
+        return (fields?.dropFirst().first.flatMap { Double($0) } ?? 0) / 1e9
     }
 
     /// Works for a hundredth of a second, and returns which share of the time this thread had a processor.
