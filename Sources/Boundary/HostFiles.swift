@@ -17,6 +17,13 @@ package enum HostFiles {
 
     /// Makes a folder, and those above it, for its owner alone.
     package static func makePrivateFolder(_ path: String) throws {
+        // Foundation sets the mode afterwards. A second command that starts in between would refuse the open folder.
+        var folder = FilePath(root: FilePath(path).root)
+        for part in FilePath(path).components {
+            folder.append(part)
+            mkdir(folder.string, 0o700)
+        }
+        // If that has failed, this throws the reason.
         try FileManager.default.createDirectory(
             atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
     }

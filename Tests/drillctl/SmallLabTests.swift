@@ -152,12 +152,14 @@ import Testing
                 "run: timeout 15 sh -c 'until ssh web1 test -e visited; do sleep 0.2; done' || true"
             try project.edit(SmallProject.manifest, play, to: waitsForVisitor)
             try project.edit(SmallProject.manifest, "run: cat /srv/page", to: "run: cat /srv/count")
-            async let built = project.run("up")
-            try await eventually("the build can be entered", within: .seconds(900), every: .milliseconds(500))
-            {
-                () -> Bool? in try await project.run("ssh", "web1", "touch", "visited").exit == 0 ? true : nil
+            let visitor = Task {
+                try await eventually("the build is entered", within: .seconds(900), every: .milliseconds(500))
+                { () -> Bool? in
+                    try await project.run("ssh", "web1", "touch", "visited").exit == 0 ? true : nil
+                }
             }
-            let ended = try await built
+            defer { visitor.cancel() }
+            let ended = try await project.run("up")
             try #require(
                 ended.exit == 0 && ended.err.contains("was entered during its build"), "\(ended.err)")
             #expect(
