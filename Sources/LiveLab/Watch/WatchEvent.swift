@@ -6,7 +6,7 @@ package struct WatchEvent: Sendable {
     enum Outcome: Sendable {
         /// The lab is up, and saves count from now on.
         case ready(profile: String)
-        case restored(RestoreRequest.Reply)
+        case restored(RestoredLab)
         /// The probes hold; with the names of the steps that came before, and how long those took.
         case healthy((steps: String, took: Duration)?)
         /// The steps of this name failed, and why.
@@ -81,7 +81,7 @@ package struct WatchEvent: Sendable {
         case .ready(let profile):
             return ("up with profile \(profile), healthy in \(time)", [])
         case .restored(let reply):
-            return ("restored as \(reply.new) in \(time); \(reply.consequence)", [])
+            return ("restored as \(reply.id) in \(time); \(reply.consequence)", [])
         case .healthy(let applied):
             return ("healthy in \(time)\(applied.map { " (\($0.steps): \($0.took.asTime))" } ?? "")", [])
         case .notApplied(let steps, let why):

@@ -66,7 +66,7 @@ package final class WatchSession {
                         "the sandbox \(sandbox.id) has stopped unexpectedly", next: "start the watch again")
                 }
                 if let save = watcher.poll() { await take(save) }
-                if RestoreRequest.isPending(for: sandbox) { try await restore() }
+                if let request = RestoreRequest.take(from: sandbox.folder) { try await restore(for: request) }
             }
         } catch {
             await queue.stop()
@@ -116,8 +116,8 @@ package final class WatchSession {
         }
     }
 
-    private func restore() async throws {
-        let (old, asked) = (sandbox.id, ContinuousClock.now)
+    private func restore(for request: RestoreRequest) async throws {
+        let (old, asked) = (request.question, ContinuousClock.now)
         await queue.stop()
         await sandbox.close()
         let began = ContinuousClock.now
@@ -125,8 +125,7 @@ package final class WatchSession {
         let edited = Set(watcher.files).union(original.keys).filter {
             Self.content(of: watcher.path(of: $0)) != original[$0]
         }
-        var reply = RestoreRequest.Reply(
-            old: old, new: sandbox.id, seconds: began.duration(to: .now).seconds, missing: [])
+        var reply = RestoredLab(id: sandbox.id, seconds: began.duration(to: .now).seconds)
         if profile.gitOps == nil {
             reply.missing = edited.filter { !lab.names(for: [$0]).isEmpty }.sorted()
             // Scripts of probes and changes are no part of the lab, and stay as they were saved.
@@ -135,7 +134,7 @@ package final class WatchSession {
             reply.isDeploying = true
             await queue.take(.init(files: edited.union([profile.manifestFile]), time: began), to: lab)
         }
-        try RestoreRequest.reply(reply, in: sandbox)
+        request.answer(reply)
         report(WatchEvent(old, .restored(reply), since: asked))
     }
 

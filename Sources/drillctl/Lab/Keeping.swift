@@ -5,6 +5,9 @@ import DrillKit
 import Foundation
 import Machines
 
+/// A request to resume a failed build, with the name of the provider that is wanted.
+typealias ResumeRequest = LabRequest<String, SupervisorReport>
+
 /// A supervisor's work after a bring-up has failed: it keeps the machines, and goes on with them when `up` asks.
 struct Keeping {
     private let lab: UnfinishedLab
@@ -67,14 +70,14 @@ struct Keeping {
         ) {
             () -> ResumeRequest? in
             guard sandbox.namespace.isOpen, exists(holdFile) else { throw Hopeless("the lab is released") }
-            return ResumeRequest.take(from: sandbox)
+            return ResumeRequest.take(from: sandbox.folder)
         }
     }
 
     private func attempt(for request: ResumeRequest) async -> SupervisorReport {
         let start = ContinuousClock.now
         do {
-            let edited = try DrillEnvironment(profile: environment.profile.name, provider: request.provider) {
+            let edited = try DrillEnvironment(profile: environment.profile.name, provider: request.question) {
                 request.answer(.says($0))
             }
             let builder = try await edited.builder()

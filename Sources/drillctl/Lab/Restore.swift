@@ -34,7 +34,7 @@ struct Restore: AsyncParsableCommand {
         if !old.isOfThisProject, let project = old.record?.project {
             throw DrillError("\(old.id) is the lab of another project", next: "restore it in \(project)")
         }
-        if old.isWatched { return try await restoreWatched(old, in: runs) }
+        if old.isWatched { return try await restoreWatched(old) }
         let environment = try DrillEnvironment(
             profile: old.record?.profile, provider: old.wayIn?.provider)
         let clock = ContinuousClock()
@@ -63,9 +63,10 @@ struct Restore: AsyncParsableCommand {
                 + "checkpoint, \(start.duration(to: clock.now).asTime) in all")
     }
 
-    private func restoreWatched(_ old: SandboxRoll.Entry, in runs: RunFolders) async throws {
-        let reply = try await RestoreRequest.send(to: old, in: runs)
-        print("\(old.id) is restored as \(reply.new): healthy \(reply.seconds.asTime) after the checkpoint")
+    private func restoreWatched(_ old: SandboxRoll.Entry) async throws {
+        // Emulated machines take minutes.
+        let reply = try await RestoreRequest.send(old.id, to: old, within: .seconds(1800))
+        print("\(old.id) is restored as \(reply.id): healthy \(reply.seconds.asTime) after the checkpoint")
         print(reply.consequence)
     }
 }

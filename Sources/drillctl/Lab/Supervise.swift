@@ -89,7 +89,7 @@ struct Supervise: AsyncParsableCommand {
     private static func report(_ report: SupervisorReport) {
         if case .says(let words) = report { tell(words) }
         signal(SIGPIPE, SIG_IGN)
-        report.write(to: .standardOutput)
+        try? FileHandle.standardOutput.write(contentsOf: JSONEncoder().encode(report) + Data("\n".utf8))
     }
 
     /// Closes the pipe to the caller, which has its answer by now.

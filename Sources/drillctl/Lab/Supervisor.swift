@@ -17,12 +17,6 @@ enum SupervisorReport: Codable, Sendable {
     case kept([String])
     /// Kept machines cannot go on, because this part of the profile has changed.
     case outdated(String)
-
-    /// Writes it as a line; it is no error if nobody reads any more.
-    func write(to handle: FileHandle) {
-        guard let line = try? JSONEncoder().encode(self) else { return }
-        try? handle.write(contentsOf: line + Data("\n".utf8))
-    }
 }
 
 /// A bring-up has failed, and its machines are kept.

@@ -44,7 +44,12 @@ struct Up: AsyncParsableCommand {
     private func resume(in roll: SandboxRoll, _ environment: DrillEnvironment) async throws -> Bool {
         guard let kept = roll.keptLab(of: environment.profile) else { return false }
         tell("resuming with the machines of \(kept.id)")
-        switch try await ResumeRequest.send(to: kept, provider: environment.provider.name) {
+        let report = try await ResumeRequest.send(environment.provider.name, to: kept, within: .seconds(86_400)) {
+            guard case .says(let words) = $0 else { return true }
+            tell(words)
+            return false
+        }
+        switch report {
         case .ready(let lab):
             Self.introduce(lab, safe: "\(kept.folder)/safe")
             print(
