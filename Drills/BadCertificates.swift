@@ -10,14 +10,5 @@ import Testing
 /// - Fails: when a client that trusts the old CA is still refused, an acknowledged write is gone, or a step fails.
 struct BadCertificates {
     @Test("Certificates are refused", arguments: try DrillCase.of("BadCertificates"))
-    func certificatesAreRefused(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func certificatesAreRefused(_ one: DrillCase) async throws { try await drill(one) }
 }

@@ -9,14 +9,5 @@ import Testing
 /// - Fails: when the app stays broken or comes back empty, a document from in between is gone, or a step fails.
 struct BadCommit {
     @Test("Argo CD has broken an app", arguments: try DrillCase.of("BadCommit"))
-    func argoCDHasBrokenAnApp(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func argoCDHasBrokenAnApp(_ one: DrillCase) async throws { try await drill(one) }
 }

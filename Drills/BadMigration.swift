@@ -10,14 +10,5 @@ import Testing
 ///   reported, or a step fails.
 struct BadMigration {
     @Test("A migration stopped halfway", arguments: try DrillCase.of("BadMigration"))
-    func aMigrationStoppedHalfway(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func aMigrationStoppedHalfway(_ one: DrillCase) async throws { try await drill(one) }
 }

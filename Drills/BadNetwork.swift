@@ -9,14 +9,5 @@ import Testing
 /// - Fails: when it does not name the cause, traffic still does not arrive, an acknowledged write is gone, or a step fails.
 struct BadNetwork {
     @Test("The network half works", arguments: try DrillCase.of("BadNetwork"))
-    func theNetworkHalfWorks(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func theNetworkHalfWorks(_ one: DrillCase) async throws { try await drill(one) }
 }

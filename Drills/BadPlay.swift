@@ -9,14 +9,5 @@ import Testing
 /// - Fails: when a node or a pod stays down, an acknowledged write is gone, or a step fails.
 struct BadPlay {
     @Test("A play broke the nodes", arguments: try DrillCase.of("BadPlay"))
-    func aPlayBrokeTheNodes(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func aPlayBrokeTheNodes(_ one: DrillCase) async throws { try await drill(one) }
 }

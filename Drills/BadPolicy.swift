@@ -9,14 +9,5 @@ import Testing
 /// - Fails: when the app gets no new lease, an acknowledged write is gone, or a step fails.
 struct BadPolicy {
     @Test("Vault refuses the app", arguments: try DrillCase.of("BadPolicy"))
-    func vaultRefusesTheApp(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func vaultRefusesTheApp(_ one: DrillCase) async throws { try await drill(one) }
 }

@@ -10,14 +10,5 @@ import Testing
 ///   log in, or a step fails.
 struct DatabaseDrop {
     @Test("A database is damaged or gone", arguments: try DrillCase.of("DatabaseDrop"))
-    func aDatabaseIsDamagedOrGone(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func aDatabaseIsDamagedOrGone(_ one: DrillCase) async throws { try await drill(one) }
 }

@@ -10,14 +10,5 @@ import Testing
 ///   gone, or a step fails.
 struct DatastoreLoss {
     @Test("The cluster's datastore is lost", arguments: try DrillCase.of("DatastoreLoss"))
-    func theDatastoreIsLost(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func theDatastoreIsLost(_ one: DrillCase) async throws { try await drill(one) }
 }

@@ -9,14 +9,5 @@ import Testing
 /// - Fails: when there is still no room, a server stays down, an acknowledged write is gone, or a step fails.
 struct DiskFull {
     @Test("There is no room left", arguments: try DrillCase.of("DiskFull"))
-    func thereIsNoRoomLeft(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func thereIsNoRoomLeft(_ one: DrillCase) async throws { try await drill(one) }
 }

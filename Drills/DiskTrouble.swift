@@ -13,14 +13,5 @@ import Testing
 /// - Fails: when the lab is not healthy again, redundancy included, an acknowledged write is gone, or a step fails.
 struct DiskTrouble {
     @Test("A disk is full, read-only, slow or stuck", arguments: try DrillCase.of("DiskTrouble"))
-    func aDiskIsInProblem(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func aDiskIsInProblem(_ one: DrillCase) async throws { try await drill(one) }
 }

@@ -9,14 +9,5 @@ import Testing
 /// - Fails: when an acknowledged push is gone and not reported, Argo CD does not sync again, or a step fails.
 struct GitDamage {
     @Test("A repository is damaged", arguments: try DrillCase.of("GitDamage"))
-    func aRepositoryIsDamaged(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func aRepositoryIsDamaged(_ one: DrillCase) async throws { try await drill(one) }
 }

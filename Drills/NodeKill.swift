@@ -10,14 +10,5 @@ import Testing
 ///   acknowledged write is gone, or a step fails.
 struct NodeKill {
     @Test("A machine is down", arguments: try DrillCase.of("NodeKill"))
-    func aMachineIsDown(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func aMachineIsDown(_ one: DrillCase) async throws { try await drill(one) }
 }

@@ -12,14 +12,5 @@ import Testing
 ///   In `lab` also when a voter or a replica is missing, or the off-site box gets no copies from a new pi3.
 struct NodeLoss {
     @Test("A machine is lost for good", arguments: try DrillCase.of("NodeLoss"))
-    func aMachineIsLostForGood(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func aMachineIsLostForGood(_ one: DrillCase) async throws { try await drill(one) }
 }

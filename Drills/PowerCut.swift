@@ -9,14 +9,5 @@ import Testing
 /// - Fails: when any of these does not come back, an acknowledged write is gone, or a step fails.
 struct PowerCut {
     @Test("The power was cut", arguments: try DrillCase.of("PowerCut"))
-    func thePowerWasCut(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func thePowerWasCut(_ one: DrillCase) async throws { try await drill(one) }
 }

@@ -12,14 +12,5 @@ import Testing
 /// - Fails: when any two replicas still differ, the wrong bytes won, an acknowledged write is gone, or a step fails.
 struct StorageCorruption {
     @Test("A file of the volume is damaged", arguments: try DrillCase.of("StorageCorruption"))
-    func aFileOfTheVolumeIsDamaged(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func aFileOfTheVolumeIsDamaged(_ one: DrillCase) async throws { try await drill(one) }
 }

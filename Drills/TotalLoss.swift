@@ -12,14 +12,5 @@ import Testing
 ///   copy reaches the off-site box, or a step fails.
 struct TotalLoss {
     @Test("Everything is lost", arguments: try DrillCase.of("TotalLoss"))
-    func everythingIsLost(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func everythingIsLost(_ one: DrillCase) async throws { try await drill(one) }
 }

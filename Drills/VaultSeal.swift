@@ -10,6 +10,7 @@ import Testing
 struct VaultSeal {
     @Test("Vault is sealed", arguments: try DrillCase.of("VaultSeal"))
     func vaultIsSealed(_ one: DrillCase) async throws {
+        // These are the phases that `drill(one)` runs by default.
         try await drill(one) { drill, scenario in
             try await drill.steadyState(of: scenario)
             try await drill.inject(scenario.fault)

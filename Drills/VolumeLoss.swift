@@ -9,14 +9,5 @@ import Testing
 /// - Fails: when the app comes back healthy and empty, a document has other bytes than were written, or a step fails.
 struct VolumeLoss {
     @Test("A volume is lost or damaged", arguments: try DrillCase.of("VolumeLoss"))
-    func aVolumeIsLostOrDamaged(_ one: DrillCase) async throws {
-        try await drill(one) { drill, scenario in
-            try await drill.steadyState(of: scenario)
-            try await drill.inject(scenario.fault)
-            try await drill.confirm()
-            try await drill.followSection(of: scenario)
-            try await drill.settle()
-            try await drill.checkLedger()
-        }
-    }
+    func aVolumeIsLostOrDamaged(_ one: DrillCase) async throws { try await drill(one) }
 }

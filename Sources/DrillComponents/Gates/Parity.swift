@@ -21,11 +21,11 @@ package struct Parity: GateComponent {
     private init(prod: ProdFacts?) { self.prod = prod }
 
     /// The gate for any profile, also one that does not list it; `prod` replaces the facts that its manifest names.
-    package static func gate(for profile: any Profile, prod: ProdFacts?) -> FidelityGate {
-        let listed = (profile as? ManifestProfile)?.gateComponents["Parity"] as? Parity
+    package static func gate(in environment: DrillEnvironment, prod: ProdFacts?) -> FidelityGate {
+        let listed = environment.manifestProfile?.gateComponents["Parity"] as? Parity
         let parity = Parity(prod: prod ?? listed?.prod)
         return FidelityGate(name: "Parity", summary: summary, judgesDrift: judgesDrift) { run in
-            try await parity.check(run, folder: profile.folder)
+            try await parity.check(run, folder: environment.profile.folder)
         }
     }
 

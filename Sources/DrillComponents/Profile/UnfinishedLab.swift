@@ -18,7 +18,7 @@ package actor UnfinishedLab {
 
     /// Takes the machines over; nil if they are no manifest's, or the operator cannot log in to them yet.
     package init?(_ kept: BuildKeeper.Kept) {
-        guard let lab = kept.builder.profile as? ManifestLab,
+        guard let lab = kept.builder.manifestLab,
             kept.isProvisioned || ProvisioningRecord.read(in: kept.sandbox) != nil
         else { return nil }
         (sandbox, self.kept, original) = (kept.sandbox, kept, lab.profile)
@@ -31,7 +31,7 @@ package actor UnfinishedLab {
 
     /// What an edited profile has that these machines cannot be given, such as `image`; nil if they can go on.
     package func difference(from builder: CheckpointBuilder) -> String? {
-        guard let edited = (builder.profile as? ManifestLab)?.profile else { return "the profile" }
+        guard let edited = builder.manifestLab?.profile else { return "the profile" }
         let (old, new) = (kept.builder, builder)
         // Other offers can be delivered.
         var image = old.image
@@ -72,7 +72,7 @@ package actor UnfinishedLab {
 
     /// Gives the operator the files as they are now, runs the steps that are left, and waits until the lab is healthy.
     package func resume(with builder: CheckpointBuilder) async throws {
-        guard let lab = builder.profile as? ManifestLab else {
+        guard let lab = builder.manifestLab else {
             throw DrillError("the profile has no manifest")
         }
         if let tree = lab.profile.manifest.files.tree {
@@ -81,4 +81,9 @@ package actor UnfinishedLab {
         }
         try await lab.resume(sandbox, afterBoot: kept.isProvisioned, progress: builder.progress)
     }
+}
+
+extension CheckpointBuilder {
+    /// What it builds, if a manifest describes that.
+    fileprivate var manifestLab: ManifestLab? { profile as? ManifestLab }
 }

@@ -9,6 +9,8 @@ struct TargetSystem {
         fileprivate let user: String
         /// Texts in a task that make sense only there.
         fileprivate let signs: [String]
+        /// Packages that it has, and Debian does not.
+        fileprivate var packages: [String] = []
         /// What a server with it has, and one with Debian does not.
         let stock: [String]
     }
@@ -23,6 +25,7 @@ struct TargetSystem {
         Derivative(
             name: "Ubuntu", user: "ubuntu",
             signs: ["/ubuntu ", "/ubuntu/gpg", "ppa:", "/etc/netplan", "systemd-resolved"],
+            packages: ["mysql-server"],
             stock: ["git", "python3-requests", "python3-yaml", "rsyslog", "systemd-resolved", "ufw"]),
         Derivative(
             name: "Raspberry Pi OS", user: "pi", signs: ["raspi-config", "/raspbian", "dphys-swapfile"],
@@ -36,9 +39,11 @@ struct TargetSystem {
         let byTask = Self.derivatives.compactMap { system in
             texts.first { one in system.signs.contains { one.text.contains($0) } }.map { (system, $0.place) }
         }
-        // Debian has only MariaDB.
-        let byPackage = tasks.filter { $0.runs && ["apt", "package"].contains($0.shortModule) }
-            .filter { $0["name", "pkg"].contains("mysql-server") }.map { (Self.derivatives[0], $0.place) }
+        let installs = tasks.filter { $0.runs && ["apt", "package"].contains($0.shortModule) }
+        let byPackage = Self.derivatives.compactMap { system in
+            installs.first { $0["name", "pkg"].contains(where: system.packages.contains) }
+                .map { (system, $0.place) }
+        }
         let byUser = Self.derivatives.filter { users.contains($0.user) }.map { ($0, "the user \($0.user)") }
         if let first = (byTask + byPackage + byUser).first { (derivative, sign) = (first.0, first.1) }
         // Ubuntu 24.04, noble, was made from what became trixie. A list of releases asks for none of them.

@@ -34,7 +34,7 @@ struct ParityCommand: AsyncParsableCommand {
         // A mistake in the file shows now, and not after the lab was built.
         let facts = try prod.map { try ProdFacts(contentsOf: $0) }
         let environment = try choice.environment()
-        let gate = Parity.gate(for: environment.profile, prod: facts)
+        let gate = Parity.gate(in: environment, prod: facts)
         let runner = Runner(Selection.Chosen(gates: [gate]), in: environment)
         let verdict = try await Interrupt.guarding("the run") {
             try await environment.prepare().run(gate, in: runner.run).verdict

@@ -79,13 +79,16 @@ struct Validate: AsyncParsableCommand {
                 problems.append("\(error)")
             }
         }
-        var loaded: (any Profile)?
-        try await attempt { loaded = try checkout.profile(named: name, environment: [:]) }
+        var (loaded, described): ((any Profile)?, ManifestProfile?) = (nil, nil)
+        try await attempt {
+            described = try checkout.manifestProfile(named: name, as: Settings(variables: [:]))
+            loaded = try described ?? checkout.profile(named: name, environment: [:])
+        }
         guard let profile = loaded else { return (problems, gaps, 0) }
         try await attempt { try profile.checkParityManifest() }
         var (found, unread) = ([String](), 0)
         try await attempt {
-            guard let described = profile as? ManifestProfile else {
+            guard let described else {
                 return try Inventory.check(
                     path: "\(profile.folder)/inventory/sandbox", prod: profile.production())
             }
