@@ -87,6 +87,7 @@ import Testing
             manifest: """
                 machines: {web1: {}}
                 image: {user: deploy}
+                operator: {env: {ANSIBLE_COLLECTIONS_PATH: /usr/share/ansible/collections}}
                 provision:
                   - {name: count, on: web1, run: echo once >>/srv/count}
                   - ansible: {playbook: site.yml, inventory: hosts.ini}

@@ -92,6 +92,8 @@ struct AnsiblePlaybook: Provisioner {
             umask 022
             export PLAY_RESULTS="$HOME/\(Self.results)"
             export ANSIBLE_CALLBACKS_ENABLED="recovery_drills.sandbox.results${ANSIBLE_CALLBACKS_ENABLED:+,$ANSIBLE_CALLBACKS_ENABLED}"
+            # `operator.env` may have replaced the path, and the callback must still be found.
+            export ANSIBLE_COLLECTIONS_PATH="$ANSIBLE_COLLECTIONS_PATH:/collections"
             exec ansible-playbook "$@" >"$HOME/\(Self.log)" 2>&1
             """
         let ended = Mutex(false)
