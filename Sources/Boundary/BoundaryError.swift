@@ -27,19 +27,19 @@ public enum BoundaryError: Error, Sendable, CustomStringConvertible {
         case .hostLacks(let what, let remedy):
             "this host cannot run a sandbox: \(what); fix it with: \(remedy)"
         case .notOpened(let id, let seen):
-            "namespace \(id) did not open; its first process last said: \(seen)"
+            "namespace \(id) did not open; last output of its first process: \(seen)"
         case .closed(let id, let seen):
-            "namespace \(id) has ended; its first process last said: \(seen); restore a new sandbox"
+            "namespace \(id) has ended; last output of its first process: \(seen); restore a new sandbox"
         case .notStarted(let command, let reason):
             "\(command) could not be started: \(reason)"
         case .deadline(let command, let after, let partial):
-            "\(command) was stopped at its deadline of \(after.inWords); it last said: \(partial.lastWords)"
+            "\(command) timed out after \(after.inWords); last output: \(partial.lastWords)"
         case .prodAddress(let path, let finding):
             "\(path):\(finding.line): \(finding.token) is prod's \(finding.address); "
                 + "the sandbox's inventory may name sandbox addresses only; \(WallRule.addresses.explanation)"
         case .prodName(let name, let address, let prod):
             "the name \(name) would lead to \(address), which is prod's \(prod); "
-                + "give it an address of the sandbox's segment; \(WallRule.addresses.explanation)"
+                + "give it an address in the sandbox's network; \(WallRule.addresses.explanation)"
         case .link(let path):
             "\(path) has become a link, and it is not followed; restore a new sandbox, and find out "
                 + "what created the link in this one; \(WallRule.links.explanation)"

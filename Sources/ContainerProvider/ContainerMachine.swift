@@ -116,7 +116,7 @@ actor ContainerMachine: DisklessMachine {
     }
 
     private func check(_ unit: String) async throws {
-        guard isOn else { throw Hopeless("it ended while it booted: \(process?.lastWords ?? "nothing")") }
+        guard isOn else { throw Hopeless("it stopped during its boot: \(process?.lastWords ?? "nothing")") }
         let said = try await run("systemctl", "is-active", unit)
         guard said.exit == 0 else {
             throw MachineError("\(unit): \(LastWords.of(said.stderr + said.stdout) ?? "")")
@@ -212,7 +212,8 @@ actor ContainerMachine: DisklessMachine {
             deadline: .seconds(30))
         // A machine that does not run has no cable; its next boot lays one.
         guard said.succeeded || systemd == nil else {
-            throw MachineError("\(name): its network cable could not be moved", lastSeen: said.lastWords)
+            throw MachineError(
+                "\(name): its network cable could not be plugged in or out", lastSeen: said.lastWords)
         }
     }
 

@@ -56,7 +56,8 @@ struct IsolationProof {
     }
 
     private var cables: [String] {
-        found("card") + (bridge.ports.contains(bridge.own) ? [] : ["\(bridge.own) is no port of the bridge"])
+        found("card")
+            + (bridge.ports.contains(bridge.own) ? [] : ["\(bridge.own) is not attached to the bridge"])
     }
 
     private var hostIDs: [String] {
@@ -122,7 +123,7 @@ extension ContainerMachine: SharedKernelMachine {
         return proof.findings.map { check, wrong, otherwise in
             BoundaryProof.Check(
                 check: "machine \(name): \(check)", ok: wrong.isEmpty,
-                seen: wrong.isEmpty ? otherwise : "must not be: " + wrong.joined(separator: ", "),
+                seen: wrong.isEmpty ? otherwise : "not allowed: " + wrong.joined(separator: ", "),
                 seconds: seconds)
         }
     }

@@ -25,7 +25,7 @@ extension Checkout {
         guard profileNames.contains(name) else {
             throw DrillError(
                 "there is no profile `\(name)` in \(profiles)", lastSeen: "profiles: \(profileNames)",
-                next: "name one of these")
+                next: "choose one of these")
         }
         return "\(profiles)/\(name)"
     }

@@ -49,7 +49,8 @@ extension ProfileFiles {
                     "`\(seed.from)` is only a part of the repository \(top); name its top folder")
             }
             if let taken = own.first(where: { "\($0)/".hasPrefix("\(seed.place)/") || $0 == "clones" }) {
-                throw seed.node.error("a sandbox has this clone at \(seed.place); move your \(taken) away")
+                throw seed.node.error(
+                    "a sandbox has this clone at \(seed.place); move or rename your \(taken)")
             }
             return Clone(
                 seed: seed, tree: try WorkingTree(of: top), listed: WorkingTree.committedContent(of: top))

@@ -138,7 +138,7 @@ public struct ProfileManifest: Sendable {
         drills = try (keys["drills"]?.entries() ?? []).map { try DrillEntry($0, stores: storeNames) }
         gates = try keys["gates"]?.entries() ?? []
         for gate in gates where drills.map(\.name).contains(gate.key) {
-            throw gate.keyNode.error("a drill has this name already")
+            throw gate.keyNode.error("a drill already has this name")
         }
         let probeNames = probes.map(\.key)
         changes =
@@ -157,7 +157,7 @@ public struct ProfileManifest: Sendable {
         guard !entries.isEmpty else { throw nodes[0].error("name at least one") }
         var names: Set<String> = []
         for entry in entries where !names.insert(entry.key).inserted {
-            throw entry.keyNode.error("a probe of the base has this name already")
+            throw entry.keyNode.error("the base already has a probe with this name")
         }
         return entries
     }

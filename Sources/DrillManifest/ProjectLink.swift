@@ -22,7 +22,7 @@ package enum ProjectLink {
         guard let text = try? WorkingTree.git(["cat-file", "blob", "\(base.commit):./\(file)"], in: folder)
         else {
             throw DrillError(
-                "\(base.name) of \(folder) has no \(file), and a change cannot choose its project",
+                "\(base.name) of \(folder) has no \(file), and the gate reads that file only from the base",
                 next: "merge that file into the base branch first")
         }
         return SeededClone.repository(try path(in: text), from: folder)

@@ -53,7 +53,7 @@ package struct Runner: Sendable {
         let runnable = chosen.cases.filter { environment.skipping($0) == nil }
         guard !runnable.isEmpty || !chosen.gates.isEmpty else {
             throw DrillError(
-                "provider \(environment.provider.name) cannot represent any of these cases",
+                "provider \(environment.provider.name) cannot run any of these cases",
                 next: chosen.cases.first.flatMap(environment.skipping)?.command)
         }
         try await Reporter.shared.preparing("checking the runbook") {
@@ -84,7 +84,8 @@ package struct Runner: Sendable {
                         return try await body()
                     } catch {
                         guard !Task.isCancelled else { return nil }
-                        let words = (try? lab.redactor())?.redact("\(error)") ?? "it got no lab"
+                        let words =
+                            (try? lab.redactor())?.redact("\(error)") ?? "no lab could be started for it"
                         Reporter.shared.tell("\(name): \(words)")
                         return nil
                     }

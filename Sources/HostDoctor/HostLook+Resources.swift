@@ -22,7 +22,7 @@ extension HostLook {
                 "memory", "\(free) MiB free, \(neededMemoryMB) needed",
                 remedy: "free some memory; on a Mac, raise DRILL_VM_MEMORY (docs/mac.md)")
         }
-        return .good("memory", "\(free) MiB free, \(neededMemoryMB) a sandbox")
+        return .good("memory", "\(free) MiB free, \(neededMemoryMB) needed for each sandbox")
     }
 
     private var cores: HostCheck {

@@ -80,13 +80,13 @@ enum GateDraft {
               - paths: [".gate/**", ".gitea/**", ".github/**", RECOVERY_MAP.md, "drills/*/profile.yml", "drills/*/parity.yml"]
                 classes: [recovery]
                 decided: true
-                why: what the gate decides by, and what a drill must show
+                why: the gate's configuration and the drills' checks
               - paths: \(ProjectDraft.list(["drills/**", runbook]))
                 classes: [recovery]
                 why: the runbook and its drills
             \(tops.isEmpty ? "" : lab)  - paths: \(ProjectDraft.list(harmless))
                 harmless: true
-                why: words for people
+                why: documentation
 
             """
     }
@@ -100,7 +100,7 @@ enum GateDraft {
         maxAgeDays: 40
         # Each case must once have failed with an empty section: drillctl mutate DRILL --only empty
         emptySectionMustFail: true
-        # Stand-ins of parity.yml that count for a class of changes all the same.
+        # Stand-ins of parity.yml that you accept for a class of changes.
         grants: []
         # What must have passed beside the drills, by profile and class, such as {sandbox: {ansible: [Apply]}}.
         checks: {}

@@ -79,7 +79,7 @@ package struct NewProject: Sendable {
         if let script = draft.preparation.script {
             files.append((draft.preparationFile, script))
             result.notes.append(
-                "\(draft.preparationFile) makes Debian fit for your plays; it runs before them")
+                "\(draft.preparationFile) prepares Debian for your plays; it runs before them")
         }
         if found == nil {
             files.append((page, ProjectDraft.emptyRunbook))

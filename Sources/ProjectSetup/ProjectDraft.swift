@@ -113,8 +113,8 @@ struct ProjectDraft {
             : source
         let remark =
             hosts.contains { $0.address == nil }
-            ? "  # Add those of the hosts that the inventory only names."
-            : lab.neighbours.isEmpty ? "" : "  # The hosts, and what your files name beside them."
+            ? "  # Add the networks of hosts that have no address in the inventory."
+            : lab.neighbours.isEmpty ? "" : "  # The hosts' addresses, and other addresses in your files."
         return """
             # What no sandbox may reach. An address here that is no machine's, such as a virtual one, gets a free one of the sandbox.
             production:
@@ -154,7 +154,7 @@ struct ProjectDraft {
             "# Debian packages that apt finds in the sandbox. They are installed where and when a play does so."
         )
         lines.append("offers: \(Self.list(packages.names))")
-        lines += packages.unresolved.map { "# Add what this stands for, at \($0)" }
+        lines += packages.unresolved.map { "# Add the packages that are named by a variable at \($0)" }
         let stock = Set(packages.presumed + (lab.system.derivative?.stock ?? [])).sorted()
         if !stock.isEmpty {
             let system = lab.system.derivative.map { ", or \($0.name) comes with them" } ?? ""
@@ -271,7 +271,7 @@ struct ProjectDraft {
         | profile | section | drill | cases | change classes | recovery budget | loss budget | section sha256 | last verdict | date | recovery |
         |---|---|---|---|---|---|---|---|---|---|---|
         \(rows.map { $0 + "\n" }.joined())
-        A section that no drill follows is waived here, with the reason and the last day on which that holds.
+        A section that no drill follows is waived here, with the reason and the last day of the waiver.
 
         \(MapDraft.waiversHead)
         \(waivers.map { $0 + "\n" }.joined())

@@ -155,7 +155,7 @@ struct QEMURuntime: Runtime {
         guard copied.succeeded else {
             throw MachineError(
                 "the machines' memory could not be frozen in \(folder)", lastSeen: copied.lastWords,
-                next: "make room there (\(Disk.makeRoom)), or set DRILL_CACHE to a larger disk")
+                next: "free some space there (\(Disk.makeRoom)), or set DRILL_CACHE to a larger disk")
         }
     }
 }

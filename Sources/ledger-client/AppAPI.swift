@@ -33,7 +33,7 @@ struct AppAPI {
         }
         do {
             return try JSONDecoder().decode([Entry].self, from: response.body)
-        } catch { throw StoreError("GET \(base + path) answered something else: \(response.words)") }
+        } catch { throw StoreError("GET \(base + path) returned an unexpected answer: \(response.words)") }
     }
 
     private var authorization: String { "Authorization: Bearer \(token)" }

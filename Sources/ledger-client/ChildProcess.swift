@@ -17,7 +17,7 @@ struct ChildProcess {
         /// The last of it, for a person.
         var words: String {
             let lines = output.split(whereSeparator: \.isNewline).suffix(4).joined(separator: " | ")
-            return (exit.map { "exit \($0): " } ?? "ended at the deadline: ") + lines
+            return (exit.map { "exit \($0): " } ?? "timed out: ") + lines
         }
     }
 

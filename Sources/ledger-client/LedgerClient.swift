@@ -63,8 +63,8 @@ struct LedgerClient {
             return try JSONDecoder().decode(Value.self, from: Data(contentsOf: URL(filePath: path)))
         } catch {
             // The error's own text may quote the file, which may hold secrets.
-            let what = error is DecodingError ? "is not what it should be" : "cannot be read"
-            fail("\(path) \(what): a \(Value.self) as JSON", status: 78)
+            let what = error is DecodingError ? "is not valid" : "cannot be read"
+            fail("\(path) \(what): expected a \(Value.self) as JSON", status: 78)
         }
     }
 

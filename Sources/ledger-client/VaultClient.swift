@@ -121,7 +121,7 @@ final class VaultClient: StoreClient {
         guard response.status == 200 else { throw StoreError("GET \(url) answered \(response.words)") }
         do {
             return try JSONDecoder().decode(Value.self, from: response.body)
-        } catch { throw StoreError("GET \(url) answered something else: \(response.words)") }
+        } catch { throw StoreError("GET \(url) returned an unexpected answer: \(response.words)") }
     }
 
     private var headers: [String] { ["X-Vault-Token: \(token)", "Content-Type: application/json"] }

@@ -53,7 +53,7 @@ import Testing
         let proof = try await withNamespace(
             Self.bridge, mounts: [Mount(source: "/etc/passwd", target: "/etc/shadow")]
         ) { namespace, _ in try await BoundaryProof.prove(namespace) }
-        #expect(proof.failures == "sandbox: files of the host: must not be: /etc/shadow")
+        #expect(proof.failures == "sandbox: files of the host: not allowed: /etc/shadow")
     }
 
     /// Changes one observed fact at a time, as a hole would, and expects only the check of that fact to fail.

@@ -135,7 +135,7 @@ extension Namespace {
         let error = await #expect(throws: BoundaryError.self) {
             try await withNamespace("echo no such bridge >&2; exit 4") { _, _ in }
         }
-        #expect("\(try #require(error))".hasSuffix("last said: no such bridge"))
+        #expect("\(try #require(error))".hasSuffix("first process: no such bridge"))
     }
 
     @Test func leavesNothingWhenItsStartupScriptHangs() async throws {
@@ -148,7 +148,7 @@ extension Namespace {
         let error = await #expect(throws: BoundaryError.self) {
             try await Namespace.open(layout, deadline: .seconds(20))
         }
-        #expect("\(try #require(error))".contains("last said: linking, in 20 s: is the host busy?"))
+        #expect("\(try #require(error))".contains("first process: linking, in 20 s: is the host busy?"))
         try await eventually("it sleeps no more", within: .seconds(30)) {
             let left = try await HostCommand.run(["pgrep", "-f", "^sleep \(nap)"], deadline: .seconds(30))
             return left.text.isEmpty ? true : nil

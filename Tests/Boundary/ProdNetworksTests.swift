@@ -37,11 +37,11 @@ import Testing
         ("2001:db8::1/48", "is not the first address of its network; did you mean 2001:db8::/48?"),
         (
             "10.0.0.0/8",
-            "contains the sandbox's own segment 10.77.0.0/24, which must stay reachable; list only prod's networks"
+            "contains the sandbox's own network 10.77.0.0/24, which must stay reachable; list only prod's networks"
         ),
         (
             "0.0.0.0/0",
-            "contains the sandbox's own segment 10.77.0.0/24, which must stay reachable; list only prod's networks"
+            "contains the sandbox's own network 10.77.0.0/24, which must stay reachable; list only prod's networks"
         ),
         ("127.0.0.1", "contains loopback 127.0.0.0/8, which must stay reachable; list only prod's networks"),
         ("::1", "contains loopback ::1, which must stay reachable; list only prod's networks"),

@@ -29,7 +29,7 @@ import Testing
             let broken = try await sandbox.proveMachines().filter { !$0.ok }
             #expect(
                 broken.map { "\($0.check): \($0.seen)" } == [
-                    "machines: default route: must not be: a link out"
+                    "machines: default route: not allowed: a link out"
                 ])
         }
     }

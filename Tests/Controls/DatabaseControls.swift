@@ -17,7 +17,7 @@ struct DatabaseControls {
     @Test func aTableThatIsThereIsUnproven() async throws {
         let verdict = try await Self.table.verdict("fault switched off", fault: SwitchedOff.init)
         #expect(verdict.result == .unproven)
-        #expect(verdict.reason.contains("a client is told"), "\(verdict.reason)")
+        #expect(verdict.reason.contains("a client gets the error"), "\(verdict.reason)")
     }
 
     /// Restores only up to a position that is one log segment (1 MiB) before the damage.
@@ -88,7 +88,7 @@ struct DatabaseControls {
     ]
 
     @Test func leasesThatTheRestoredServerDoesNotKnowFail() async throws {
-        try await Self.folder.fails("leases left over", after: Self.leftOver, because: "leases out")
+        try await Self.folder.fails("leases left over", after: Self.leftOver, because: "active leases")
     }
 
     /// Leaves the second server running beside the first.

@@ -46,7 +46,7 @@ struct GitOpsTests {
         ("  vault: {apply: iac}", "", "profile.yml:7: gitops.vault.apply: `iac` does not exist"),
         (
             "probes: {vault: {run: 'true'}}", "",
-            "profile.yml:7: probes.vault: a probe of the base has this name"
+            "profile.yml:7: probes.vault: the base already has a probe with this name"
         ),
         ("", "secrets: {a: {b: c}}", "drills/sandbox/stand-ins.yml:1: secrets.a: expected NAMESPACE/NAME"),
     ])

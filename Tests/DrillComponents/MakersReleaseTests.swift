@@ -77,7 +77,7 @@ struct MakersReleaseTests {
     @Test func aWrongChecksumOrAMissingFileInstallsAndPinsNothing() async throws {
         let makers = try Makers()
         try makers.fixture.write("another program", to: "www/1.2/dns")
-        #expect(await makers.refusal(of: Self.plain).contains("/dns does not have the SHA-256 that http"))
+        #expect(await makers.refusal(of: Self.plain).contains("/dns does not match the SHA-256 in http"))
         #expect(await makers.refusal(of: "url: '@/gone', checksum: '@/SUMS'").contains("/1.2/gone exists"))
         #expect(
             await makers.refusal(of: "url: '@/dns', checksum: '@/SUMS'").contains("has no SHA-256 of dns"))
@@ -91,6 +91,6 @@ struct MakersReleaseTests {
         try Makers.shell(
             "rm -r cache/tools; cd www/1.2; echo evil >dns; sha256sum dns >dns.sha256",
             in: makers.fixture.folder.path)
-        #expect(await makers.refusal(of: Self.plain).contains("the SHA-256 that tools.lock gives"))
+        #expect(await makers.refusal(of: Self.plain).contains("the SHA-256 in tools.lock"))
     }
 }

@@ -42,7 +42,7 @@ import Testing
 
         let verdict = try #require(try VerdictList(run: run.folder).verdicts.first)
         #expect(verdict.result == .unproven && !verdict.isCutOff)
-        #expect(verdict.reason.hasPrefix("the case got no lab: pi2 refused "))
+        #expect(verdict.reason.hasPrefix("no lab could be started for this case: pi2 refused "))
         #expect(!verdict.reason.contains("hunter2"))
         #expect(verdict.case == "one" && verdict.section?.title == "Sealed" && verdict.budgetSeconds == 600)
         #expect(verdict.commit == "c0ffee" && verdict.sandbox.profile == "lab")

@@ -93,6 +93,6 @@ struct MutationTests {
         #expect(!isExpected(.emptySection, verdict(.passed)))
         #expect(isExpected(.emptySection, verdict(.passed), heals: true))
         #expect(isExpected(.faultOff, verdict(.unproven, "the fault was not confirmed: timed out")))
-        #expect(!isExpected(.faultOff, verdict(.unproven, "the lab was not healthy to begin with")))
+        #expect(!isExpected(.faultOff, verdict(.unproven, "the lab was not healthy at the start")))
     }
 }

@@ -9,7 +9,7 @@ import Testing
 @Suite struct RunProofTests {
     private static let held = BoundaryCheck(check: "sandbox: routes", ok: true, seen: "none", seconds: 0.1)
     private static let broken = BoundaryCheck(
-        check: "operator: routes", ok: false, seen: "must not be: 0.0.0.0/0 dev br0", seconds: 0.1)
+        check: "operator: routes", ok: false, seen: "not allowed: 0.0.0.0/0 dev br0", seconds: 0.1)
 
     @Test func theFirstProofIsInTheRunsRecordWhetherOrNotItHolds() throws {
         let folder = FileManager.default.temporaryDirectory.appending(path: "proof-\(UUID().uuidString)")
@@ -24,7 +24,7 @@ import Testing
         var record = RunRecord()
         record.boundary = [Self.held, Self.broken]
         let error = #expect(throws: DrillError.self) { try CurrentRun.mayGoOn(record) }
-        #expect("\(try #require(error))".contains("operator: routes: must not be: 0.0.0.0/0 dev br0"))
+        #expect("\(try #require(error))".contains("operator: routes: not allowed: 0.0.0.0/0 dev br0"))
         record.wallLowered = true
         #expect(throws: DrillError.self, "no order opens a way out") { try CurrentRun.mayGoOn(record) }
         record.boundary = [Self.held]

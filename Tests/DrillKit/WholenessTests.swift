@@ -20,7 +20,7 @@ struct WholenessTests {
     @Test func everyPartThatLacksIsTold() async throws {
         let lab = Wholeness([
             "volume": { try await Self.never("the volume") }, "vault": { try await Self.never("Vault") },
-            "disks": { "each takes what is written" },
+            "disks": { "each accepts writes" },
         ])
         let error = await #expect(throws: Unhealthy.self) { try await lab.seen() }
         let words = try #require(error).description

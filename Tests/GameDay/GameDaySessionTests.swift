@@ -86,7 +86,7 @@ final class GameDaySessionTests: Sendable {
         #expect(try EvidenceJSON.text(ended).contains(#""troubles""#))
     }
 
-    @Test func `each case runs on the fastest provider that can represent it`() async throws {
+    @Test func `each case runs on the fastest provider that supports it`() async throws {
         let providers = try await hold(plan(["PowerCut"])).asked.map { $0.prefix { $0 != ":" } }
         #expect(Set(providers) == ["containers", "qemu"])
     }

@@ -99,7 +99,7 @@ struct ChoiceTests {
         #expect(try playbooks(of: repository) == ["configure.yml"])
         #expect(
             result.choices.contains(
-                "  or, with --playbook: old.yml (matches no host), provision.yml (seems to make the servers), "
+                "  or, with --playbook: old.yml (matches no host), provision.yml (seems to create the servers), "
                     + "reset.yml (seems to be maintenance)"), "\(result.choices)")
     }
 

@@ -109,7 +109,10 @@ struct DraftTests {
             ])
         #expect(image.packages == [])
         let manifest = try repository.text("drills/sandbox/profile.yml")
-        #expect(manifest.contains("# Add what this stands for, at site.yml:7: {{ lookup('env', 'EDITOR') }}"))
+        #expect(
+            manifest.contains(
+                "# Add the packages that are named by a variable at site.yml:7: {{ lookup('env', 'EDITOR') }}"
+            ))
 
         try repository.editManifest("git, htop, ", to: "")
         #expect(

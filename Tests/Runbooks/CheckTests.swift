@@ -109,7 +109,7 @@ import Testing
                 CLUSTER_RECOVERY.md:51  The power is back  not drillable
                     54  operator  date …
                     CLUSTER_RECOVERY.md:51  title: no drill tests this section; give it a row in RECOVERY_MAP.md
-                    CLUSTER_RECOVERY.md:53  markdown: the block opened by ```sh is not closed before another opens at line 58; close it with ```, or fence it with more marks
+                    CLUSTER_RECOVERY.md:53  markdown: the block opened by ```sh is not closed before another opens at line 58; close it with ```, or use a longer fence
                 RECOVERY_MAP.md:6  title: CLUSTER_RECOVERY.md has no section "The database is gone"; make the two titles match, or name the heading under `sections`
                 6 sections, 1 drillable
 

@@ -44,7 +44,7 @@ import Testing
         #expect(
             runbook.sections[0].problems[0].description
                 == "R.md:2: the block opened by ```sh is not closed before another opens at line 7; "
-                + "close it with ```, or fence it with more marks")
+                + "close it with ```, or use a longer fence")
     }
 
     @Test(arguments: [

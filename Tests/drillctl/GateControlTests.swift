@@ -22,7 +22,7 @@ import Testing
 
     @Test func `a refusal prints the command, and the control outlives plays and commits`() async throws {
         let shop = try Self.shop()
-        try await shop.expectRefused("never seen to fail with an empty section", "\(Self.command)\n")
+        try await shop.expectRefused("not yet failed with an empty section", "\(Self.command)\n")
         try shop.drill(.failed, empty: true) {
             ($0.commit, $0.started) = (
                 String(repeating: "a", count: 40), Timestamp(.init(timeIntervalSince1970: 0))
@@ -59,7 +59,7 @@ import Testing
     @Test(arguments: [
         "no trusted key signed it", "in a dirty tree", "its fault was never confirmed",
         "isolation was switched off",
-        "is unproven", "never seen to fail",
+        "is unproven", "not yet failed",
     ])
     func `it counts only as a verdict would`(flaw: String) async throws {
         let shop = try Self.shop()
@@ -69,7 +69,7 @@ import Testing
             case "its fault was never confirmed": $0.fault?.confirmed = false
             case "isolation was switched off": $0.sandbox.wallLowered = true
             case "is unproven": $0.result = .unproven
-            case "never seen to fail": $0.mutation = "without line 8"
+            case "not yet failed": $0.mutation = "without line 8"
             default: break
             }
         }
@@ -84,7 +84,7 @@ import Testing
         try String(contentsOf: file, encoding: .utf8).replacing(#""passed""#, with: #""failed""#)
             .write(to: file, atomically: true, encoding: .utf8)
         try await shop.expectRefused(
-            "the evidence of its control does not verify", "put evidence/mutations back")
+            "the evidence of its control does not verify", "restore evidence/mutations")
     }
 
     @Test func `a pass cannot be cut from the end of the controls once a drill has run`() async throws {

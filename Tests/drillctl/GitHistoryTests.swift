@@ -68,7 +68,7 @@ import Testing
         try await two.sh("drillctl gate")
         try one.drill()
         try await one.sh("rm -r evidence/mutations; \(Laptop.publish); git push")
-        try await two.expect("git fetch; ! drillctl gate", says: "never seen to fail with an empty section")
+        try await two.expect("git fetch; ! drillctl gate", says: "not yet failed with an empty section")
         try two.shop.drill(.failed, empty: true, in: two.folder)
         try await two.sh("drillctl gate")
     }

@@ -22,7 +22,7 @@ import Testing
         program.wrapper = ["/bin/sh", "-c", #"exec "$0" "$@" >/dev/full"#]
         let ended = try await program.run(command)
         #expect(ended.exit == 2)
-        #expect(ended.err.contains("the answer could not be written; last seen: No space left on device"))
+        #expect(ended.err.contains("the output could not be written; last seen: No space left on device"))
     }
 
     @Test("A report follows a link, and is written into a pipe")

@@ -70,7 +70,7 @@ import Testing
             "make drill PROFILE=shop PROVIDER=qemu CASES='clock behind'"
         ),
         (["--profile", "shop", "--provider", "qemo"], "there is no provider `qemo`; did you mean `qemu`?"),
-        (["--profile", "shop", "VaultSeel"], "the nearest in profile shop is VaultSeal"),
+        (["--profile", "shop", "VaultSeel"], "the most similar name in profile shop is VaultSeal"),
         (["--profile", "lab", "--provider", "containers"], "profile `lab` runs on VMs only"),
     ])
     func aRunThatCannotBeSaysWhyBeforeAnythingStarts(options: [String], words: String) async throws {

@@ -46,7 +46,8 @@ import Testing
                 "for ip in 10.9.8.7; do echo \"$ip <clé>\"; done\n# not run: nano /etc/hosts\n",
             ])
         for words in [
-            "names a place", "warns against", "an alternative", "{day}", "<clé>", "10.9.8.7", "gone.home",
+            "seems to name a machine", "warns against", "an alternative", "{day}", "<clé>", "10.9.8.7",
+            "gone.home",
         ] {
             #expect(plan.notes.contains { $0.contains(words) }, "\(words)")
         }

@@ -20,7 +20,7 @@ import Testing
     func behind() async throws {
         let ended = try await trace("\(Self.wall) \(Self.curl); true")
         #expect(ended.exit == 0, "\(ended)")
-        #expect(ended.out.contains("inside: 0 calls that speak IP outside"))
+        #expect(ended.out.contains("inside: 0 IP calls outside"))
         #expect(ended.out.contains("1 file, 8 secrets of 1 checkpoint: 0 findings"))
     }
 

@@ -87,7 +87,7 @@ def test_a_store_that_gives_out_restored_rows_does_not_get_them_into_the_ledger(
     )
     case = restore(project, dump())
     project.git("checkout", "--quiet", "drills")
-    assert case.said == f"failed: the ledger is not in order{WITHHELD}"
+    assert case.said == f"failed: the check of the clients' writes failed{WITHHELD}"
     assert project.drillctl("verify").endswith("\nverified\n")
 
 

@@ -76,7 +76,7 @@ def test_commands_mean_the_lab_of_their_own_project(first, second, drillctl):
     labs = {lab["project"]: lab["id"] for lab in json.loads(drillctl(second, "list", "--json"))}
     other, own = (labs[str(project.folder.resolve())] for project in (first, second))
     assert drillctl(second, "ssh", "box", "ls") == ""
-    assert f"{own} is up, and a watch" in drillctl(second, "watch", status=2)
+    assert f"{own} is up, and `drillctl watch`" in drillctl(second, "watch", status=2)
     assert "another project" in drillctl(second, "restore", "--sandbox", other, status=2)
     assert drillctl(second, "down", "--all") == f"{own} is down\n"
     assert drillctl(first, "ssh", "box", "ls") == "of-the-first\n"

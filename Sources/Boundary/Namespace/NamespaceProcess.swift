@@ -78,7 +78,9 @@ public final class NamespaceProcess: Sendable {
         _ = await ending.wait(atMost: .seconds(30))
         let group = processID
         await Task {
-            _ = try? await eventually("its group is gone", within: .seconds(10), every: .milliseconds(5)) {
+            _ = try? await eventually(
+                "its process group has ended", within: .seconds(10), every: .milliseconds(5)
+            ) {
                 ProcessLeader.leadsNobody(group) ? true : nil
             }
         }.value

@@ -78,7 +78,7 @@ extension ProdAddresses {
 
     /// The sandbox's own networks, which prod's may not overlap, because the two could not be told apart.
     private static let sandboxes = [
-        (name: "the sandbox's own segment 10.77.0.0/24", network: IPNetwork(0x0A4D_0000, 0x0A4D_00FF)),
+        (name: "the sandbox's own network 10.77.0.0/24", network: IPNetwork(0x0A4D_0000, 0x0A4D_00FF)),
         (name: "loopback 127.0.0.0/8", network: IPNetwork(0x7F00_0000, 0x7FFF_FFFF)),
         (name: "loopback ::1", network: IPNetwork(1...1)),
     ]

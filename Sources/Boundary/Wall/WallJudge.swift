@@ -22,7 +22,7 @@ struct WallJudge {
         func check(_ name: String, _ bad: [String], _ seen: String) -> BoundaryProof.Check {
             BoundaryProof.Check(
                 check: "\(vantage): \(name)", ok: bad.isEmpty,
-                seen: bad.isEmpty ? seen : "must not be: " + bad.joined(separator: ", "),
+                seen: bad.isEmpty ? seen : "not allowed: " + bad.joined(separator: ", "),
                 seconds: facts.seconds)
         }
         let targets = mounts.map(\.target)
@@ -45,7 +45,7 @@ struct WallJudge {
                 "mounts", facts.mounts.filter { !mayMount($0, targets) },
                 facts.mounts.filter { !$0.hasPrefix("/dev/") && !$0.hasPrefix("/proc/") }.joined(
                     separator: " ")),
-            check("files of the host", facts.visible, "none of those that would give prod away"),
+            check("files of the host", facts.visible, "none that gives access to prod"),
             check("descriptors", facts.descriptors.map(String.init), "0-2"),
             check(
                 "abstract sockets", facts.abstract.filter(hostAbstractSockets.contains),

@@ -33,7 +33,7 @@ struct RealBackupEntry: Sendable {
     func find(in folder: BackupFolder, now: Date = Date()) async throws -> Verdict.Backup {
         guard let file = folder.newest(matching: pattern) else {
             throw DrillEnding.failed(
-                "the backup is missing: no file in \(folder.path) matches \(pattern), and no folder of regular files; links do not count"
+                "the backup is missing: no file in \(folder.path) matches \(pattern), and neither does a folder of regular files; symbolic links are ignored"
             )
         }
         let age = now.timeIntervalSince(file.modified)

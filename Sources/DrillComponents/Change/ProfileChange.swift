@@ -75,7 +75,8 @@ package struct ProfileChange: AppliedChange {
 
     package var summary: String {
         rollout.isEmpty
-            ? "nothing, since production takes none of these files" : rollout.names.joined(separator: ", ")
+            ? "nothing, since none of these files is deployed to production"
+            : rollout.names.joined(separator: ", ")
     }
 
     package var allowedOutage: Duration { rollout.allowedOutage }

@@ -45,7 +45,7 @@ struct DiskFill: Action, Component {
         let used = try await number(["du", "--summarize", "--block-size=1M"], in: testbed)
         guard used + Self.roomMB <= machine.spec.memoryMB / 2 else {
             throw DrillError(
-                "\(folder) contains \(used) MiB, and a container's small disk may take only half of its memory",
+                "\(folder) contains \(used) MiB, and a container's small disk is limited to half of the machine's memory",
                 next:
                     "name a smaller folder, give the machine more `memory`, or give the case `needs: own-kernel`"
             )

@@ -92,7 +92,9 @@ enum DownloadRelay: Sendable {
         let result = try await namespace.run(
             ["ip", "-batch", "-"], input: Array(commands.utf8), deadline: .seconds(30))
         guard result.succeeded else {
-            throw DrillError("the sandbox could not take the mirrors' addresses", lastSeen: result.lastWords)
+            throw DrillError(
+                "the mirrors' addresses could not be added to the sandbox's network",
+                lastSeen: result.lastWords)
         }
     }
 }

@@ -21,7 +21,7 @@ enum DownloadRule: String, CaseIterable {
         let asMirror = #"mirrors: ["\#(host):\#(port)"]"#
         switch self {
         case .otherProtocol:
-            return "\(refused): only HTTP and HTTPS downloads pass"
+            return "\(refused): only HTTP and HTTPS downloads are allowed"
         case .productionName:
             return "\(refused): the name is production's; if a machine serves it, add it to its `aliases`"
         case .productionAddress:
@@ -37,7 +37,8 @@ enum DownloadRule: String, CaseIterable {
             return
                 "\(refused): it is not an alias of any machine; to download from it, add under `downloads`: \(line)"
         case .unlisted where host == LabPlan.operatorAddress:
-            return "refused a connection to port \(port): it named no host, as HTTP and TLS do"
+            return
+                "refused a connection to port \(port): it sent no host name, and only HTTP and TLS are supported"
         case .unlisted where host.contains(":"), .privateAddress where host.contains(":"):
             return "\(refused): an IPv6 server can be listed under `downloads` only by its name"
         case .privateAddress:

@@ -14,7 +14,7 @@ package struct ProdFacts: Sendable {
         let document = try YAMLNode(contentsOf: path, name: name)
         let entries = document.isNull ? [] : try document.entries()
         guard !entries.isEmpty else {
-            throw document.error("there is no fact here; write `component: version` on each line")
+            throw document.error("this file lists no versions; write `component: version` on each line")
         }
         facts = try entries.map { entry in
             let version = entry.value.isNull ? "" : try entry.value.string()

@@ -40,7 +40,7 @@ struct VolumeObjectsDeletion: Action, Component {
         for folder in try state.folders(of: target) where try await folder.holdsReplica(in: testbed) {
             folders.append(folder)
         }
-        guard !folders.isEmpty else { throw NotYet("no replica of \(target) has data that could be left") }
+        guard !folders.isEmpty else { throw NotYet("no replica of \(target) has any data to keep") }
 
         let webhook = try await testbed.kubectl("get", Self.webhook, "--ignore-not-found", "--output=json")
         try await testbed.kubectl("delete", Self.webhook, "--ignore-not-found")

@@ -49,7 +49,7 @@ struct PowerCutAction: Action, Component {
             let reading = try await testbed.sandbox.machine(name).readSentinel()
             seen.append("\(name): \(reading)")
             guard reading.isOfAPowerCut else {
-                throw DrillError("this was no power cut", lastSeen: seen.last)
+                throw DrillError("the power cut did not affect the disk as expected", lastSeen: seen.last)
             }
         }
         return seen.joined(separator: "; ")

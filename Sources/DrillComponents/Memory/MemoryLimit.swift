@@ -87,7 +87,7 @@ struct MemoryLimit: Action, Component {
             let limit = try await $0.answer(
                 of: ["systemctl", "show", "--value", "--property=MemoryMax", unit], on: target)
             guard let bytes = Int(limit.dropLast()), bytes <= mostMB << 20 else {
-                throw NotYet("its limit is higher")
+                throw NotYet("its memory limit is still higher than requested")
             }
             return "\(unit) may use \(bytes >> 20) MiB"
         }

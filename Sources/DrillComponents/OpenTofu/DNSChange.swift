@@ -109,14 +109,14 @@ struct DNSChange {
 
     /// How it takes a mail record away; nil if it does not.
     var mailRefusal: String? {
-        if kind == .zone, change.action.removes { return "the zone's mail records go with it" }
+        if kind == .zone, change.action.removes { return "the zone's mail records are deleted with it" }
         guard kind == .record, let before = change.before, let role = MailRole(of: before) else { return nil }
         guard !change.action.removes, let after = change.after else { return "mail depends on it" }
         // Provider 5 changes in place what older ones replace.
         guard MailRole(of: after) == role else {
-            return "it is not known to stay the \(role.rawValue) record"
+            return "the plan does not show that it remains the \(role.rawValue) record"
         }
-        return fullName(of: after) == fullName(of: before) ? nil : "its name is left without this record"
+        return fullName(of: after) == fullName(of: before) ? nil : "its old name would lose this record"
     }
 
     /// A state may have the full name where the code has `@` or a name within the zone.

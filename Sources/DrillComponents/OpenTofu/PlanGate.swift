@@ -69,7 +69,7 @@ struct PlanGate: GateComponent {
             if change.record?.mail != nil { await run.note("\(root.path) touches a mail record: \(change).") }
             if root.isPlannedOnly, change.action == .create {
                 await run.note(
-                    "Until \(root.state) has \(change.address), its deletion will show in no plan.")
+                    "Until \(root.state) has \(change.address), no plan can show its deletion.")
             }
         }
         return review

@@ -77,7 +77,7 @@ struct TofuRoot: Sendable {
         }
         let more = errors.count > 5 ? ["and \(errors.count - 5) more"] : []
         return errors.isEmpty
-            ? "tofu failed without an error" : (errors.prefix(5) + more).joined(separator: "; ")
+            ? "tofu failed and printed no error" : (errors.prefix(5) + more).joined(separator: "; ")
     }
 
     /// The exit status of `plan.sh`.

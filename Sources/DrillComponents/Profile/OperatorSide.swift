@@ -88,7 +88,7 @@ struct OperatorSide: Sendable {
         let key = try SharedPath("\(folder)/id_ed25519.pub").text()
         // A machine answers its provider before systemd has got far.
         let hostKey = try await eventually(
-            "\(machine.name) takes the operator's key", within: .seconds(60) * testbed.slowdown,
+            "\(machine.name) accepts the operator's SSH key", within: .seconds(60) * testbed.slowdown,
             every: .milliseconds(200)
         ) {
             try await testbed.output(

@@ -23,7 +23,7 @@ struct DataDeletion: Action, Component {
         [
             .own("the store's records") { testbed in
                 let records = try await testbed.run(Self.bash + [store.readAll], on: store.machine)
-                guard records.stdout.isEmpty else { throw NotYet("they can be read") }
+                guard records.stdout.isEmpty else { throw NotYet("the store's records can still be read") }
                 return records.lastLine ?? "no record is left"
             }
         ]

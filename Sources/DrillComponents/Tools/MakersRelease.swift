@@ -20,7 +20,7 @@ struct MakersRelease {
         let expected = if let pinned { pinned } else { try await published() }
         guard digest == expected else {
             throw DrillError(
-                "\(download.url) does not have the SHA-256 that \(pinned == nil ? download.checksum : ToolLock.fileName) gives",
+                "\(download.url) does not match the SHA-256 in \(pinned == nil ? download.checksum : ToolLock.fileName)",
                 lastSeen: digest, next: "do not use it; try again, and find out why if it differs again")
         }
         let target = URL(filePath: "\(prefix)/\(download.file)")

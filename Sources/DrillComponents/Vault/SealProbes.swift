@@ -28,7 +28,7 @@ extension SealProbe {
         }
         let (code, body) = try await testbed.request("GET", "\(address)/v1/sys/seal-status")
         guard let status = try? JSONDecoder().decode(SealStatus.self, from: Data(body.utf8)) else {
-            throw NotYet("\(address) answers \(code), and no seal status")
+            throw NotYet("\(address) answers \(code) instead of a seal status")
         }
         // A Vault that has lost its data is sealed too, but no key opens it.
         guard status.initialized else { throw NotYet("Vault is not initialized") }

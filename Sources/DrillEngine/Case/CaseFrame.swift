@@ -115,7 +115,7 @@ struct CaseFrame: Sendable {
         }
         guard let free = Disk.scarceMB(at: sandbox.folder) else { return ending }
         return DrillEnding.unproven(
-            "the disk of \(sandbox.folder) is full (\(free) MB free): make room there (\(Disk.makeRoom)), or "
+            "the disk of \(sandbox.folder) is full (\(free) MB free): free some space there (\(Disk.makeRoom)), or "
                 + "set DRILL_RUNS to a larger one; last seen: \(ending)")
     }
 }

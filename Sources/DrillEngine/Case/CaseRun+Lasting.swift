@@ -34,13 +34,13 @@ extension CaseRun {
         let harmed = finding.dying.filter { !crashingBeforeFault.contains($0.name) }
         guard harmed.isEmpty else {
             throw DrillEnding.failed(
-                "the lab did not stay healthy: these keep dying: \(harmed.map(\.withLastDeath).joined(separator: ", "))"
+                "the lab did not stay healthy: these keep crashing: \(harmed.map(\.withLastDeath).joined(separator: ", "))"
             )
         }
         for service in finding.dying {
-            let words = "\(service.withLastDeath) keeps dying, and did so before the fault"
+            let words = "\(service.withLastDeath) was already crashing before the fault"
             guard !mustBeginCalm else {
-                throw DrillEnding.unproven("the lab was not healthy to begin with: \(words)")
+                throw DrillEnding.unproven("the lab was not healthy at the start: \(words)")
             }
             verdict.note("The \(words). With `schema: 2` this case would be unproven.")
         }

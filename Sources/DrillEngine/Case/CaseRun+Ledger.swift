@@ -9,7 +9,7 @@ extension CaseRun {
     /// No acknowledged write may be missing, changed or there twice, and nothing may be there that was refused or never
     /// sent. If the fault destroyed the only copy of a store, the last seconds that its backups concede may be gone.
     public func checkLedger() async throws {
-        stage = "the ledger is not in order"
+        stage = "the check of the clients' writes failed"
         say("reading every write back")
         try await clients.end()
         let read = try await clients.readBack()

@@ -59,7 +59,7 @@ extension CaseRun {
     func withholdOutput(after ending: (any Error)?) throws -> (any Error)? {
         guard withholdsOutput, let stage else { return ending }
         verdict.notes = notesWithoutOutput
-        course.doubt = course.doubt.map { _ in "the fault is not known to be gone" }
+        course.doubt = course.doubt.map { _ in "the fault may still be there" }
         try withholdLedger()
         guard let ending, !(ending is CancellationError), !"\(ending)".hasPrefix(Verdict.wasCutOff) else {
             return ending

@@ -115,7 +115,7 @@ public actor CaseRun {
             throw ending
         } catch {
             try Task.checkCancellation()
-            throw DrillEnding.unproven("the lab was not healthy to begin with: \(error)")
+            throw DrillEnding.unproven("the lab was not healthy at the start: \(error)")
         }
     }
 

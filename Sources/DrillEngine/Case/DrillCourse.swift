@@ -55,7 +55,7 @@ struct DrillCourse: Sendable {
             isByHand
             ? "a person brought the lab back"
             : healsItself
-                ? "the lab is healthy again, which it also becomes by itself"
+                ? "the lab is healthy again, but it also recovers by itself"
                 : "the section brought the lab back"
         guard verdict.hasNoStore != true else { return who }
         let stores = verdict.outageSeconds.keys.sorted().joined(separator: ", ")

@@ -67,7 +67,7 @@ extension CheckRun {
         do {
             try await clients.begin()
         } catch let error as WaitError {
-            throw DrillEnding.unproven("the base's lab was not healthy to begin with: \(error)")
+            throw DrillEnding.unproven("the base's lab was not healthy at the start: \(error)")
         }
         let before = try await services(since: now - [Service].memory)
         let applied = try evidence.journal.record(

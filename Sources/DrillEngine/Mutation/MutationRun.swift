@@ -106,7 +106,7 @@ public final class MutationRun: Sendable {
             fixture.environment.say("\(result), as in an earlier run")
         } else if left > 0 {
             fixture.environment.say(
-                "\(done) of at most \(most) mutations are done; at most about \(left.asTime) to go")
+                "\(done) of at most \(most) mutations are done; this may take up to \(left.asTime) more")
         }
     }
 

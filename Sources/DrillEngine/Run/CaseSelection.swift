@@ -29,7 +29,7 @@ public enum CaseSelection {
             guard !found.isEmpty else {
                 throw DrillError(
                     "no case matches \"\(text)\"",
-                    next: "name one of these: \(all.map(\.name).joined(separator: "; "))")
+                    next: "choose one of these: \(all.map(\.name).joined(separator: "; "))")
             }
             return found
         }
@@ -69,7 +69,7 @@ public enum CaseSelection {
             throw DrillError(
                 "no drill is called \(name)",
                 lastSeen: NearestName.to(name, among: names).map {
-                    "the nearest in profile \(profile.name) is \($0)"
+                    "the most similar name in profile \(profile.name) is \($0)"
                 },
                 next: "name one of \(names.joined(separator: ", "))")
         }

@@ -147,7 +147,7 @@ public actor CurrentRun {
         } catch {
             try Task.checkCancellation()
             draft.refusal =
-                draft.refusal ?? DrillEnding.unproven("the lab was not healthy to begin with: \(error)")
+                draft.refusal ?? DrillEnding.unproven("the lab was not healthy at the start: \(error)")
         }
         return draft
     }

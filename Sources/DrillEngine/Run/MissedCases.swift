@@ -22,7 +22,9 @@ actor MissedCases {
     ///
     /// - Throws: `EvidenceError` if it cannot be written.
     func add(_ label: CaseLabel, because error: any Error, redactor: Redactor) throws {
-        waiting.append(Missed(label: label, reason: "the case got no lab: \(error)", redactor: redactor))
+        waiting.append(
+            Missed(
+                label: label, reason: "no lab could be started for this case: \(error)", redactor: redactor))
         try enterWaiting()
     }
 

@@ -53,7 +53,8 @@ extension Selection {
         guard !has(profile) else {
             let own = try profile.drill(named: suite).cases.map(\.name)
             throw DrillError(
-                "CASES names no case of \(suite)", next: "name one of these: \(own.joined(separator: "; "))")
+                "CASES names no case of \(suite)", next: "choose one of these: \(own.joined(separator: "; "))"
+            )
         }
         throw DrillError(
             "profile \(profile.name) has no \(suite), so nothing would be drilled",

@@ -43,7 +43,8 @@ package struct Selection: Sendable {
         if isStale {
             guard drills.isEmpty, cases.isEmpty else {
                 throw DrillError(
-                    "the stale drills are chosen by the map", next: "do not also name a drill or a case")
+                    "--stale selects the drills from RECOVERY_MAP.md",
+                    next: "do not also name a drill or a case")
             }
             let check = try MapCheck(
                 map: RecoveryMap(contentsOf: (checkout ?? Checkout()).recoveryMap),

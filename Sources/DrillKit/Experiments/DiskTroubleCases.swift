@@ -5,7 +5,7 @@ extension Experiment {
         breaks:
             "a disk is full, read-only, slow or stuck, or has damaged what it held, while its machine runs on",
         fails:
-            "the disk does not take writes again, the lab is not whole, an acknowledged write is gone, or a step fails",
+            "the disk does not take writes again, the lab is not healthy, an acknowledged write is gone, or a step fails",
         stepDeadline: .seconds(600),
         cases: [
             ExperimentCase(name: "disk full", fault: DiskFull(on: "pi2")),

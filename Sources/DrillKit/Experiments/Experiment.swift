@@ -66,7 +66,7 @@ public struct Experiment: Sendable {
         guard let found = cases.first(where: { $0.name.lowercased().contains(text.lowercased()) }) else {
             throw DrillError(
                 "\(name) has no case that matches \"\(text)\"",
-                next: "name one of these: \(cases.map(\.name).joined(separator: "; "))")
+                next: "choose one of these: \(cases.map(\.name).joined(separator: "; "))")
         }
         return found
     }

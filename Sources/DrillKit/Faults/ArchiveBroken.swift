@@ -39,11 +39,13 @@ final class ArchiveBroken: CompoundFault {
             _ = try await database.ask("SELECT pg_switch_wal()")
         }
         try await eventually(
-            "the server has thrown its old log away", within: .seconds(400), every: .seconds(1)
+            "the server has deleted its old WAL segments", within: .seconds(400), every: .seconds(1)
         ) {
             _ = try await database.ask("CHECKPOINT")
             _ = try await database.ask("SELECT pg_switch_wal()")
-            guard try await Self.lost(lab) != nil else { throw NotYet("it has all that the archive lacks") }
+            guard try await Self.lost(lab) != nil else {
+                throw NotYet("the server still has all WAL segments that the archive lacks")
+            }
         }
         let seconds = began.duration(to: .now).seconds
         broken.withLock { $0[lab.sandbox.id] = seconds }

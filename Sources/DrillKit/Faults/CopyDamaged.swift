@@ -88,7 +88,7 @@ struct CopyDamaged: Fault {
     /// Confirms on the disks that one file has other content on these machines than on the rest.
     func confirm(in lab: Lab) async throws -> String {
         try await eventually(
-            "a file is another on \(target)", within: .seconds(60), every: .seconds(1)
+            "a file differs on \(target)", within: .seconds(60), every: .seconds(1)
         ) {
             let replicas = try await lab.volume.replicas()
             for name in replicas.differing where replicas.isOther(name, on: machines) {

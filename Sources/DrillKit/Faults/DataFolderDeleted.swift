@@ -39,7 +39,8 @@ struct DataFolderDeleted: Fault {
     ///
     /// Until then it may still acknowledge writes.
     func confirm(in lab: Lab) async throws -> String {
-        let refused = try await eventually("no client gets in", within: .seconds(300), every: .guestPace) {
+        let refused = try await eventually("no client can connect", within: .seconds(300), every: .guestPace)
+        {
             let said = try await lab.database.client("SELECT count(*) FROM ledger", in: "erp")
             guard said.exit != 0 else { throw NotYet("it counted \(said.stdout)") }
             return said.stderr.split(whereSeparator: \.isNewline).joined(separator: " ")

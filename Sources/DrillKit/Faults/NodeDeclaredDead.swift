@@ -19,7 +19,8 @@ struct NodeDeclaredDead: Fault {
     func inject(into lab: Lab) async throws {
         try await lab.sandbox.machine(target).cutPower()
         let (vault, target) = (lab.vault, target)
-        try await eventually("Vault is rid of \(target)", within: .seconds(90), every: .guestPace) {
+        try await eventually("Vault has removed the peer \(target)", within: .seconds(90), every: .guestPace)
+        {
             let survey = await vault.survey()
             guard survey.lacks(target), let leader = survey.leader else {
                 throw NotYet(survey.description)
@@ -33,7 +34,7 @@ struct NodeDeclaredDead: Fault {
         let silent = try await lab.noPeerReaches(target)
         let (vault, target) = (lab.vault, target)
         let left = try await eventually(
-            "both others count two nodes", within: .seconds(90), every: .guestPace
+            "both other nodes list two peers", within: .seconds(90), every: .guestPace
         ) {
             var lists: [String] = []
             for node in vault.nodes where node.name != target {

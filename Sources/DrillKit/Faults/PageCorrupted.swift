@@ -32,7 +32,7 @@ struct PageCorrupted: Fault {
                 head -c 64 /dev/urandom | dd of="$1" bs=1 seek=6000 conv=notrunc,fsync status=none
                 systemctl restart postgresql
                 """, "-", "\(Database.folder)/\(file)",
-            ], deadline: .seconds(90), failing: "the page could not be written over")
+            ], deadline: .seconds(90), failing: "the page could not be overwritten")
     }
 
     /// Confirms that a client that reads the table is told of an invalid page.

@@ -100,14 +100,16 @@ struct PowerCut: Fault {
             let reading = try await lab.sandbox.machine(name).readSentinel()
             seen.append("\(name): \(reading)")
             guard reading.isOfAPowerCut else {
-                throw DrillError("this was no power cut", lastSeen: "\(name): \(reading)")
+                throw DrillError(
+                    "the power cut did not affect the disk as expected", lastSeen: "\(name): \(reading)")
             }
             // The database's writes are those that must be torn; the others' may be torn by chance.
             if name == Database.machine, let some = reading.scattered { scattered = some }
         }
         guard seed == nil || (1..<max(scattered.of, 1)).contains(scattered.kept) else {
             throw DrillError(
-                "the database's disk kept all or nothing", lastSeen: seen.joined(separator: "; "))
+                "the database's disk kept all unflushed writes or none, but this case needs a part of them",
+                lastSeen: seen.joined(separator: "; "))
         }
         return "no machine answers; " + seen.joined(separator: "; ")
     }

@@ -36,24 +36,25 @@ struct BitrotDetection {
         let volume = Volume(in: sandbox)
         _ = try await volume.becomesWhole(within: .seconds(180))
         let first = try sandbox.machine(sandbox.plan.machines[0].name)
-        try await first.mustRun(["sh", "-ec", write], failing: "the volume takes no file")
+        try await first.mustRun(["sh", "-ec", write], failing: "no file can be written to the volume")
         for attempt in 1...Self.attempts {
             try await callAgain(from: first)
             do {
                 try await eventually(
-                    "every machine has signed the standing files", within: .seconds(45), every: .seconds(3)
+                    "every machine has signed the seeded files", within: .seconds(45), every: .seconds(3)
                 ) {
                     let unsigned = try await unsigned()
                     guard unsigned.isEmpty else {
                         throw NotYet("\(unsigned.joined(separator: ", ")) has not")
                     }
                 }
-                progress.note("bitrot detection: every machine has signed the standing files")
+                progress.note("bitrot detection: every machine has signed the seeded files")
                 break
             } catch let error as WaitError {
                 let next =
                     attempt < Self.attempts
-                    ? "the bricks call their signers again" : "drills of a signed file will be unproven"
+                    ? "the bricks have reconnected to their signers"
+                    : "drills of a signed file will be unproven"
                 progress.note("bitrot detection: \(error.description); \(next)")
             }
         }

@@ -49,7 +49,7 @@ public struct ServicesProfile: LabProfile {
         if let newer = BuildAge.own.newerSource(in: checkout, below: ["Sources/DrillKit/Profiles"]) {
             throw DrillError("\(newer) is newer than this program", next: "run `make build`, then try again")
         }
-        try await progress.step("introduce the operator to the machines") {
+        try await progress.step("install the operator's SSH key on the machines") {
             try await Introduction(sandbox: sandbox).make()
         }
         try await progress.step("run the plays") {

@@ -30,12 +30,12 @@ struct AppLeases {
     private func renew(adding unused: Int, within deadline: Duration) async throws -> Duration {
         let before = Set(try await roles())
         let (old, node) = try await eventually(
-            "Vault tells the app's leases", within: deadline, every: .guestPace
+            "Vault lists the app's leases", within: deadline, every: .guestPace
         ) { try await leases() }
         let began = ContinuousClock.now
         _ = try await database.ask("SELECT pg_switch_wal()")
         for lease in old {
-            try await eventually("an older lease is taken back", within: deadline, every: .guestPace) {
+            try await eventually("an older lease is revoked", within: deadline, every: .guestPace) {
                 try await node.revoke(lease: "\(Self.path)/\(lease)", token: vault.safe.rootToken)
             }
         }
@@ -44,9 +44,9 @@ struct AppLeases {
                 ["systemctl", "try-restart", CanaryApp.agent], deadline: .seconds(90),
                 failing: "the app's agent does not start again")
         }
-        try await eventually("the app has leased again", within: deadline, every: .seconds(1)) {
+        try await eventually("the app has a new lease", within: deadline, every: .seconds(1)) {
             let new = try await roles().filter { !before.contains($0) }
-            guard !new.isEmpty else { throw NotYet("the database has no new role of it") }
+            guard !new.isEmpty else { throw NotYet("the database has no new role for the app") }
         }
         for _ in 0..<unused {
             _ = try await node.send("GET", Self.path, token: vault.safe.rootToken, deadline: .seconds(30))
@@ -75,7 +75,8 @@ struct AppLeases {
             let leases = try await leases().out
             let roles = try await roles().count
             guard roles == leases.count, !leases.isEmpty else {
-                throw NotYet("Vault has \(leases.count) leases out, the database \(roles) roles of such")
+                throw NotYet(
+                    "Vault has \(leases.count) active leases, but the database has \(roles) roles for them")
             }
             return "\(leases.count) out"
         }

@@ -48,7 +48,8 @@ struct CanaryApp: Sendable {
 
     /// Waits until the app reports that it lacks its `database` or its `volume`; returns its words.
     func misses(_ part: String, within deadline: Duration) async throws -> String {
-        try await eventually("the app misses its \(part)", within: deadline, every: .guestPace) {
+        try await eventually("the app reports an error for its \(part)", within: deadline, every: .guestPace)
+        {
             let said = try await health()
             guard let words = said[part], words != "ok" else { throw NotYet(said.inOneLine) }
             return words

@@ -40,7 +40,7 @@ struct Database: Sendable {
             }
             try await sandbox.machine(Self.backups).mustRun(
                 ["systemctl", "is-active", "--quiet", "lab-base-backup.timer"],
-                failing: "nothing takes base backups any more")
+                failing: "base backups are no longer scheduled")
             let archive = try await DatabaseArchive(on: sandbox.machine(Self.backups))
             if let lack = archive.lack(to: segment) { throw NotYet("\(Self.backups): \(lack)") }
             try await verify(base: archive.newest ?? "")
@@ -135,7 +135,8 @@ struct Database: Sendable {
     func refuses(
         _ statement: String, in database: String, saying words: String
     ) async throws -> String {
-        try await eventually("a client is told \"\(words)\"", within: .seconds(300), every: .guestPace) {
+        try await eventually("a client gets the error \"\(words)\"", within: .seconds(300), every: .guestPace)
+        {
             let said = try await client(statement, in: database)
             guard said.exit != 0, said.stderr.contains(words) else {
                 throw NotYet("\(said.stdout.prefix(200))\(said.stderr.prefix(300))")

@@ -13,7 +13,7 @@ struct Disks {
     /// before that.
     func takeWrites(within deadline: Duration) async throws -> String {
         try await sandbox.everyMachine { try await Self.takesWrites($0, within: deadline) }
-        return "each takes what is written"
+        return "each accepts writes"
     }
 
     private static func takesWrites(_ machine: any Machine, within deadline: Duration) async throws {

@@ -20,7 +20,7 @@ extension Lab {
     /// - Throws: `WaitError` if one of them stays behind.
     func backupsKeepUp(of stores: Set<StoreKind>) async throws {
         guard !stores.isEmpty else { return }
-        try await eventually("the backups are in time", within: Offsite.timeout, every: .seconds(1)) {
+        try await eventually("the backups are up to date", within: Offsite.timeout, every: .seconds(1)) {
             // All of them at each look: one that was recent enough may be too old once the others have caught up.
             if stores.contains(.git) { try await Repositories(in: sandbox).requireRecentMirror() }
             if stores.contains(.postgres) { try await database.requireRecentArchive() }

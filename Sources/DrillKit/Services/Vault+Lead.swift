@@ -7,7 +7,7 @@ extension Vault {
     /// Waits until the cluster is whole and led by `leader`, which is made the active node if it is not.
     @discardableResult
     func becomesWhole(ledBy leader: String) async throws -> Survey {
-        try await eventually("\(leader) leads a whole Vault", within: .seconds(240), every: .guestPace) {
+        try await eventually("\(leader) leads a healthy Vault", within: .seconds(240), every: .guestPace) {
             try await makeLeader(leader, within: .seconds(180))
             let survey = try await becomesWhole(within: .seconds(60))
             guard survey.leader == leader else { throw NotYet(survey.description) }

@@ -70,7 +70,8 @@ public struct Vault: Sendable {
     /// writes its audit log where people look for it.
     @discardableResult
     func becomesWhole(within deadline: Duration) async throws -> Survey {
-        try await eventually("Vault is whole on \(nodes.map(\.name))", within: deadline, every: .guestPace) {
+        try await eventually("Vault is healthy on \(nodes.map(\.name))", within: deadline, every: .guestPace)
+        {
             let survey = await survey()
             guard let leader = survey.leader, survey.sealed.isEmpty, survey.silent.isEmpty else {
                 throw NotYet(survey.description)

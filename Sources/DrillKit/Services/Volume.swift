@@ -70,18 +70,22 @@ struct Volume: Sendable {
         let machine = try sandbox.machine(sandbox.plan.machines[0].name)
         let replicas = sandbox.plan.machines.count
         try await eventually(
-            "the volume is whole on \(replicas) machines", within: deadline, every: .seconds(1)
+            "the volume is healthy on \(replicas) machines", within: deadline, every: .seconds(1)
         ) {
             let info = try await ask(machine, "heal", Self.name, "info")
             guard info.exit == 0 else { throw NotYet(info.stdout + info.stderr) }
             if let complaint = HealInfo(info.stdout).complaint(replicas: replicas) { throw NotYet(complaint) }
         }
-        let files = try await eventually("the replicas hold the same", within: deadline, every: .seconds(1)) {
+        let files = try await eventually(
+            "the replicas have the same files", within: deadline, every: .seconds(1)
+        ) {
             let replicas = try await self.replicas()
             if let complaint = replicas.complaint { throw NotYet(complaint) }
             return replicas.settled.count
         }
-        try await eventually("each machine looks after its replica", within: deadline, every: .seconds(1)) {
+        try await eventually(
+            "each machine runs the daemons of its replica", within: deadline, every: .seconds(1)
+        ) {
             let running = try await sandbox.lines(
                 of: VolumeDaemons.listing, failing: "it runs nothing for the volume")
             let machines = sandbox.plan.machines.map(\.name)

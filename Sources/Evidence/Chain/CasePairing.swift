@@ -39,10 +39,10 @@ struct CasePairing: Sendable {
         let folder = entry.outline.folder
         guard let begun = entry.link.begun else {
             guard folders.insert(folder).inserted else {
-                throw ChainEntry.Problem(words: "begins \(folder), which had begun before")
+                throw ChainEntry.Problem(words: "begins \(folder), which has already begun")
             }
             guard entry.outline.verdict == .unproven else {
-                throw ChainEntry.Problem(words: "gives a verdict on \(folder), which only begins here")
+                throw ChainEntry.Problem(words: "gives a verdict on \(folder), but it is a start entry")
             }
             places[entry.sha256] = cases.count
             cases.append(Pair(line: line, began: entry, signer: signer))
@@ -51,10 +51,10 @@ struct CasePairing: Sendable {
         guard let place = places[begun.sha256], cases[place].line == begun.index + 1,
             cases[place].began.outline.folder == folder
         else {
-            throw ChainEntry.Problem(words: "ends \(folder), which no entry before it begins")
+            throw ChainEntry.Problem(words: "ends \(folder), which has no start entry")
         }
         guard cases[place].ended == nil else {
-            throw ChainEntry.Problem(words: "ends \(folder), which had ended before")
+            throw ChainEntry.Problem(words: "ends \(folder), which has already ended")
         }
         // Both entries of a case must have the same signer: otherwise somebody without its key could append an end.
         guard cases[place].signer == signer else {

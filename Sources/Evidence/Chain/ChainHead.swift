@@ -26,7 +26,8 @@ public struct ChainHead: Codable, Sendable, Equatable {
     public init(of root: URL, signedBy key: SigningKey? = nil) throws {
         let reading = try ChainReading(contentsOf: root.appending(path: ChainLog.name))
         if let problem = reading.problems.first {
-            throw EvidenceError(.brokenChain, "this trail has no head that could be trusted: \(problem)")
+            throw EvidenceError(
+                .brokenChain, "the latest hash of this evidence chain cannot be trusted: \(problem)")
         }
         guard let head = ChainHead(reading) else {
             throw EvidenceError.noEntry(in: root)

@@ -71,9 +71,9 @@ struct ChainReading: Sendable {
     private static func misplaced(_ link: ChainLink, index: Int, after previous: String?, trail: String?)
         -> String?
     {
-        if link.trail != trail { return "this entry is of another trail, \(link.trail)" }
+        if link.trail != trail { return "this entry belongs to another evidence chain, \(link.trail)" }
         if link.index != index {
-            return "this is entry \(link.index) of its trail, but entry \(index) was expected here: entries "
+            return "this is entry \(link.index) of its chain, but entry \(index) was expected here: entries "
                 + "were removed, repeated or moved"
         }
         if link.previous != previous {

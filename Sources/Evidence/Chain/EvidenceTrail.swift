@@ -95,7 +95,7 @@ public struct EvidenceTrail: Sendable {
                 TrailProblem(
                     line: head.count,
                     "this is not the entry that the head names: it or one before it was changed, "
-                        + "or the whole trail was rewritten")
+                        + "or the whole chain was rewritten")
             ]
         }
         return []
@@ -108,7 +108,7 @@ public struct EvidenceTrail: Sendable {
         guard let trustedHead else {
             return [
                 "removal of entries from the end (no --head to compare with)",
-                "a rewrite of the whole trail \(byWhom) (no --head to compare with)",
+                "a rewrite of the whole chain \(byWhom) (no --head to compare with)",
             ]
         }
         let later = entries - trustedHead.count

@@ -78,7 +78,7 @@ public struct SigningKey: Sendable {
     private static func write(_ text: String, to file: URL, mode: mode_t) throws {
         let descriptor = open(file.path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
         guard descriptor >= 0 else {
-            let advice = errno == EEXIST ? "; it is never overwritten, name another" : ""
+            let advice = errno == EEXIST ? "; a key is never overwritten, so choose another path" : ""
             throw EvidenceError(
                 .badKey, "cannot make the key \(file.path): \(String(cString: strerror(errno)))\(advice)")
         }

@@ -45,7 +45,7 @@ extension Journal {
         guard event.n == number else {
             throw EvidenceError(
                 .tornJournal,
-                "\(path):\(number): this line says that it is number \(event.n); "
+                "\(path):\(number): this line has the sequence number \(event.n); "
                     + "lines were removed or added")
         }
         return event

@@ -28,7 +28,7 @@ extension VerdictList {
         let reachable = Set(verdicts.flatMap { $0.sandbox.reachableHosts ?? [] }).sorted()
         if !reachable.isEmpty {
             lines.append(
-                "the lab could reach \(reachable.joined(separator: ", ").withoutControls): the gate accepts that only by a grant"
+                "the lab could reach \(reachable.joined(separator: ", ").withoutControls): the gate accepts that only with a grant in its policy"
             )
         }
         let dirty = verdicts.count { $0.dirty && $0.finished != nil }

@@ -20,7 +20,7 @@ package struct GateCommand: ParsableCommand {
             In CI (CI=true) only evidence that a trusted key signed counts, and it is read from the branch \
             drill-evidence if there is one.
 
-            Exits 0 when the change may pass, 1 when it may not, 2 when the gate cannot decide.
+            Exits 0 when the change is accepted, 1 when it is refused, 2 when the gate cannot decide.
 
             Examples:
               $ drillctl gate
@@ -80,7 +80,7 @@ package struct GateCommand: ParsableCommand {
         }
         // A decision that could not be written must not count as one.
         if let error = ProgramOutput.flush() {
-            Self.tell("the answer could not be written: \(String(cString: strerror(error)))")
+            Self.tell("the output could not be written: \(String(cString: strerror(error)))")
             throw ExitCode(2)
         }
         switch told.decision {

@@ -24,7 +24,7 @@ struct ControlJudge: Sendable {
                 words: "the evidence of its control does not verify: \(error)", remedy: .restoreControls)
         }
         let own = controls.filter { $0.profile == row.profile && $0.drill == row.drill && $0.case == name }
-        guard let last = own.last else { return .control("it was never seen to fail with an empty section") }
+        guard let last = own.last else { return .control("it has not yet failed with an empty section") }
         let wanted = checks.digest(drill: row.drill, case: name)
         let current = own.reversed().filter { wanted != nil && $0.caseDigest == wanted }
         guard let newest = current.first else {

@@ -39,12 +39,12 @@ enum Supply {
         if !lines.isEmpty { lines.append("or add --run to `drillctl gate`, which does all of that") }
         if !drills([.restoreControls]).isEmpty {
             lines.append(
-                "put evidence/mutations back as it was; or move it away, and run the controls and the drills again"
+                "restore evidence/mutations; or move it away, and run the controls and the drills again"
             )
         }
         if !drills([.faithfulness]).isEmpty {
             lines.append(
-                "drill in a profile that has the real thing; or a person grants the stand-in in "
+                "drill in a profile that has the real component, or grant the stand-in in "
                     + "\(GateConfiguration.policyFile) of the base, with reason, owner and expiry")
         }
         if let digest { lines.append(approve(digest)) }
@@ -53,7 +53,7 @@ enum Supply {
 
     /// The line that asks a person to approve the files with a digest.
     static func approve(_ digest: String) -> String {
-        "a person reads these files, and signs with: drillctl gate --approve \(digest); "
+        "review these files, then sign with: drillctl gate --approve \(digest); "
             + "without a key, run again with --decided \(digest)"
     }
 

@@ -49,7 +49,8 @@ struct Repository {
             return head
         }
         guard let tree = try? line("merge-tree", "--write-tree", head, base.commit) else {
-            throw GateError("git cannot merge \(base.name) into the change by itself: git merge \(base.name)")
+            throw GateError(
+                "\(base.name) cannot be merged into the change automatically; run: git merge \(base.name)")
         }
         return try addCommit(of: tree, parents: [head, base.commit], message: "Merge the base")
     }

@@ -94,7 +94,7 @@ actor RunbookDrills {
             if let obstacle = try await builder.obstacle() {
                 throw DrillError(
                     "there is no room for a second sandbox", lastSeen: obstacle,
-                    next: "stop the watch, then run `drillctl run \(one.drill)`")
+                    next: "stop `drillctl watch`, then run `drillctl run \(one.drill)`")
             }
             let beside = DrillFixture(
                 environment: try environment { _ in }, builder: builder, checkpoint: fixture.checkpoint)

@@ -63,7 +63,8 @@ package final class WatchSession {
                 try await Task.sleep(for: FileWatcher.interval)
                 guard sandbox.namespace.isOpen else {
                     throw DrillError(
-                        "the sandbox \(sandbox.id) has stopped unexpectedly", next: "start the watch again")
+                        "the sandbox \(sandbox.id) has stopped unexpectedly",
+                        next: "run `drillctl watch` again")
                 }
                 if let save = watcher.poll() { await take(save) }
                 if let request = RestoreRequest.take(from: sandbox.folder) { try await restore(for: request) }
@@ -104,9 +105,9 @@ package final class WatchSession {
         let needs = SaveNeeds(of: held, in: profile, builtFrom: first)
         held = []
         if needs.needsNewLab {
-            let words = "this lab keeps the machines, tools and provisioning that it began with"
+            let words = "changes to machines, tools and provisioning do not apply to this running lab"
             report(
-                WatchEvent(profile.manifestFile, .note("\(words); start the watch again for the new ones")))
+                WatchEvent(profile.manifestFile, .note("\(words); restart `drillctl watch` to apply them")))
         }
         if !needs.forLab.isEmpty { await queue.take(.init(files: needs.forLab, time: save.time), to: lab) }
         if !needs.forRunbook.isEmpty {

@@ -29,7 +29,7 @@ struct AdmissionRule: Sendable {
         let promised = running.reduce(demand.memoryMB) { $0 + $1.memoryMB }
         if promised > host.sandboxesMB {
             return
-                "they need \(promised) MB with this one; this host has \(host.sandboxesMB) MB for sandboxes"
+                "the running sandboxes and this one need \(promised) MB; this host has \(host.sandboxesMB) MB for sandboxes"
         }
         if demand.memoryMB > host.availableMB - LabPlan.hostReserveMB {
             return

@@ -88,7 +88,7 @@ extension CheckpointBuilder {
     ) async throws {
         let sandbox = try await boot(runtime, from: .provisioned(provisioned), freezeInto: folder)
         try await attempt(on: sandbox, isProvisioned: true) {
-            try await progress.step("awaken the services") {
+            try await progress.step("start the services") {
                 try await profile.awaken(sandbox, progress: progress)
             }
             try await progress.step("every service healthy") {

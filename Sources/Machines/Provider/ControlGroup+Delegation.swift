@@ -56,7 +56,7 @@ extension ControlGroup {
 
     /// It tries again, because a process may start another one while it is moved.
     private func emptyAndPassOnControllers() async throws {
-        try await eventually("\(path) passes its controllers on", within: .seconds(10)) {
+        try await eventually("\(path) delegates its controllers", within: .seconds(10)) {
             if exists("\(path)/cgroup.type") {
                 try self[Self.leaf].make()
                 for process in words(in: "cgroup.procs") {

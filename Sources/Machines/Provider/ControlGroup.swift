@@ -13,7 +13,7 @@ package struct ControlGroup: Sendable, Equatable {
     package static func own() throws -> ControlGroup {
         guard let path = folder(of: HostFiles.text("/proc/self/cgroup") ?? "", mounts: mounts) else {
             throw BoundaryError.hostLacks(
-                what: "no cgroup2 file system shows this process", remedy: SubordinateIDs.setup)
+                what: "this process is in no mounted cgroup v2 hierarchy", remedy: SubordinateIDs.setup)
         }
         return ControlGroup(path: path)
     }

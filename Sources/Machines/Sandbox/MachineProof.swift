@@ -34,7 +34,7 @@ extension Sandbox {
             check: "machines: default route", ok: others.isEmpty,
             seen: others.isEmpty
                 ? "it ends at the sandbox's bridge, which has no link but the machines' cables"
-                : "must not be: a link " + others.joined(separator: ", "),
+                : "not allowed: a link " + others.joined(separator: ", "),
             seconds: (ContinuousClock.now - started) / .seconds(1))
     }
 }

@@ -61,7 +61,7 @@ public enum OpenSandboxes {
         closing.withLock { $0 = true }
         let ended = await endAll()
         do {
-            try await eventually("no sandbox is being opened", within: timeout) {
+            try await eventually("no sandbox is still starting", within: timeout) {
                 guard opening.withLock(\.isEmpty) else { throw StillOpening() }
                 return ()
             }

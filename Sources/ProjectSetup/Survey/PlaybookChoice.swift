@@ -49,7 +49,7 @@ struct PlaybookChoice {
     }
 
     private static func objection(to playbook: PlayReading.Playbook) -> String? {
-        if makesServers(playbook) { return "seems to make the servers" }
+        if makesServers(playbook) { return "seems to create the servers" }
         if !playbook.plays.contains(where: \.hasHosts) { return "matches no host" }
         if !playbook.plays.contains(where: \.isRemote) { return "runs on localhost only" }
         return isChore(playbook.path) ? "seems to be maintenance" : nil

@@ -7,7 +7,7 @@ extension QEMUMachine {
     /// Loads the devices' state and lets the guest run on; its memory is already mapped from the frozen file.
     func load(_ state: String, with control: QMPClient) async throws {
         try await migrate(
-            "migrate-incoming", "cat \(state)", with: control, until: "\(name) has its state back",
+            "migrate-incoming", "cat \(state)", with: control, until: "\(name) has loaded its saved state",
             within: .seconds(60), every: .milliseconds(10),
             failing: "QEMU could not load \(state): the checkpoint does not fit this QEMU or is damaged")
         _ = try await control.execute("cont", deadline: Self.answer)
@@ -67,7 +67,7 @@ extension QEMUMachine {
                 throw MachineError(
                     "\(name): its frozen disk could not be moved to \(frozen)",
                     lastSeen: "\(moved.lastWords) \(Disk.freeMB(at: frozen) ?? 0) MB are free",
-                    next: "make room there (\(Disk.makeRoom)), "
+                    next: "free some space there (\(Disk.makeRoom)), "
                         + "or set DRILL_CACHE to a larger disk")
             }
         }

@@ -134,7 +134,7 @@ actor QEMUMachine: Machine {
             let console = LastWords.of(screen)
             throw ControlError(
                 kind: .timedOut, peer: error.peer, operation: error.operation, elapsed: error.elapsed,
-                detail: "\(error.detail); its console last said: \(console ?? "nothing")")
+                detail: "\(error.detail); last output of its console: \(console ?? "nothing")")
         } catch let error as ControlError where error.kind == .connectionLost {
             guard let process, let exit = await Self.exit(of: process) else { throw error }
             throw MachineError(

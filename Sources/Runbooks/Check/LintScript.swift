@@ -34,7 +34,7 @@ package struct LintScript: Sendable, Hashable {
         let origin = line > origins.count ? origins.first ?? 1 : self.origin(of: line)
         return Finding(
             .blocking, .syntax, line: origin,
-            "bash cannot parse the block: \(complaint); fix it, or say `run: never`",
+            "bash cannot parse the block: \(complaint); fix it, or set `run: never`",
             suggest: .rule(.block, line: origin, "run: never"))
     }
 

@@ -113,7 +113,7 @@ struct StepCheck {
         guard isCrontab || isPasted else { return true }
         report(
             .syntax, line,
-            "\(text.quoted) is \(isCrontab ? "a line of a crontab" : "output or prose"), not a command; say `run: never`",
+            "\(text.quoted) is \(isCrontab ? "a line of a crontab" : "output or prose"), not a command; set `run: never`",
             suggest: .rule(.command, line: line, "run: never"))
         return false
     }
@@ -157,12 +157,12 @@ struct StepCheck {
                 )
             } else if !isOnMachine, profile.machinePrograms?.has(program) == true {
                 (
-                    "the machines have it, so say `on: MACHINE` if it is typed there",
+                    "the machines have it, so set `on: MACHINE` if it is typed there",
                     .rule(.block, line: line, "on: MACHINE")
                 )
             } else {
                 (
-                    "add it to the profile's \(isOnMachine ? "`image` or " : "")`tools`, or say `run: never`",
+                    "add it to the profile's \(isOnMachine ? "`image` or " : "")`tools`, or set `run: never`",
                     .rule(.command, line: line, "run: never")
                 )
             }
@@ -179,7 +179,7 @@ struct StepCheck {
         guard !written.hasPrefix("/") else {
             return report(
                 .missingProgram, line,
-                "`\(written)` is not on the operator's side; say `on: MACHINE` if it is typed there",
+                "`\(written)` is not on the operator's side; set `on: MACHINE` if it is typed there",
                 suggest: .rule(.block, line: line, "on: MACHINE"))
         }
         let path = written.split(separator: "/").filter { $0 != "." && $0 != "~" }.joined(separator: "/")
@@ -250,7 +250,7 @@ struct StepCheck {
             ? "\(script.text(range).quoted) is typed on the operator's side, which has no root and no services"
             : "`\(call.name)` is typed on the operator's side, which runs no containers"
         report(
-            .login, line, "\(what); say `on: MACHINE`", suggest: .rule(.block, line: line, "on: MACHINE"),
+            .login, line, "\(what); set `on: MACHINE`", suggest: .rule(.block, line: line, "on: MACHINE"),
             weight: call.administers ? .blocking : .undrillable)
         return true
     }
@@ -298,11 +298,11 @@ struct StepCheck {
         if calls.contains(where: \.isEditor) {
             report(
                 .needsPerson, line,
-                "\(text) needs a person at the screen; make the change with a command, or say `run: never`",
+                "\(text) needs a person at the screen; make the change with a command, or set `run: never`",
                 suggest: never)
         } else if step.role != .human, let question = calls.compactMap(\.question).first {
             report(
-                .needsPerson, line, "\(text) asks a person for \(question); say `manual`, with its `answers`",
+                .needsPerson, line, "\(text) asks a person for \(question); set `manual`, with its `answers`",
                 suggest: .rule(
                     .block, line: line, "manual: {minutes: 2, answers: [{prompt: PROMPT, type: [SECRET]}]}"))
         } else if !section.findings.on(line...line, by: \.line).contains(where: {
@@ -318,14 +318,14 @@ struct StepCheck {
         if words == ["exit"] || words == ["exit", "0"], !command.isInSubshell, !hasLogin(before: line) {
             report(
                 .syntax, line,
-                "\(text) would end the shell in the middle of the section, which fails the step; use `if`, or say `run: never`",
+                "\(text) would end the shell in the middle of the section, which fails the step; use `if`, or set `run: never`",
                 suggest: never)
         }
         if command.isLoopCondition, words == ["true"] || words == [":"],
             !script.commands.contains(where: { ["break", "exit", "return"].contains($0.words.first?.text) })
         {
             report(
-                .endless, line, "this loop never ends; give it a `break`, or say `run: never`", suggest: never
+                .endless, line, "this loop never ends; give it a `break`, or set `run: never`", suggest: never
             )
         }
         guard step.watch == nil else { return }

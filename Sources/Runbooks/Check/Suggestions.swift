@@ -21,7 +21,7 @@ public enum Suggestions {
         }
         guard !groups.isEmpty else { return "# No setting would change what the check finds.\n" }
         var lines = [
-            "# For profile.yml. Fill in the capitals, review each `run`, which is a guess, and check again.",
+            "# For profile.yml. Replace the words in capitals and review each `run`, which is a guess. Then check again.",
             "runbook:",
         ]
         lines += groups["", default: []].map { "  " + $0 }

@@ -96,9 +96,9 @@ struct Doubts {
         let message =
             kind == .doNotRun
             ? "\(words.quoted) warns against \(subject == .heading ? "what follows" : "this \(subject.rawValue)"); "
-                + "say `run: never` or `run: always`"
+                + "set `run: never` or `run: always`"
             : "\(words.quoted) reads like an alternative, and would run after the one before it; "
-                + "give each its `cases`, or say `run: never` or `run: always`"
+                + "give each its `cases`, or set `run: never` or `run: always`"
         findings.append(
             Finding(
                 isCertain && rules.settings.reading == .wide ? .refused : weight, kind, line: line,

@@ -213,7 +213,7 @@ struct LoginTracker {
                 Finding(
                     .refused, .login, line: line,
                     "\(script.text(command.range).quoted) is typed on the operator's side, which has no other user; "
-                        + "say on which machine with `on`", suggest: .rule(.block, line: line, "on: MACHINE"))
+                        + "choose a machine with `on`", suggest: .rule(.block, line: line, "on: MACHINE"))
             )
             return true
         } else {
@@ -252,7 +252,7 @@ struct LoginTracker {
                 Finding(
                     .refused, .needsPerson, line: line,
                     "\(script.text(command.range).quoted) opens a prompt, and the lines after it would not be typed "
-                        + "there; give it its command as an argument, or say `run: never`",
+                        + "there; give it its command as an argument, or set `run: never`",
                     suggest: .rule(.command, line: line, "run: never")))
         }
     }

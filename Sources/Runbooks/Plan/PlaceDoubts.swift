@@ -42,8 +42,8 @@ struct PlaceDoubts {
             findings.append(
                 Finding(
                     isCertain ? .blocking : isWarning ? .warning : .undrillable, .login, line: remark.line,
-                    "\(remark.text.quoted) names a place, and line \(line) is typed \(logins.place); "
-                        + "say `\(place)` or `on: operator`",
+                    "\(remark.text.quoted) seems to name a machine, but line \(line) is typed \(logins.place); "
+                        + "set `\(place)` or `on: operator`",
                     suggest: remark.position == .title
                         ? .rule(.heading, line: remark.line, place)
                         : .blocks([entry.line], place)))

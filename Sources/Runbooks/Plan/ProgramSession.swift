@@ -98,7 +98,7 @@ struct ProgramSession {
                 Finding(
                     .undrillable, .login, line: line,
                     "\(text.quoted) is typed in the container, with no `exit` since line \(opening.firstLine); "
-                        + "if it is not meant for it, say `on: operator`",
+                        + "if it is not meant for it, set `on: operator`",
                     suggest: .rule(.block, line: line, "on: operator")))
         }
         let strictness = isStrict && !hasBegun ? "set -e; " : ""
@@ -135,7 +135,7 @@ struct ProgramSession {
         findings.append(
             Finding(
                 .refused, .needsPerson, line: line,
-                "\(message); give the command to the program as an argument, or say `run: never`",
+                "\(message); give the command to the program as an argument, or set `run: never`",
                 suggest: .rule(.command, line: line, "run: never")))
     }
 }

@@ -70,7 +70,7 @@ struct SectionBuilder: Sendable {
             findings.append(
                 Finding(
                     .refused, .alternative, line: line,
-                    "what runs here depends on the case, and no drill names one"))
+                    "these steps depend on the case, but no case is selected"))
         }
         findings = findings.inOrder
         return Section(

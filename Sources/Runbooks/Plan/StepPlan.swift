@@ -118,16 +118,16 @@ struct StepPlan: Sendable {
             report(
                 .undrillable, .notRun, block.line,
                 "not run: \(first) reads like a command, but only plain ```sh, ```bash and ```shell fences run; "
-                    + "set `reading: wide`, or say `run: never`", suggest: .setting("reading", "wide"))
+                    + "set `reading: wide`, or set `run: never`", suggest: .setting("reading", "wide"))
         case .unclear:
             report(
                 isWide ? .refused : .note, .undecided, block.line,
-                "not run: \(first) may be a command or may be output; say `run: always` or `run: never`",
+                "not run: \(first) may be a command or may be output; set `run: always` or `run: never`",
                 suggest: .rule(.block, line: block.line, "run: never"))
         case .output:
             report(
                 .note, .notRun, block.line,
-                "not run: \(first) is treated as output; if it is typed, say `run: always`")
+                "not run: \(first) is treated as output; if it is typed, set `run: always`")
         case .data: report(.note, .notRun, block.line, "not run: a block of \(block.language)")
         }
     }
@@ -157,21 +157,21 @@ struct StepPlan: Sendable {
                 hasPrompts || !isWide ? .undrillable : .note, .doesNothing, block.firstLine,
                 "the block has only comments, so nothing would be done; "
                     + (hasPrompts
-                        ? "if `#` is root's prompt, say `on: MACHINE`" : "say `run: never`, or `manual`"),
+                        ? "if `#` is root's prompt, set `on: MACHINE`" : "set `run: never`, or `manual`"),
                 suggest: .rule(.block, line: block.line, hasPrompts ? "on: MACHINE" : "run: never"))
         }
         guard !rule.decides, Mark(block.item.item) == nil else { return }
         if let info = block.info, rules.wording.cues(in: info).isCertain(.warning) {
             report(
                 doubt, .doNotRun, block.line,
-                "its fence excludes this block; say `run: never` or `run: always`",
+                "its fence excludes this block; set `run: never` or `run: always`",
                 suggest: .rule(.block, line: block.line, "run: never"))
         }
         if isWide, lines.prefix(3).contains(where: { $0.hasPrefix("#!") }) {
             report(
                 doubt, .undecided, block.line,
                 "with its `#!` line, this may be the text of a file and not what is typed; "
-                    + "say `run: always` or `run: never`",
+                    + "set `run: always` or `run: never`",
                 suggest: .rule(.block, line: block.line, "run: never"))
         }
     }
@@ -200,7 +200,7 @@ struct StepPlan: Sendable {
             guard !typed.isEmpty else {
                 return report(
                     .refused, .setting, prose.line,
-                    "`run: always` finds no command in backquotes and no block here; say `manual` instead")
+                    "`run: always` finds no command in backquotes and no block here; set `manual` instead")
             }
             for command in commands.isEmpty ? typed : commands {
                 let block = Block(
@@ -215,12 +215,12 @@ struct StepPlan: Sendable {
                 .note, .inlineCommand, prose.line,
                 "not played: the inline command \(command.quoted)"
                     + (hasBlock
-                        ? "; put it in a block if it is a step" : "; if it is a step, say `run: always`"),
+                        ? "; put it in a block if it is a step" : "; if it is a step, set `run: always`"),
                 suggest: hasBlock ? nil : .rule(.prose, line: prose.line, "run: always"))
         } else if !prose.isMarked, !prose.isReference, rule.manual == nil, isStep(prose, hasBlock: hasBlock) {
             report(
                 .note, .proseStep, prose.line,
-                "not played: \(prose.text.quoted) has no command; if a person does it, say `manual`",
+                "not played: \(prose.text.quoted) has no command; if a person does it, set `manual`",
                 suggest: .rule(.prose, line: prose.line, "manual: {minutes: 5}"))
         }
     }

@@ -18,7 +18,7 @@ struct FenceCheck {
         // If an author forgets to close a block, the opening fence of the next one becomes part of its text.
         for (offset, line) in lines.enumerated() where opensFence(line, like: fence) {
             return "the block opened by \(mark)\(fence.info) is not closed before another opens at line "
-                + "\(block.line + 1 + offset); close it with \(mark), or fence it with more marks"
+                + "\(block.line + 1 + offset); close it with \(mark), or use a longer fence"
         }
         let closing = block.line + lines.count + 1
         guard !openings.contains(closing), closesFence(source.line(closing), fence) else {

@@ -71,9 +71,9 @@ extension StepRule {
             let name = try node.choice("finding", among: Self.acceptable.map(\.rawValue))
             accept.formUnion(Self.acceptable.filter { $0.rawValue == name })
         }
-        if cases?.isEmpty == true { throw fields.node.error("`cases` is empty; say `run: never` instead") }
+        if cases?.isEmpty == true { throw fields.node.error("`cases` is empty; set `run: never` instead") }
         if run == .never, self != StepRule(run: .never) {
-            throw fields.node.error("`run: never` leaves nothing for the other keys to apply to; remove them")
+            throw fields.node.error("`run: never` cannot be combined with other keys; remove them")
         }
     }
 

@@ -72,7 +72,8 @@ struct ChangeBench {
                     try edit.save(isApplied: number.isMultiple(of: 2))
                     guard let event = try await lines.next() else { throw CancellationError() }
                     guard event.isHealthy else {
-                        throw DrillError("the example is not harmless", lastSeen: event.text.line)
+                        throw DrillError(
+                            "the lab is unhealthy after the example change", lastSeen: event.text.line)
                     }
                     if number < count { samples.note(began.duration(to: .now)) }
                     tell(event.text.line ?? "")

@@ -15,7 +15,7 @@ struct GameDayCommand: AsyncParsableCommand {
         abstract: "Run every drill of every profile, and print a summary.",
         discussion: """
             Runs the drills of RECOVERY_MAP.md profile by profile, shortest recovery budget first. Each case \
-            runs on the fastest provider that can represent it. At the end, even after failures, it prints \
+            runs on the fastest provider that supports it. At the end, even after failures, it prints \
             one line for each section, writes one report, checks the evidence chain and searches its output \
             for secrets. It does not edit RECOVERY_MAP.md, since the gate ignores drills run in a tree with \
             uncommitted changes.
@@ -138,7 +138,7 @@ struct GameDayCommand: AsyncParsableCommand {
         let closing = GameDayClosing(plan, board)
         print("\n" + Table.columns([GameDayClosing.heads] + closing.lines) + "\n")
         guard !board.runs.isEmpty else {
-            throw DrillError("the game day left no run", next: "fix the errors above")
+            throw DrillError("the game day has run no case", next: "fix the errors above")
         }
         let report = folder.appending(path: "report.html")
         try RunReport(runs: board.runs, asked: plan.cases, in: store).html()

@@ -9,7 +9,7 @@ struct Run: AsyncParsableCommand {
         discussion: """
             Builds the lab if it is not in the cache. Then each case gets a freshly restored sandbox, and \
             writes the same evidence as `swift test`. Cases run in parallel as far as this host's resources \
-            allow. A case that the provider cannot represent is listed as not run. With KEEP=1, the lab of a \
+            allow. A case that the provider does not support is listed as not run. With KEEP=1, the lab of a \
             case that did not pass is kept so that you can inspect it.
 
             Exits 0 when every case that ran passed or nothing is stale, 1 when a case did not pass, 2 when \

@@ -98,7 +98,7 @@ struct SwitchPrompt: Sendable {
                 answer("waiting until the lab is healthy; `status` shows what is missing")
             case .giveUp:
                 throw DrillEnding.failed(
-                    "given up by hand, before the lab was healthy; nothing was read back")
+                    "you gave up before the lab was healthy; nothing was read back")
             }
         } catch let error where error is DrillEnding || error is CancellationError {
             throw error

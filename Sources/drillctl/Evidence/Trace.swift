@@ -37,7 +37,7 @@ struct Trace: ParsableCommand {
         for finding in trace.findings { answer(finding.description) }
         answer(
             "\(trace.outside) sockets outside the sandboxes, \(trace.behind) inside: "
-                + "\(trace.findings.count) calls that speak IP outside")
+                + "\(trace.findings.count) IP calls outside")
         if !trace.findings.isEmpty { throw ExitStatus.no }
     }
 }

@@ -45,7 +45,7 @@ struct ForwardTarget: Equatable, CustomStringConvertible {
             throw DrillError(
                 "\(host) is not a machine of the lab",
                 lastSeen: machines.keys.sorted().joined(separator: ", "),
-                next: "name one of these")
+                next: "choose one of these")
         }
         return found.value
     }

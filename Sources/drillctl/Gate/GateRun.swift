@@ -29,7 +29,7 @@ struct GateRun {
                 let usual = try DrillEnvironment(profile: profile)
                 guard (try? WorkingTree.top(around: usual.checkout.path)) == shortfall.project else {
                     throw DrillError(
-                        "the gate judges by \(shortfall.project), but drills would run from \(usual.checkout.path)",
+                        "the gate reads its configuration from \(shortfall.project), but drills would run from \(usual.checkout.path)",
                         next: "leave DRILL_ROOT out")
                 }
                 // It comes first, since it needs only the base's lab.

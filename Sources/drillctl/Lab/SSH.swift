@@ -29,7 +29,7 @@ struct SSH: ParsableCommand {
         guard way.machines[machine] != nil else {
             throw DrillError(
                 "no machine of \(entry.id) is called \(machine)",
-                lastSeen: way.machines.keys.sorted().joined(separator: ", "), next: "name one of these")
+                lastSeen: way.machines.keys.sorted().joined(separator: ", "), next: "choose one of these")
         }
         try Exec.become(
             way.command(

@@ -9,10 +9,10 @@ import Machines
 /// The hidden command that `up` starts as a supervisor: it owns one sandbox until it is told to end.
 struct Supervise: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Own one sandbox until SIGTERM. Started by `drillctl up`.", shouldDisplay: false)
+        abstract: "Keep one sandbox running until SIGTERM. Started by `drillctl up`.", shouldDisplay: false)
 
     @OptionGroup var choice: ProfileChoice
-    @Flag(help: "Build the checkpoint, and own a sandbox only if that fails.") var onlyBuild = false
+    @Flag(help: "Build the checkpoint, and keep its sandbox only if that fails.") var onlyBuild = false
 
     func run() async throws {
         let (profile, provider, onlyBuild) = (choice.profile, choice.provider, onlyBuild)

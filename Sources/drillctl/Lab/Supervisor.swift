@@ -47,7 +47,7 @@ struct LabUp: Codable, Sendable {
 enum Supervisor {
     /// What to say after a teardown: what this process has left, or how to see what another one has.
     static var leftovers: String {
-        OpenSandboxes.leftovers ?? "'drillctl list' shows whether anything is left of it"
+        OpenSandboxes.leftovers ?? "'drillctl list' shows whether a sandbox remains"
     }
 
     /// The name of this project's own lock or log in the folder of sandboxes, which all projects share.
@@ -151,7 +151,7 @@ enum Supervisor {
     /// - Throws: ``DrillError`` if its owner is dead or not a supervisor, or ``WaitError`` if it does not end.
     static func end(_ entry: SandboxRoll.Entry) async throws {
         guard entry.isOwned, let record = entry.record, record.owner.isAlive else {
-            throw DrillError("the owner of \(entry.id) is dead", next: "run `drillctl reap`")
+            throw DrillError("the process that owns \(entry.id) has died", next: "run `drillctl reap`")
         }
         guard entry.isLab else {
             throw DrillError(

@@ -44,7 +44,9 @@ struct Up: AsyncParsableCommand {
     private func resume(in roll: SandboxRoll, _ environment: DrillEnvironment) async throws -> Bool {
         guard let kept = roll.keptLab(of: environment.profile) else { return false }
         tell("resuming with the machines of \(kept.id)")
-        let report = try await ResumeRequest.send(environment.provider.name, to: kept, within: .seconds(86_400)) {
+        let report = try await ResumeRequest.send(
+            environment.provider.name, to: kept, within: .seconds(86_400)
+        ) {
             guard case .says(let words) = $0 else { return true }
             tell(words)
             return false
@@ -71,10 +73,10 @@ struct Up: AsyncParsableCommand {
     private static func alreadyUp(_ lab: SandboxRoll.Entry) {
         let profile = lab.record?.profile ?? "?"
         guard lab.wayIn != nil else {
-            return print("\(lab.id) is coming up already (profile \(profile)); see `drillctl list`")
+            return print("\(lab.id) is already starting (profile \(profile)); see `drillctl list`")
         }
         let owner = lab.isWatched ? ", under `drillctl watch`" : ""
-        print("\(lab.id) is up already (profile \(profile)\(owner)); `drillctl restore` resets it")
+        print("\(lab.id) is already up (profile \(profile)\(owner)); `drillctl restore` resets it")
     }
 
     /// Prints what is up and how to get in.
@@ -92,7 +94,7 @@ struct Up: AsyncParsableCommand {
             get in:    \(drillctl) ssh \(first)
                        \(drillctl) shell
             secrets:   \(safe)
-            put back:  \(drillctl) restore
+            reset:     \(drillctl) restore
             end:       \(drillctl) down
             """)
     }

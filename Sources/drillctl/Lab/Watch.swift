@@ -29,7 +29,8 @@ struct Watch: AsyncParsableCommand {
     @OptionGroup var choice: ProfileChoice
     @Option(
         help: ArgumentHelp(
-            "How long the probes may fail after a change before it is called unhealthy.", valueName: "seconds"
+            "How long the probes may fail after a change before the lab counts as unhealthy.",
+            valueName: "seconds"
         ))
     var grace = Self.usualGrace
 
@@ -58,8 +59,8 @@ struct Watch: AsyncParsableCommand {
         guard let lab = SandboxRoll(runs: runs).labs.first else { return }
         throw DrillError(
             lab.isWatched
-                ? "\(lab.id) is being watched already"
-                : "\(lab.id) is up, and a watch needs a lab of its own",
+                ? "\(lab.id) is already being watched"
+                : "\(lab.id) is up, and `drillctl watch` needs its own lab",
             lastSeen: lab.record.map { "`\($0.purpose)`, pid \($0.owner.pid), profile \($0.profile)" },
             next: "end it with `drillctl down`, which discards all changes to it")
     }

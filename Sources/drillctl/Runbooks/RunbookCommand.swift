@@ -12,7 +12,7 @@ struct RunbookCommand: ParsableCommand {
     /// Checks which sections of a runbook can be drilled, without starting a machine.
     struct Check: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show what a drill would do with a runbook, and what keeps it from starting.",
+            abstract: "Show what a drill would do with a runbook, and any problem that prevents a drill.",
             discussion: """
                 Starts no machine and runs no step, so it is safe for any runbook, including prod's. It \
                 needs no checkout. For each section it prints the plan: each step with its line and where it \

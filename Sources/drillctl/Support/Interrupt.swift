@@ -32,7 +32,7 @@ enum Interrupt {
                     return
                 }
                 // Printed before the cancellation, since another thread announces the end of the teardown.
-                tell("\(names[number] ?? "signal \(number)"): \(what) is being torn down …")
+                tell("\(names[number] ?? "signal \(number)"): \(what) is being stopped …")
                 work.cancel()
             }
         }

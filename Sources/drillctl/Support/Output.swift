@@ -33,7 +33,7 @@ enum Output {
         flush()
         let error = failure.withLock(\.self)
         guard error != 0 else { return nil }
-        return DrillError("the answer could not be written", lastSeen: String(cString: strerror(error)))
+        return DrillError("the output could not be written", lastSeen: String(cString: strerror(error)))
     }
 
     /// Writes a text to the file that a person named.

@@ -74,7 +74,7 @@ struct ParityTests {
     }
 
     @Test(arguments: [
-        ("", "prod.yml:1: there is no fact here; write `component: version` on each line"),
+        ("", "prod.yml:1: this file lists no versions; write `component: version` on each line"),
         ("Vault: 1.21.4\nk3s:\n", "prod.yml:2: k3s: give its version, or leave it out"),
         ("Vault: 1.21.4\nk3s: ''\n", "prod.yml:2: k3s: give its version, or leave it out"),
     ])

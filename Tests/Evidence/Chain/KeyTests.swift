@@ -13,7 +13,7 @@ import Testing
             let mode = try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] as? Int
             #expect(mode == 0o600)
             let error = #expect(throws: EvidenceError.self) { try SigningKey.create(at: path) }
-            #expect(error?.description.contains("it is never overwritten") == true)
+            #expect(error?.description.contains("a key is never overwritten") == true)
             #expect(try SigningKey(contentsOf: path).publicKey == made)
         }
     }

@@ -38,7 +38,8 @@ import Testing
         #expect(
             said.all == [
                 "waiting for a slot: 2 running, 0 ahead in the queue; "
-                    + "they need 9000 MB with this one; this host has 7976 MB for sandboxes" + Self.advice
+                    + "the running sandboxes and this one need 9000 MB; this host has 7976 MB for sandboxes"
+                    + Self.advice
             ])
         second.release()
         #expect(try FileManager.default.contentsOfDirectory(atPath: "\(runs.root)/slots") == ["lock"])
