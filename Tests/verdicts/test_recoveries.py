@@ -1,6 +1,8 @@
 """Recoveries that go wrong in ways that no probe sees, on the three machines of the folder `club`."""
 
+import base64
 import gzip
+import shutil
 from pathlib import Path
 
 import pytest
@@ -127,3 +129,26 @@ def test_a_real_dump_may_replace_a_stores_table(new_project, tmp_path):
     case = project.cases()[name]
     assert case["result"] == "passed" and "row" not in case["survey"]["compared"]
     assert not any("a secret" in file.read_text() for file in case.folder.iterdir())
+
+
+@pytest.mark.slow
+def test_a_real_restic_repository_is_restored_from_a_folder_or_an_archive(new_project, tmp_path):
+    project = new_project(CLUB)
+    backup = """set -e; cd /srv/album; export RESTIC_PASSWORD=example RESTIC_REPOSITORY=/var/tmp/restic
+        { restic init; restic backup photos; } >/dev/null; tar -C /var/tmp -c restic | base64"""
+    try:
+        project.drillctl("up")
+        archive, _ = project.start("ssh", "app", f"sudo sh -c '{backup}'").communicate()
+    finally:
+        project.drillctl("down", "--all")
+    (tmp_path / "restic.tar").write_bytes(base64.b64decode(archive))
+    shutil.unpack_archive(tmp_path / "restic.tar", tmp_path)
+    rows = b"INSERT INTO payments(cents) VALUES (1);"
+    (tmp_path / "club-1.sql.gz").write_bytes(gzip.compress((CLUB / "files/schema.sql").read_bytes() + rows))
+    project.git("config", "drills.backups", str(tmp_path))
+    project.drillctl("run", "RealRestic", "RealFiles")
+    assert [case["result"] for case in project.cases().values()] == ["passed", "passed"]
+
+    shutil.rmtree(tmp_path / "restic/data")
+    project.drillctl("run", "RealRestic")
+    assert project.cases()["a folder"].said.startswith("failed: RECOVERY.md:148: ")
