@@ -46,10 +46,12 @@ extension DrillFixture {
                 return learned
             }
             try await Inspection(profile: environment.profile, system: system).proveIsolation { _ in }
+            environment.say("learning: reading the lab before and after clients write")
             let first = try await system.settledSurvey()
             try await LedgerClients.writeOnce(to: system)
             // This much is known even of a lab that does not come back from a restart.
             learned.churn = Churn(from: first, to: try await system.settledSurvey(after: first))
+            environment.say("learning: restarting the machines, then reading the lab again")
             _ = try await system.restart()
             let (second, _) = try await system.survey(
                 untilLike: first, within: .seconds(30) * sandbox.provider.slowdown
