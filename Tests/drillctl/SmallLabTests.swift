@@ -74,6 +74,8 @@ import Testing
                 "hosts.ini": "[web]\nweb1 ansible_user=operator\n[db]\ndb1 ansible_user=root\n",
             ])
         try await project.using { project in
+            // An observation that fails only once is no drift.
+            try project.edit("drills/small/parity.yml", "'. /etc", to: "'mkdir /run/asked && exit 1; . /etc")
             let ended = try await project.run("run")
             try #require(ended.exit == 0, "\(ended.err)\(ended.out)")
             let verdict = try await project.run("verdicts").out

@@ -52,11 +52,15 @@ struct Inspection: Sendable {
     func observe() async throws -> Parity {
         let manifest = try ParityManifest(
             contentsOf: "\(profile.folder)/parity.yml", architecture: sandbox.plan.architecture.kernelName)
-        let observations = try await withThrowingTaskGroup(of: (Int, ParityObservation).self) { group in
+        var observations = try await withThrowingTaskGroup(of: (Int, ParityObservation).self) { group in
             for (place, component) in manifest.components.enumerated() {
                 group.addTask { (place, try await observe(component)) }
             }
             return try await group.reduce(into: []) { $0.append($1) }.sorted { $0.0 < $1.0 }.map(\.1)
+        }
+        // On slow machines, a command can hit its own timeout because all the others run beside it.
+        for (place, seen) in observations.enumerated() where seen.comparison == .drift {
+            observations[place] = try await observe(manifest.components[place])
         }
         return Parity(observations: observations, substitutions: manifest.substitutions)
     }
