@@ -52,15 +52,22 @@ struct Inspection: Sendable {
     func observe() async throws -> Parity {
         let manifest = try ParityManifest(
             contentsOf: "\(profile.folder)/parity.yml", architecture: sandbox.plan.architecture.kernelName)
-        var observations = try await withThrowingTaskGroup(of: (Int, ParityObservation).self) { group in
-            for (place, component) in manifest.components.enumerated() {
+        // All commands at once can overload emulated machines, so that a cluster on them loses its heartbeats.
+        let together = sandbox.provider.slowdown > 1 ? [] : manifest.components
+        let first = try await withThrowingTaskGroup(of: (Int, ParityObservation).self) { group in
+            for (place, component) in together.enumerated() {
                 group.addTask { (place, try await observe(component)) }
             }
-            return try await group.reduce(into: []) { $0.append($1) }.sorted { $0.0 < $1.0 }.map(\.1)
+            return try await group.reduce(into: [Int: ParityObservation]()) { $0[$1.0] = $1.1 }
         }
-        // On slow machines, a command can hit its own timeout because all the others run beside it.
-        for (place, seen) in observations.enumerated() where seen.comparison == .drift {
-            observations[place] = try await observe(manifest.components[place])
+        var observations: [ParityObservation] = []
+        // Only a command that has run alone shows drift: beside the others, it may have hit its own timeout.
+        for (place, component) in manifest.components.enumerated() {
+            if let seen = first[place], seen.comparison != .drift {
+                observations.append(seen)
+            } else {
+                observations.append(try await observe(component))
+            }
         }
         return Parity(observations: observations, substitutions: manifest.substitutions)
     }
