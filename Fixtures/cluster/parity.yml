@@ -36,9 +36,9 @@ components:
     prod: not documented; by default a node is NotReady after 50 s, its pods are evicted 300 s later, and restarts back off to 300 s
     kind: substitution
     here:
-      name: NotReady after 16 s, eviction 15 s later, restarts within 2 s
+      name: restarts within 2 s, and on container machines NotReady after 16 s and eviction 15 s later
       version: 16s
-      observe: systemctl cat kube-controller-manager | sed -n 's/.*--node-monitor-grace-period=\([0-9a-z]*\).*/\1/p'
+      observe: sed -n 's/.*--node-monitor-grace-period=\([0-9a-z]*\).*/\1/p' /usr/local/sbin/paced
       on: [pi1]
     reason: a drill would spend most of its time waiting
     cannotShow: [the minutes that these waits add to an outage in prod]
