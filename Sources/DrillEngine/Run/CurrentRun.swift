@@ -90,6 +90,7 @@ public actor CurrentRun {
             let purpose = "\(label.drill): \(label.name)"
             return try await fixture.builder.restore(fixture.checkpoint, purpose: purpose).closing {
                 sandbox in
+                label.say("\(label.title): checking the restored lab")
                 let draft = try await draft(of: fixture, proving: sandbox)
                 try await missed.open(draft.run, blank: draft.verdict)
                 hasLab = true
