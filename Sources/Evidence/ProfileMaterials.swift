@@ -35,6 +35,11 @@ public struct ProfileMaterials: Sendable, Equatable {
         root = nil
     }
 
+    /// Describes the materials of a built-in profile.
+    package init(profile: String, hasManifest: Bool) {
+        self.init(folder: "Fixtures/\(profile)", hasManifest: hasManifest)
+    }
+
     /// Describes the materials of a profile in a user's own repository.
     ///
     /// - Parameter coversRepository: Whether its manifest has the repository's top folder as its `root`.

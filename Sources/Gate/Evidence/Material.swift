@@ -77,11 +77,6 @@ enum Material: String, CaseIterable {
 }
 
 extension ProfileMaterials {
-    /// The materials of a profile in `Fixtures/`.
-    init(profile: String, hasManifest: Bool) {
-        self.init(folder: "Fixtures/\(profile)", hasManifest: hasManifest)
-    }
-
     /// The materials of a profile in `drills/` or else in `Fixtures/`, as its manifest in one revision has them.
     ///
     /// - Parameter read: The text of a file in that revision; nil if there is none.
