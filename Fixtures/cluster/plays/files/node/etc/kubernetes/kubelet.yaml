@@ -12,8 +12,9 @@ featureGates:
   KubeletInUserNamespace: true
   KubeletCrashLoopBackOffMax: true
 
-# Shorter than Kubernetes' own wait; parity.yml declares it.
+# Shorter than Kubernetes' own waits; parity.yml declares them.
 crashLoopBackOff: {maxContainerRestartPeriod: 2s}
+nodeLeaseDurationSeconds: 12
 
 # A container machine may have no cgroup controllers, and shares its disk with the host.
 cgroupDriver: cgroupfs
