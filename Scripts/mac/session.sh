@@ -204,7 +204,7 @@ run_job() {
 
 # run_in_vm KIND ARGUMENT...: runs a command, fetches what it wrote, and exits with its status.
 run_in_vm() {
-    local connection top status=0
+    local connection sender='' top status=0
     job_id=${scratch##*.} signalled='' conflicts=0
     case $subcommand in watch | forward) hold_tunnel ;; esac
     # These download nothing, and must work even if ssh does not.
@@ -229,11 +229,16 @@ run_in_vm() {
         set +m
     fi
     connection=$!
-    [ "$subcommand" != watch ] || follow_saves $connection
+    if [ "$subcommand" = watch ]; then
+        # This shell must do nothing but wait: bash can lose a Ctrl-C that comes while it starts other programs.
+        follow_saves $connection &
+        sender=$!
+    fi
     wait $connection || status=$?
     # A trap ends `wait` early.
     while [ -n "$signalled" ] && kill -0 $connection 2>/dev/null; do wait $connection || true; done
     exit_on_signals
+    [ -z "$sender" ] || wait "$sender" || true
 
     close_ports
     ask finish /dev/null "$scratch/reply" "$job_id"

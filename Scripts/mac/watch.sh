@@ -4,10 +4,10 @@
 # note_files TOP: comes before a repository is sent, so that a save during that time is not missed.
 note_files() { perl "$scripts/saves.pl" note "$scratch" "$1" || die "cannot read the files of $1; see the error above"; }
 
-# follow_saves PROCESS: sends saves until the process has ended. What could not be sent is tried again.
+# follow_saves PROCESS: sends saves until it or this command has ended. What could not be sent is tried again.
 follow_saves() {
     local failures=0
-    while [ -z "$signalled" ] && kill -0 "$1" 2>/dev/null; do
+    while kill -0 $$ 2>/dev/null && kill -0 "$1" 2>/dev/null; do
         if send_next_save 2>"$scratch/save.log" </dev/null; then
             [ $failures -lt 3 ] || say "saves reach the VM again"$'\r'
             failures=0

@@ -3,6 +3,14 @@
 from simulated_mac import wait_for, wait_until, write
 
 WATCHES = """exec python3 -c 'import time; print("watching", flush=True); time.sleep(120)' 2>/dev/null"""
+# It packs a save only when the command in the VM has ended.
+TAR_THAT_HANGS = """#!/bin/sh
+case $2 in */save.tar)
+    trap '' INT
+    timeout 30 sh -c 'touch "$WORLD/hangs"; until [ -e "$WORLD/ended" ]; do sleep 0.1; done' || touch "$WORLD/gave-up"
+esac
+PATH=/usr/bin:/bin exec tar "$@"
+"""
 
 
 def test_each_kind_of_save_arrives_and_no_ignored_file(any_mac):
@@ -46,3 +54,14 @@ def test_a_save_that_cannot_be_sent_is_reported_and_sent_later(mac):
         obstacle.unlink()
         wait_for(log, "saves reach the VM again")
         assert mac.copy_of(mac.checkout / "Fixtures/a").read_text() == "saved"
+
+
+def test_ctrl_c_reaches_the_vm_while_a_save_hangs(mac):
+    mac.in_vm("""trap 'touch "$WORLD/ended"; exit' INT\n""" + WATCHES.removeprefix("exec "))
+    write(mac.world, {"bin/tar": TAR_THAT_HANGS})
+    (mac.world / "bin/tar").chmod(0o755)
+    with mac.until_ctrl_c("watch", cwd=mac.checkout) as log:
+        wait_for(log, "watching")
+        write(mac.checkout, {"Fixtures/a": "saved"})
+        wait_for(mac.world / "hangs")
+    assert not (mac.world / "gave-up").exists()
