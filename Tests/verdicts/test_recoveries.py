@@ -149,6 +149,7 @@ def test_a_real_restic_repository_is_restored_from_a_folder_or_an_archive(new_pr
     project.drillctl("run", "RealRestic", "RealFiles")
     assert [case["result"] for case in project.cases().values()] == ["passed", "passed"]
 
-    shutil.rmtree(tmp_path / "restic/data")
+    for snapshot in (tmp_path / "restic/snapshots").iterdir():
+        snapshot.unlink()
     project.drillctl("run", "RealRestic")
     assert project.cases()["a folder"].said.startswith("failed: RECOVERY.md:148: ")
