@@ -81,9 +81,9 @@ down: ## stop and delete that lab
 	  { echo 'down: error: drillctl is not built: make build' >&2; exit 2; }; "$$drillctl" down
 
 test: build ## set up, build, run every test that needs no lab, and check that the isolation tests ran and passed
+	@Scripts/test-python.sh
 	@Scripts/test-guard.sh
 	@Scripts/test-mac.sh
-	@Scripts/test-longhorn-runbook.sh
 	@Scripts/test.sh
 
 drill: build ## set up, build, run the drills, and print their verdicts

@@ -28,9 +28,15 @@ let selfContainedLink = LinkerSetting.unsafeFlags(["-static-stdlib"], .when(plat
 /// A library target that imports only the modules named.
 ///
 /// Its files are embedded in the program itself, which is copied about without a folder of resources beside it.
-func module(_ name: String, _ dependencies: [Target.Dependency], embedding files: [String] = []) -> Target {
-    .target(
-        name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) },
+///
+/// - Parameter python: The programs in `Sources/Python` that it starts, by their folder.
+func module(
+    _ name: String, _ dependencies: [Target.Dependency], embedding files: [String] = [],
+    python: KeyValuePairs<String, [String]> = [:]
+) -> Target {
+    let programs = python.flatMap { folder, names in names.map { "../Python/\(folder)/\($0).py" } }
+    return .target(
+        name: name, dependencies: dependencies, resources: (files + programs).map { .embedInCode($0) },
         swiftSettings: strict)
 }
 
@@ -87,10 +93,13 @@ let package = Package(
         module("Ledger", []),
         module(
             "Surveys", [],
-            embedding: [
-                "start", "survey", "place", "rows", "system", "kubernetes", "vault", "postgres", "mariadb",
-                "sqlite", "folders",
-            ].map { "Readers/\($0).py" }),
+            python: [
+                "survey": [
+                    "start", "survey", "place", "rows", "system", "kubernetes", "vault", "postgres",
+                    "mariadb",
+                    "sqlite", "folders",
+                ]
+            ]),
         module("Evidence", ["Basics", "Ledger", "StrictYAML", crypto]),
         module("Gate", ["Runbooks", "Evidence", "StrictYAML", "DrillManifest", argumentParser]),
         module(
@@ -100,16 +109,15 @@ let package = Package(
             } + ["Templates/style.css"]),
         module(
             "Boundary", ["Basics", "CCurl", subprocess, system],
-            embedding: ["Namespace/as_root.py", "Wall/probe.py"]),
+            python: ["isolation": ["as_root", "probe"]]),
         module("Machines", ["Boundary", crypto, subprocess]),
         module(
             "ContainerProvider", ["Boundary", "Machines"],
-            embedding: [
-                "machine.py", "enter.py", "archive.py", "image.sh", "customize.sh", "server.sh", "offers.sh",
-            ].map { "Scripts/\($0)" }),
+            embedding: ["image.sh", "customize.sh", "server.sh", "offers.sh"].map { "Scripts/\($0)" },
+            python: ["machines": ["machine", "enter", "archive"]]),
         module(
             "QEMUProvider", ["Boundary", "Machines", "ContainerProvider", nio, nioPosix],
-            embedding: ["kernel.sh", "pack.sh", "zeros.py"].map { "Scripts/\($0)" }),
+            embedding: ["Scripts/kernel.sh", "Scripts/pack.sh"], python: ["machines": ["zeros"]]),
         module(
             "Operator", ["Runbooks", "Boundary", "StrictYAML", subprocess, system], embedding: ["driver.sh"]),
         module("DrillManifest", ["Basics", "Runbooks", "StrictYAML"]),
@@ -117,14 +125,13 @@ let package = Package(
         module(
             "DrillComponents", engineParts + ["DrillEngine", subprocess],
             embedding: [
-                "Tools/install.py", "Services/services.py", "Downloads/resolver.sh", "Downloads/haproxy.cfg",
-                "Downloads/tunnel.lua", "Downloads/proxy.sh", "Longhorn/chain.py", "Disk/disk.py",
-                "Profile/introduce.sh",
-                "Machine/loop_disk.sh", "Machine/damage.py", "Machine/containers.py", "OpenTofu/plan.sh",
-            ]),
+                "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
+                "Downloads/proxy.sh",
+                "Profile/introduce.sh", "Machine/loop_disk.sh", "OpenTofu/plan.sh",
+            ], python: ["components": ["install", "services", "chain", "disk", "damage", "containers"]]),
         module(
             "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams],
-            embedding: ["Plays/read_plays.py"]),
+            python: ["plays": ["read_plays"]]),
         module("HostDoctor", ["DrillEngine", "DrillComponents", "ContainerProvider"]),
         module("DrillRunner", engineParts + ["DrillEngine", "DrillComponents"]),
         module(

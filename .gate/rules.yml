@@ -37,6 +37,8 @@ rules:
       - "Sources/DrillRunner/**"
       - "Sources/DrillTesting/**"
       - "Sources/Operator/**"
+      - "Sources/Python/components/**"
+      - "Sources/Python/survey/**"
       - "Sources/Surveys/**"
       - "Sources/ledger-client/**"
     classes: [recovery]
@@ -235,7 +237,7 @@ rules:
     why: what a reconciler applies
 
   # What no drill could show anything about.
-  - paths: [README.md, CONTRIBUTING.md, LICENSE, .gitignore, .swift-format, mypy.ini, ruff.toml, "docs/**/*.md", "docs/**/*.png", "docs/**/*.svg", "docs/ci/*.yml", "docs/*.schema.json"]
+  - paths: [README.md, CONTRIBUTING.md, LICENSE, .gitignore, .swift-format, pyproject.toml, "docs/**/*.md", "docs/**/*.png", "docs/**/*.svg", "docs/ci/*.yml", "docs/*.schema.json"]
     harmless: true
     why: words and pictures for people, and the settings of linters
   - paths: ["Examples/**"]

@@ -1,5 +1,5 @@
 #!/bin/bash
-# lint-python.sh: runs ruff on every Python file that Git tracks, and mypy on those that are not tests. ruff.toml lists
+# lint-python.sh: runs ruff on every Python file that Git tracks, and mypy on those that are not tests. pyproject.toml lists
 # the files that are exempt from both.
 set -euo pipefail
 
@@ -25,6 +25,6 @@ echo "lint-python: ruff and mypy on ${#files[@]} files"
 # One file at a time, because programs in different folders may have the same name.
 for file in "${files[@]#"$(pwd -P)/"}"; do
     case $file in Tests/* | */tests/* | */test_*.py) continue ;; esac
-    "$venv/bin/mypy" --strict --no-error-summary --cache-dir "$venv/mypy-cache" "$file" || status=1
+    "$venv/bin/mypy" --no-error-summary --cache-dir "$venv/mypy-cache" "$file" || status=1
 done
 exit $status

@@ -6,6 +6,5 @@ set -euo pipefail
 
 cd "$(dirname "$0")/.."
 DRILLCTL=${DRILLCTL:-$(swift build --build-system native --show-bin-path)/drillctl}
-export DRILLCTL PYTHONPATH=$PWD/Fixtures/one-node
-venv=$(bash Scripts/python-venv.sh guard-tests Tests/guard/requirements.txt)
-exec "$venv/bin/python" -B -m pytest --quiet --tb=short -p no:cacheprovider -m 'not slow' Tests/gitops "$@"
+export DRILLCTL
+exec Scripts/test-python.sh Tests/gitops "$@"

@@ -8,5 +8,4 @@ cd "$(dirname "$0")/.."
 for program in bwrap git shasum ip ssh socat; do
     PATH=$PATH:/usr/sbin command -v "$program" >/dev/null || { echo "test-mac: error: $program is missing: run make setup" >&2; exit 1; }
 done
-venv=$(bash Scripts/python-venv.sh mac-tests Tests/mac/requirements.txt)
-exec "$venv/bin/python" -B -m pytest --quiet --tb=short -p no:cacheprovider Tests/mac "$@"
+exec Scripts/test-python.sh Tests/mac "$@"

@@ -6,5 +6,4 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 DRILLCTL=${DRILLCTL:-$(swift build --build-system native --show-bin-path)/drillctl}
 export DRILLCTL
-venv=$(bash Scripts/python-venv.sh guard-tests Tests/guard/requirements.txt)
-exec "$venv/bin/python" -B -m pytest --quiet --tb=short -p no:cacheprovider -m 'not slow' Tests/verdicts "$@"
+exec Scripts/test-python.sh Tests/verdicts "$@"

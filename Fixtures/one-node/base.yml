@@ -1,5 +1,6 @@
 # The base `one-node`: the keys that it adds to a manifest. It has the image of profile `cluster`, and runs that profile's plays
-# for Kubernetes. A sandbox sees this folder as /base/one-node. docs/gitops.md is the guide.
+# for Kubernetes. A sandbox sees this folder as /base/one-node, and Sources/Python/gitops as /base/gitops.
+# docs/gitops.md is the guide.
 production: {networks: []}
 
 machines:
@@ -35,6 +36,6 @@ operator:
 
 probes:
   vault: {use: vault.unsealed}
-  applications: {name: the check of the Applications, run: /base/one-node/run check}
+  applications: {name: the check of the Applications, run: /base/gitops/run check}
 settle: 3m
-logs: {name: the logs of failing pods, run: /base/one-node/run logs}
+logs: {name: the logs of failing pods, run: /base/gitops/run logs}

@@ -54,7 +54,7 @@ package struct NewProject: Sendable {
         }
         try refuseToOverwrite()
         if tree.paths.count > 2000 { Reporter.shared.tell("reading \(tree.paths.count) files …") }
-        let lab = try await SurveyedLab(
+        let lab = try await AnsibleLab(
             in: tree, from: place, inventory: inventory.map(relative), playbooks: playbooks.map(relative))
         try Task.checkCancellation()
         let runbooks = try runbooks(named: runbook, among: lab.project.runbooks)

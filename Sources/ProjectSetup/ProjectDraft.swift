@@ -5,7 +5,7 @@ import Foundation
 /// The texts of the files that `drillctl init` writes for a repository.
 struct ProjectDraft {
     let name: String
-    let lab: SurveyedLab
+    let lab: AnsibleLab
     let runbook: String
     /// The titles of the runbook's sections; the first gets a drill, and the others a waiver.
     let sections: [String]

@@ -2,7 +2,7 @@ import Foundation
 
 /// What the readers are to read in one place, and the command that has them do it there.
 package struct SurveyRequest: Encodable, Sendable {
-    /// A function in `Readers/` that asks one real program.
+    /// A function in `Sources/Python/survey` that asks one real program.
     package enum Reader: String, Encodable, Sendable {
         case units, cron, ports, containers, kubernetes, vault, postgres, mariadb, folders, claims, sqlite
     }

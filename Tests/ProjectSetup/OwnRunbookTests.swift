@@ -61,7 +61,7 @@ struct OwnRunbookTests {
         let (tree, copy) = (try WorkingTree(of: repository.path), "\(repository.path)/.git/copy")
         await Task {
             withUnsafeCurrentTask { $0?.cancel() }
-            #expect(throws: CancellationError.self) { try Survey(of: tree) }
+            #expect(throws: CancellationError.self) { try RepositoryContents(of: tree) }
             #expect(throws: CancellationError.self) { try tree.copy(to: copy) }
         }.value
     }

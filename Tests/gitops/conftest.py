@@ -16,10 +16,6 @@ MANIFEST = "drills/sandbox/profile.yml"
 COMMIT = "git add --all && git -c user.name=t -c user.email=t@example.org commit --quiet --message m"
 
 
-def pytest_configure(config):
-    config.addinivalue_line("markers", "slow: left out unless `-m ''` asks for all, since CI has no time for it")
-
-
 class Output:
     """What a command in the background prints."""
 

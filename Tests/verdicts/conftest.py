@@ -8,10 +8,6 @@ from pathlib import Path
 import pytest
 
 
-def pytest_configure(config):
-    config.addinivalue_line("markers", "slow: left out unless `-m slow` asks for it, since CI has no time for it")
-
-
 @dataclass
 class Case:
     """The evidence of one case."""

@@ -4,7 +4,7 @@ set -euo pipefail
 cd "$(dirname "$0")"
 
 tar --create --owner=0 --group=0 --mode=go=rX --transform='s,^gitops/,opt/&,' \
-    --directory=files . --directory=../.. gitops/{__init__,kube,provisioner}.py |
+    --directory=files . --directory=/base gitops/{__init__,kube,provisioner}.py |
     ssh pi1 sudo tar --extract --directory=/ --no-overwrite-dir
 ssh pi1 sudo install --mode=600 /dev/stdin /etc/gitops/kubeconfig </safe/kubeconfig
 ssh pi1 sudo bash -eu <<'END'

@@ -7,7 +7,7 @@ import StrictYAML
 
 /// Deploys a project's working trees on the built-in base, and follows the rollout (docs/gitops.md).
 ///
-/// The work is done inside the sandbox, by the programs in `Fixtures/one-node/gitops`.
+/// The work is done inside the sandbox, by the programs in `Sources/Python/gitops`.
 package struct GitOps: Sendable {
     /// What one look at the Applications has found.
     package struct Findings: Decodable, Sendable {
@@ -27,18 +27,24 @@ package struct GitOps: Sendable {
     /// Whether a restored lab is for `watch`, which deploys by itself, since it must go on if that fails.
     @TaskLocal package static var isWatched = false
 
+    private static var programs: String { "\(Installation.folder)/Sources/Python/gitops" }
+
     /// What the operator's side sees of the base.
     package static var mounts: [Mount] {
         [BuiltInBase.oneNode, "cluster/plays", "cluster/bootstrap", "cluster/ansible.cfg"].map {
             Mount(source: "\(BuiltInBase.fixtures)/\($0)", target: "/base/\($0)")
-        }
+        } + [Mount(source: programs, target: "/base/gitops")]
     }
 
     /// The files that its checkpoint is built from, by name.
     static var provisioningInputs: [String: String] {
-        let own = ["base.yml", "build", "gitops/kube.py", "gitops/provisioner.py"]
-        let all = own.map { "\(BuiltInBase.oneNode)/\($0)" } + ["cluster/plays", "cluster/bootstrap"]
-        return Dictionary(uniqueKeysWithValues: all.map { ($0, "\(BuiltInBase.fixtures)/\($0)") })
+        let fixtures =
+            ["base.yml", "build"].map { "\(BuiltInBase.oneNode)/\($0)" } + [
+                "cluster/plays", "cluster/bootstrap",
+            ]
+        return Dictionary(
+            uniqueKeysWithValues: fixtures.map { ($0, "\(BuiltInBase.fixtures)/\($0)") }
+                + ["kube.py", "provisioner.py"].map { ($0, "\(programs)/\($0)") })
     }
 
     let settings: GitOpsSettings
@@ -116,7 +122,7 @@ package struct GitOps: Sendable {
         return try await testbed.with {
             $0.mounts.append(Mount(source: pulled, target: "/images/pulled", writable: true))
             if HostFiles.isFolder(images) { $0.mounts.append(Mount(source: images, target: "/images/own")) }
-        }.output(of: ["/base/\(BuiltInBase.oneNode)/run"] + arguments, input: input, timeout: .seconds(1800))
+        }.output(of: ["/base/gitops/run"] + arguments, input: input, timeout: .seconds(1800))
     }
 
     /// Downloads the base's tools unless they are cached; returns the operator's folder and the text of `tools.lock`.

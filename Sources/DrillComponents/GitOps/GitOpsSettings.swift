@@ -4,7 +4,7 @@ import StrictYAML
 
 /// A manifest's key `gitops` with its stand-ins, checked here so that a mistake has a file and a line.
 ///
-/// `Fixtures/one-node/gitops/project.py` reads it as JSON. Paths are as `~/lab` has them.
+/// `Sources/Python/gitops/project.py` reads it as JSON. Paths are as `~/lab` has them.
 struct GitOpsSettings: Sendable, Encodable {
     /// `stand-ins.yml`: what only production has.
     struct StandIns: Sendable, Encodable {

@@ -5,18 +5,18 @@ import DrillManifest
 struct GitOpsDraft {
     /// The profile's folder.
     let folder: String
-    let survey: GitOpsSurvey
+    let reading: ApplicationsReading
 
     var manifest: String {
-        var gitOps = Self.mapping("repositories", Self.entries(survey.repositories))
-        gitOps.append("roots: \(ProjectDraft.list(survey.roots))")
-        if survey.namespace != "argocd" {
-            gitOps.append("namespace: \(ProjectDraft.quoted(survey.namespace))")
+        var gitOps = Self.mapping("repositories", Self.entries(reading.repositories))
+        gitOps.append("roots: \(ProjectDraft.list(reading.roots))")
+        if reading.namespace != "argocd" {
+            gitOps.append("namespace: \(ProjectDraft.quoted(reading.namespace))")
         }
-        gitOps += Self.mapping("skip", Self.entries(survey.skip))
-        let service = survey.vaultService.map { ["service: \($0)"] } ?? []
-        gitOps += Self.mapping("vault", service + Self.list("apply", survey.vaultFolders))
-        let hosts = survey.hosts.filter { !$0.contains(":") && $0.contains(where: \.isLetter) }
+        gitOps += Self.mapping("skip", Self.entries(reading.skip))
+        let service = reading.vaultService.map { ["service: \($0)"] } ?? []
+        gitOps += Self.mapping("vault", service + Self.list("apply", reading.vaultFolders))
+        let hosts = reading.hosts.filter { !$0.contains(":") && $0.contains(where: \.isLetter) }
         let sets = hosts.map { HostSet(having: $0)?.rawValue ?? $0 }.distinct
         let lines = [
             [
@@ -26,7 +26,7 @@ struct GitOpsDraft {
             ],
             Self.mapping("gitops", gitOps),
             ["# What no sandbox may reach, whatever `downloads` lists."]
-                + Self.mapping("production", ["networks: []"] + Self.list("names", survey.production)),
+                + Self.mapping("production", ["networks: []"] + Self.list("names", reading.production)),
             ["# The lab reaches only the hosts under `downloads`. Remove any that is production's."]
                 + Self.mapping("downloads", Self.list("hosts", sets)),
         ]
@@ -44,19 +44,19 @@ struct GitOpsDraft {
             # What only production has. Commit this file, and put no real secret into it.
 
             # Secrets, as NAMESPACE/NAME.
-            secrets:\(values(survey.secrets))
+            secrets:\(values(reading.secrets))
 
             # Values in the lab's Vault, as MOUNT/PATH.
-            vault:\(values(survey.inVault))
+            vault:\(values(reading.inVault))
 
             # Kinds whose operator is not deployed. Their objects are accepted, do nothing, and count as healthy.
-            kinds:\(survey.kinds.map { "\n  - \($0)" }.joined())
+            kinds:\(reading.kinds.map { "\n  - \($0)" }.joined())
 
             # Middlewares of production's Traefik (NAME@file). These let every request pass.
-            middlewares: \(ProjectDraft.list(survey.middlewares))
+            middlewares: \(ProjectDraft.list(reading.middlewares))
 
             # AppProjects that allow everything, until Argo CD deploys yours.
-            projects: \(ProjectDraft.list(survey.projects))
+            projects: \(ProjectDraft.list(reading.projects))
 
             """
     }
@@ -66,24 +66,25 @@ struct GitOpsDraft {
             names.isEmpty ? [] : ["\(words): \(names.inWords)"]
         }
         let choices: [[String]] = [
-            line("roots", survey.roots), line("  or, under gitops.roots", survey.otherRoots),
-            survey.repositories.sorted(by: <).map { "repository: \($0) is \($1)" },
-            line("to deploy", survey.deployed),
-            survey.skip.sorted(by: <).map { "skipped: \($0), because \($1)" },
-            line("applied to Vault", survey.vaultFolders),
+            line("roots", reading.roots), line("  or, under gitops.roots", reading.otherRoots),
+            reading.repositories.sorted(by: <).map { "repository: \($0) is \($1)" },
+            line("to deploy", reading.deployed),
+            reading.skip.sorted(by: <).map { "skipped: \($0), because \($1)" },
+            line("applied to Vault", reading.vaultFolders),
         ]
         let notes = [
             line(
-                "these have no clone beside this repository, so Argo CD has to download them", survey.foreign),
+                "these have no clone beside this repository, so Argo CD has to download them", reading.foreign
+            ),
             line(
                 "only Argo CD can list the Applications in these, so check `gitops.skip` yourself",
-                survey.unread),
+                reading.unread),
             line(
                 "add these to `downloads.mirrors`, unless they are production's",
-                survey.hosts.filter { $0.contains(":") || !$0.contains(where: \.isLetter) }),
+                reading.hosts.filter { $0.contains(":") || !$0.contains(where: \.isLetter) }),
             line(
                 "these images are production's, so `docker save` yours to \(folder)/\(GitOps.imagesFolder)/NAME.tar",
-                survey.ownImages),
+                reading.ownImages),
         ]
         return NewProject.Result(choices: choices.flatMap(\.self), notes: notes.flatMap(\.self))
     }

@@ -11,20 +11,20 @@ extension NewProject {
     }
 
     /// Whether there is an Ansible inventory, from which a lab of the user's own machines can be made.
-    package func hasInventory() throws -> Bool { try !Survey(of: tree).inventories.isEmpty }
+    package func hasInventory() throws -> Bool { try !RepositoryContents(of: tree).inventories.isEmpty }
 
     /// Describes the repository's Applications on the built-in base.
     package func describeApplications(say: @escaping @Sendable (String) -> Void) async throws -> Result {
         try refuseToOverwrite()
         let tools = try await GitOps.tools(progress: BringUp(timings: Cache.standard().timings, say: say))
         say("rendering the Applications …")
-        let survey = try await GitOpsSurvey.of(tree, tools: tools.folder)
-        guard !survey.roots.isEmpty else {
+        let reading = try await ApplicationsReading.of(tree, tools: tools.folder)
+        guard !reading.roots.isEmpty else {
             throw DrillError(
                 "no Argo CD Application could be rendered in \(tree.folder)",
                 next: "add a file with the root Application that you apply in production, and run this again")
         }
-        let draft = GitOpsDraft(folder: folder, survey: survey)
+        let draft = GitOpsDraft(folder: folder, reading: reading)
         let parity = "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/parity.yml"
         let files = [
             (ProfileManifest.fileName, draft.manifest), (GitOps.standInsFile, draft.standIns),

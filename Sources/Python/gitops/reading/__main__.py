@@ -1,6 +1,6 @@
-"""survey REMOTES NAME: prints, as JSON, what the repository NAME in the current folder deploys.
+"""reading REMOTES NAME: prints, as JSON, what the repository NAME in the current folder deploys.
 
-REMOTES is a file with the URLs of `.` and of the clones beside it. GitOpsSurvey.swift describes the output.
+REMOTES is a file with the URLs of `.` and of the clones beside it. ApplicationsReading.swift describes the output.
 """
 
 import json
@@ -20,7 +20,7 @@ PUBLIC_FORGES = {"github.com", "gitlab.com", "codeberg.org", "bitbucket.org"}
 COMMON_REGISTRIES = {"docker.io", "ghcr.io", "quay.io", "registry.k8s.io"}
 
 
-def survey(top: Path, remotes: dict[str, list[str]], name: str) -> Object:
+def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Object:
     repositories = Repositories(top, remotes, name)
     tree = Tree(repositories)
     roots, others = tree.roots()
@@ -65,4 +65,4 @@ def survey(top: Path, remotes: dict[str, list[str]], name: str) -> Object:
 
 
 if __name__ == "__main__":
-    json.dump(survey(Path.cwd(), json.loads(Path(sys.argv[1]).read_text()), sys.argv[2]), sys.stdout)
+    json.dump(read_repository(Path.cwd(), json.loads(Path(sys.argv[1]).read_text()), sys.argv[2]), sys.stdout)

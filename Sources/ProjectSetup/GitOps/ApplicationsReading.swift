@@ -3,8 +3,8 @@ import DrillComponents
 import DrillManifest
 import Foundation
 
-/// What a repository's Argo CD Applications deploy and need, as `Fixtures/one-node/gitops/survey` finds it.
-struct GitOpsSurvey: Decodable {
+/// What a repository's Argo CD Applications deploy and need, as `Sources/Python/gitops/reading` finds it.
+struct ApplicationsReading: Decodable {
     let roots: [String]
     /// Places with Applications that the roots do not reach.
     let otherRoots: [String]
@@ -34,14 +34,14 @@ struct GitOpsSurvey: Decodable {
     let vaultFolders: [String]
 
     /// Renders a copy of a repository without a network, again whenever that names a further clone beside it.
-    static func of(_ tree: WorkingTree, tools: String) async throws -> GitOpsSurvey {
+    static func of(_ tree: WorkingTree, tools: String) async throws -> ApplicationsReading {
         let remotes = try JSONEncoder().encode(remotes(around: tree.folder))
         let name = URL(filePath: tree.folder).lastPathComponent
         var folders: Set = ["."]
         while true {
             let json = try await IsolatedAnsible.with(
                 mounts: GitOps.mounts + [Mount(source: tools, target: "/tools")],
-                environment: ["PYTHONPATH": "/base/\(BuiltInBase.oneNode)"],
+                environment: ["PYTHONPATH": "/base"],
                 copy: { copy in
                     try tree.copy(to: copy)
                     for clone in folders where clone != "." {
@@ -52,12 +52,12 @@ struct GitOpsSurvey: Decodable {
                 },
                 {
                     try await $0.output(
-                        of: ["/usr/bin/python3", "-BPm", "gitops.survey", ".remotes.json", name],
+                        of: ["/usr/bin/python3", "-BPm", "gitops.reading", ".remotes.json", name],
                         or: "the Applications could not be read")
                 })
-            let survey = try JSONDecoder().decode(Self.self, from: Data(json.utf8))
-            guard !folders.isSuperset(of: survey.repositories.values) else { return survey }
-            folders.formUnion(survey.repositories.values)
+            let reading = try JSONDecoder().decode(Self.self, from: Data(json.utf8))
+            guard !folders.isSuperset(of: reading.repositories.values) else { return reading }
+            folders.formUnion(reading.repositories.values)
         }
     }
 

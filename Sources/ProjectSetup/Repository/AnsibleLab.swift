@@ -4,11 +4,11 @@ import Foundation
 import Runbooks
 
 /// What `drillctl init` takes a repository's lab to be, and what else it could have taken.
-struct SurveyedLab {
+struct AnsibleLab {
     let inventory: InventoryCopy
     /// Whether that is only a sample, which nobody has confirmed.
     private(set) var isSample = false
-    let project: Survey.Project
+    let project: RepositoryContents.Project
     /// The project's `ansible.cfg`, unless git ignores it.
     let configuration: String?
     private(set) var playbooks: PlaybookChoice
@@ -36,22 +36,22 @@ struct SurveyedLab {
     init(in tree: WorkingTree, from place: String, inventory named: String?, playbooks given: [String])
         async throws
     {
-        let survey = try Survey(of: tree, from: place)
+        let contents = try RepositoryContents(of: tree, from: place)
         let taken = try await Self.firstReadable(
-            named.map { [$0] } ?? survey.inventories.map(\.path), survey, tree)
+            named.map { [$0] } ?? contents.inventories.map(\.path), contents, tree)
         (inventory, notes) = (taken.inventory, taken.failures.map { "\($0.what), so it was skipped" })
-        project = survey.project(of: inventory.path)
+        project = contents.project(of: inventory.path)
         configuration = project.configuration.flatMap { tree.paths.contains($0) ? $0 : nil }
         playbooks = given.isEmpty ? PlaybookChoice(unread: project.playbooks) : PlaybookChoice(named: given)
         if let ignored = project.configuration, configuration == nil {
             notes.append(
                 "git ignores \(ignored), so no sandbox gets it: commit it if the plays need its settings")
         }
-        explainInventory(among: survey.inventories, isNamed: named != nil)
+        explainInventory(among: contents.inventories, isNamed: named != nil)
 
         var logins = inventory.production.users
         do {
-            logins += try await readPlays(given, survey, tree)
+            logins += try await readPlays(given, contents, tree)
         } catch let error as DrillError {
             notes.append("\(error)")
         }
@@ -61,18 +61,20 @@ struct SurveyedLab {
         let files = tree.paths.filter {
             $0.isInside(project.folder) && !$0.hasSuffix(".md") && !$0.isInside("drills")
         }
-        neighbours = inventory.production.neighbours(in: (files + inventory.files).distinct.map(survey.text))
+        neighbours = inventory.production.neighbours(
+            in: (files + inventory.files).distinct.map(contents.text))
         explainPlays()
     }
 
-    private static func firstReadable(_ paths: [String], _ survey: Survey, _ tree: WorkingTree) async throws
+    private static func firstReadable(_ paths: [String], _ contents: RepositoryContents, _ tree: WorkingTree)
+        async throws
         -> (inventory: InventoryCopy, failures: [DrillError])
     {
         var failures: [DrillError] = []
         var local: InventoryCopy?
         for path in paths.prefix(5) {
             do {
-                let configuration = survey.project(of: path).configuration
+                let configuration = contents.project(of: path).configuration
                 let inventory = try await InventoryCopy(of: path, configuration: configuration, in: tree)
                 guard inventory.production.isLocal else { return (inventory, failures) }
                 local = local ?? inventory
@@ -85,7 +87,7 @@ struct SurveyedLab {
             throw DrillError(
                 "no Ansible inventory was found in \(tree.folder)", next: "name it with --inventory")
         }
-        let others = survey.inventories.filter { $0.path != paths[0] }.map(\.label)
+        let others = contents.inventories.filter { $0.path != paths[0] }.map(\.label)
         throw DrillError(
             first.what, lastSeen: first.lastSeen,
             next: "name another one with "
@@ -95,7 +97,8 @@ struct SurveyedLab {
     }
 
     /// Chooses the playbooks and what follows from their tasks; returns the users as whom they log in.
-    private mutating func readPlays(_ given: [String], _ survey: Survey, _ tree: WorkingTree) async throws
+    private mutating func readPlays(_ given: [String], _ contents: RepositoryContents, _ tree: WorkingTree)
+        async throws
         -> [String]
     {
         let collections = OwnCollection.all(in: tree)
@@ -117,10 +120,10 @@ struct SurveyedLab {
         let chosen = reading.playbooks.filter { playbooks.chosen.contains($0.path) }
         tasks = chosen.flatMap(\.tasks)
         images = chosen.flatMap(\.images)
-        secrets = secrets(among: chosen.flatMap(\.missingVariables), survey, tree)
+        secrets = secrets(among: chosen.flatMap(\.missingVariables), contents, tree)
 
         let declared =
-            project.requirements.prefix(1).map(survey.text) + collections.flatMap(\.dependencies.keys)
+            project.requirements.prefix(1).map(contents.text) + collections.flatMap(\.dependencies.keys)
         let likely = chosen.isEmpty ? reading.playbooks : chosen
         let needs = OperatorNeeds(
             of: likely.flatMap(\.tasks), filters: likely.flatMap(\.filters),
@@ -140,12 +143,14 @@ struct SurveyedLab {
     }
 
     /// The variables that get a stand-in; since that outranks all else, none that a plain file may define.
-    private func secrets(among missing: [PlayReading.MissingVariable], _ survey: Survey, _ tree: WorkingTree)
+    private func secrets(
+        among missing: [PlayReading.MissingVariable], _ contents: RepositoryContents, _ tree: WorkingTree
+    )
         -> [String]
     {
         let plain = tree.paths.filter {
             $0.has(anyOf: ["vars/", "defaults/"]) && !$0.has(anyOf: ["example", "sample", ".sops."])
-        }.map { "\n" + survey.text($0) }.joined()
+        }.map { "\n" + contents.text($0) }.joined()
         return missing.filter {
             $0.isEncrypted || !inventory.encrypted.isEmpty && !plain.has("\n\($0.name):")
         }

@@ -3,7 +3,7 @@ import Foundation
 import Runbooks
 
 /// What a repository holds, seen from one of its folders, as far as names and texts tell; nothing in it is run.
-struct Survey {
+struct RepositoryContents {
     /// The files that belong together with one inventory.
     ///
     /// Each list has the likeliest first.
