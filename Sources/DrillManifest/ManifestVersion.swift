@@ -5,13 +5,20 @@ extension ProfileManifest {
     ///
     /// A correction of a wrong verdict applies to all of them. A rule that could also fail a case which rightly passed
     /// belongs to the newer one, and under the older one a run only notes what that rule would say.
-    package enum Version: Int, Sendable {
+    package enum Version: Int, Sendable, Comparable {
         /// The first.
         case one = 1
         /// Machines are stock servers.
         case two
-        /// The engine surveys the lab itself. This is what `drillctl init` writes.
+        /// The engine surveys the lab itself.
         case three
+        /// What was not seen is not fine. This is what `drillctl init` writes.
+        case four
+
+        package static func < (older: Self, newer: Self) -> Bool { older.rawValue < newer.rawValue }
+
+        /// Whether a pass needs all that the fault and the section destroyed to be shown back or declared.
+        package var accountsForDamage: Bool { self >= .four }
 
         /// Whether every finding of `runbook check` stops a run, and not only a step that would be typed in the wrong place.
         package var refusesEveryFinding: Bool { self != .one }
@@ -52,27 +59,27 @@ extension ProfileManifest {
         /// Whether a recovery must leave the lab as it was, be backed up again, and survive a boot.
         ///
         /// With it, each store that still works takes a write between the fault and the section.
-        package var judgesBySurvey: Bool { self == .three }
+        package var judgesBySurvey: Bool { self >= .three }
 
         /// Whether sshd has Debian's own settings: logins go through PAM, and there are three host keys.
-        package var hasStockSSHServer: Bool { self == .three }
+        package var hasStockSSHServer: Bool { self >= .three }
 
         /// Whether a container machine gets cgroup controllers and is held to its `memory`, if the host allows that.
-        package var limitsContainers: Bool { self == .three }
+        package var limitsContainers: Bool { self >= .three }
 
         /// The least weight of a finding of `runbook check` that stops a run.
         package var stoppingWeight: Finding.Weight {
-            self == .three ? .warning : refusesEveryFinding ? .undrillable : .blocking
+            self >= .three ? .warning : refusesEveryFinding ? .undrillable : .blocking
         }
 
         /// Whether a section starts at the top of the repository, if that is the manifest's `root`.
-        package var startsInRepository: Bool { self == .three }
+        package var startsInRepository: Bool { self >= .three }
 
         /// Whether `validate` counts k3s without controllers, a removed SSH key or a source for Ubuntu as a mistake.
-        package var refusesWhatMustFail: Bool { self == .three }
+        package var refusesWhatMustFail: Bool { self >= .three }
 
         /// Whether a manifest may name a built-in `base`, and have drills without a runbook.
-        var mayLeavePartsOut: Bool { self == .three }
+        var mayLeavePartsOut: Bool { self >= .three }
     }
 }
 

@@ -88,7 +88,7 @@ public struct ProfileManifest: Sendable {
         // The schema comes first: a newer manifest would otherwise be refused for a key that is new.
         let number = try document.anyMapping().require("schema")
         guard let schema = Version(rawValue: try number.int()) else {
-            throw number.error("this version reads schemas 1 to 3 only; install a newer one")
+            throw number.error("this version reads schemas 1 to 4 only; install a newer one")
         }
         version = schema
         let keys = try document.mapping(keys: Self.keys)

@@ -75,8 +75,8 @@ struct ManifestTests {
     @Test(arguments: [
         ("machines:", "machins:", "3: unknown key `machins`; did you mean `machines`?"),
         (
-            "schema: 1", "schema: 4\nnew: key",
-            "1: schema: this version reads schemas 1 to 3 only; install a newer one"
+            "schema: 1", "schema: 5\nnew: key",
+            "1: schema: this version reads schemas 1 to 4 only; install a newer one"
         ),
         ("2GiB", "lots", "5: machines.db.memory: expected a size such as 512MiB or 2GiB, found `lots`"),
         ("[web.home]", "[db]", "4: machines.web.aliases: `db` is taken already"),
