@@ -108,13 +108,13 @@ components:
     prod: docker-compose on pi2, outside the cluster; probably version 16
     kind: substitution
     here:
-      name: PostgreSQL, Debian's build under Docker Compose
-      version: "15"
+      name: PostgreSQL, conda-forge's build under Docker Compose
+      version: "16"
       prodVersion: "16"
       observe: docker exec postgres psql -Atc 'SHOW server_version' | cut -d. -f1
       on: [pi2]
-    reason: there is no registry to have the official image from, and Debian 12 has version 15
-    cannotShow: [behaviour of version 16, the official image's start-up script]
+    reason: there is no registry to have the official image from
+    cannotShow: [the official image's start-up script]
     changeClasses: [postgres]
   - component: pgbouncer
     prod: in namespace tools, checking logins through user_lookup(); its version is not documented

@@ -18,7 +18,7 @@ image:
   disk: 8GiB
   packages:
     [busybox, catatonit, conntrack, containerd, containernetworking-plugins, curl, docker.io, etcd-client, etcd-server, git,
-     iptables, jq, openssl, pgbouncer, postgresql-15, python3-psycopg2, redis-server, runc]
+     iptables, jq, openssl, pgbouncer, python3-psycopg2, redis-server, runc]
 
 tools:
   # What conda-forge does not build for arm64 comes from its makers there. None of these downloads has been tried.
@@ -28,7 +28,8 @@ tools:
     arm64: &kubernetes {url: "https://dl.k8s.io/release/v{version}/bin/linux/arm64/{program}", checksum: "{url}.sha256"}
   - {conda: kubernetes-node=1.34.3, for: [machines], programs: [kubelet, kube-proxy], arm64: *kubernetes}
   - {conda: kubernetes-client=1.34.3, for: [machines, operator], programs: [kubectl], arm64: *kubernetes}
-  - {conda: kubernetes-helm=4.2.0, for: [machines, operator]}
+  # The version that this Argo CD ships.
+  - {conda: kubernetes-helm=3.19.0, for: [machines, operator]}
   - {conda: vault=1.21.4, for: [machines, operator]}
   - conda: argocd-cli=3.4.3
     for: [machines]
@@ -43,6 +44,10 @@ tools:
       checksum: "{url}.sha256"
   - {conda: traefik=3.7.1, for: [machines]}
   - {conda: gitea=1.25.5, for: [machines]}
+  - conda: postgresql=16.14
+    libraries:
+      [icu=78.3, keyutils=1.6.3, krb5=1.22.2, libgcc=16.2.0, libiconv=1.18, liblzma=5.8.3, libpq=16.14, libstdcxx=16.2.0,
+       libxml2-16=2.15.4, libzlib=1.3.2, ncurses=6.6, openssl=3.6.5, readline=8.3, tzdata=2026c]
   - {conda: docker-compose=5.5.1, for: [machines]}
   - {conda: opentofu=1.11.5, for: [operator]}
   - conda: terraform-provider-vault=5.9.0

@@ -108,6 +108,7 @@ package struct ContainerImage: Sendable {
                 find -L . -maxdepth 1 -type f -print0 |
                     tar --create --dereference --null --files-from=- --owner=0 --group=0 --mode=755 \\
                         --transform='s,^\\.,usr/local/bin,' | "$@"
+                [ ! -d opt ] || tar --create --owner=0 --group=0 --mode=u+w,go=rX opt | "$@"
                 """
             return try await layer("programs", of: folder, step: "add the programs to the image") {
                 scripts, tree in

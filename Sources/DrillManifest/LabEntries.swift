@@ -144,17 +144,26 @@ extension ProfileManifest {
         public let programs: [String]?
         /// Where it comes from on arm64, if not from conda-forge.
         public let arm64: Release?
+        /// The packages that it needs, each as `NAME=VERSION`; with any, machines get all of it in `/opt/NAME`.
+        package let libraries: [String]
         /// Where it is named, for errors.
         public let node: YAMLNode
 
         init(_ node: YAMLNode) throws {
-            let keys = try node.mapping(keys: ["conda", "for", "programs", "arm64"])
-            let parts = try keys.require("conda")
-                .string(matching: /[a-z0-9][a-z0-9_.-]*=[0-9][0-9A-Za-z_.]*/, "NAME=VERSION").split(
-                    separator: "=")
+            let keys = try node.mapping(keys: ["conda", "for", "programs", "arm64", "libraries"])
+            func package(_ node: YAMLNode) throws -> String {
+                try node.string(matching: /[a-z0-9][a-z0-9_.-]*=[0-9][0-9A-Za-z_.]*/, "NAME=VERSION")
+            }
+            let parts = try package(keys.require("conda")).split(separator: "=")
             (name, version) = (String(parts[0]), String(parts[1]))
+            libraries = try keys["libraries"]?.oneOrMany().map(package) ?? []
+            if !libraries.isEmpty, let other = keys["for"] ?? keys["programs"] ?? keys["arm64"] {
+                throw other.error(
+                    "remove this key: machines get all of a tool with `libraries`, in /opt/\(name)")
+            }
             users = Set(
-                try keys["for"]?.oneOrMany().map { try $0.choice("user", of: User.self) } ?? User.allCases)
+                try keys["for"]?.oneOrMany().map { try $0.choice("user", of: User.self) }
+                    ?? (libraries.isEmpty ? User.allCases : [.machines]))
             programs = try keys["programs"]?.oneOrMany().map { try $0.string() }
             arm64 = try keys["arm64"].map { [version, names = programs ?? [name]] in
                 try Release($0, version: version, programs: names)

@@ -36,6 +36,7 @@ module "app" {
   for_each = local.applications
 
   name                = each.key
+  editor_role         = postgresql_role.credentials_editor.name
   pgbouncer_role      = postgresql_role.pgbouncer_auth.name
   auth_backend        = vault_kubernetes_auth_backend_config.cluster.backend
   database_backend    = vault_mount.postgres.path

@@ -4,6 +4,11 @@ resource "postgresql_role" "credentials_editor" {
   login       = true
   create_role = true
   password    = local.passwords.credentials-editor
+
+  # Each app grants it a role.
+  lifecycle {
+    ignore_changes = [roles]
+  }
 }
 
 resource "postgresql_role" "pgbouncer_auth" {

@@ -17,14 +17,18 @@ enum CondaForge {
     private static let rattler = "py-rattler==0.30.0"
 
     /// Installs into `folder/prefix`, with the rest of `folder` as scratch space, and returns the packages by name.
-    static func install(_ specs: [String], in folder: String) async throws -> [String: Package] {
+    ///
+    /// - Parameter place: The folder in which the programs will look for their files, if they are moved.
+    static func install(_ specs: [String], in folder: String, runningIn place: String? = nil) async throws
+        -> [String: Package]
+    {
         let prefix = "\(folder)/prefix"
         if (try? await Executable.name("micromamba").resolveExecutablePath(in: .inherit)) != nil {
             try await run(
                 "micromamba",
                 [
                     "create", "--yes", "--quiet", "--no-deps", "--root-prefix", "\(folder)/root", "--prefix",
-                    prefix,
+                    prefix, "--relocate-prefix", place ?? prefix,
                 ]
                     + ["--override-channels", "--channel", "conda-forge"] + specs)
         } else {
@@ -33,7 +37,8 @@ enum CondaForge {
                 "python3",
                 ["-m", "pip", "install", "--quiet", "--only-binary=:all:", "--target", library, rattler])
             try Data(PackageResources.install_py).write(to: URL(filePath: "\(library)/install.py"))
-            try await run("python3", ["\(library)/install.py", prefix, "\(folder)/root"] + specs)
+            try await run(
+                "python3", ["\(library)/install.py", prefix, place ?? prefix, "\(folder)/root"] + specs)
         }
         let records = try FileManager.default.contentsOfDirectory(atPath: "\(prefix)/conda-meta")
         return try records.filter { $0.hasSuffix(".json") }.reduce(into: [:]) { packages, record in

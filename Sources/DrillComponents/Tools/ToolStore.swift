@@ -42,19 +42,35 @@ struct ToolStore {
             try HostFiles.makePrivateFolder("\(staging)/tools/\(user.rawValue)")
         }
         var downloaded: [String: ToolLock.Pin] = [:]
-        let packaged = manifest.tools.filter { release(of: $0) == nil }
+        /// Installs packages, which are given as `NAME=VERSION`, and pins them; returns their files in that order.
+        func install(_ keys: [String], in folder: String, runningIn place: String? = nil) async throws
+            -> [[String]]
+        {
+            let specs = keys.map { $0.replacing("=", with: " ==") + (pins[$0].map { " \($0.build)" } ?? "") }
+            let packages = try await progress.step("download \(specs.count) packages from conda-forge") {
+                try await CondaForge.install(specs, in: folder, runningIn: place)
+            }
+            return try keys.map { key in
+                guard let package = packages[String(key.prefix { $0 != "=" })] else {
+                    throw DrillError("\(key) was not installed", next: "check its name under `tools`")
+                }
+                downloaded[key] = .init(build: package.build, sha256: package.sha256)
+                return package.files
+            }
+        }
+        let packaged = manifest.tools.filter { release(of: $0) == nil && $0.libraries.isEmpty }
         if !packaged.isEmpty {
-            let specs = packaged.map {
-                "\($0.name) ==\($0.version)" + (pins[$0.key].map { " \($0.build)" } ?? "")
+            for (tool, files) in zip(packaged, try await install(packaged.map(\.key), in: staging)) {
+                try layOut(tool, files, in: staging)
             }
-            let packages = try await progress.step("download \(specs.count) tools from conda-forge") {
-                try await CondaForge.install(specs, in: staging)
-            }
-            for tool in packaged {
-                guard let package = packages[tool.name] else { throw tool.node.error("it was not installed") }
-                downloaded[tool.key] = .init(build: package.build, sha256: package.sha256)
-                try layOut(tool, package.files, in: staging)
-            }
+        }
+        for tool in manifest.tools where !tool.libraries.isEmpty {
+            let (scratch, opt) = ("\(staging)/\(UUID().uuidString)", "\(staging)/tools/machines/opt")
+            for folder in [scratch, opt] { try HostFiles.makePrivateFolder(folder) }
+            _ = try await install([tool.key] + tool.libraries, in: scratch, runningIn: "/opt/\(tool.name)")
+            // Its records name the host's folders.
+            try FileManager.default.removeItem(atPath: "\(scratch)/prefix/conda-meta")
+            try FileManager.default.moveItem(atPath: "\(scratch)/prefix", toPath: "\(opt)/\(tool.name)")
         }
         for tool in manifest.tools {
             guard let downloads = release(of: tool)?.downloads else { continue }
@@ -75,7 +91,7 @@ struct ToolStore {
     private func folder(under lock: ToolLock) -> String {
         var key = CacheKey()
         for (index, tool) in manifest.tools.enumerated() {
-            let names = release(of: tool)?.downloads.map(tool.key(of:)) ?? [tool.key]
+            let names = release(of: tool)?.downloads.map(tool.key(of:)) ?? [tool.key] + tool.libraries
             let pins = names.map { "\($0) \(lock.pins[platform]?[$0]?.sha256 ?? "unpinned")" }.joined(
                 separator: " ")
             key.add(

@@ -6,7 +6,7 @@ public struct DebianImage: Sendable, Hashable {
     public var packages: [String]
     /// The user who logs in by SSH and has sudo.
     public var user: String
-    /// A folder of the host whose top-level files go to `/usr/local/bin`.
+    /// A folder of the host whose top-level files go to `/usr/local/bin`, and whose folder `opt` goes to `/opt`.
     ///
     /// Its path stands for its content: other programs must come in another folder.
     public var programs: String?

@@ -1,4 +1,7 @@
-"""install.py PREFIX CACHE SPEC...: installs these packages of conda-forge, and none that they depend on."""
+"""install.py PREFIX PLACE CACHE SPEC...: installs these packages of conda-forge, and none that they depend on.
+
+PLACE is the folder in which their programs will look for their files.
+"""
 
 import asyncio
 import sys
@@ -7,7 +10,7 @@ from pathlib import Path
 import rattler  # type: ignore[import-not-found]  # installed beside this script just before it runs
 
 
-async def install(prefix: Path, cache: Path, specs: list[str]) -> None:
+async def install(prefix: Path, place: str, cache: Path, specs: list[str]) -> None:
     gateway = rattler.Gateway(cache_dir=cache / "index")
     platforms = [rattler.Platform.current(), "noarch"]
     records = []
@@ -17,8 +20,10 @@ async def install(prefix: Path, cache: Path, specs: list[str]) -> None:
         if not found:
             sys.exit(f"conda-forge has no {spec} for {platforms[0]}")
         records.append(max(found, key=lambda record: (record.build_number, record.file_name)))
-    await rattler.install(records, prefix, cache_dir=cache / "packages", show_progress=False)
+    await rattler.install(
+        records, prefix, cache_dir=cache / "packages", alternative_target_prefix=place, show_progress=False
+    )
 
 
 if __name__ == "__main__":
-    asyncio.run(install(Path(sys.argv[1]), Path(sys.argv[2]), sys.argv[3:]))
+    asyncio.run(install(Path(sys.argv[1]), sys.argv[2], Path(sys.argv[3]), sys.argv[4:]))

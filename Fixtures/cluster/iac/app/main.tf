@@ -8,6 +8,7 @@ terraform {
 
 variable "name" { type = string }
 variable "pgbouncer_role" { type = string }
+variable "editor_role" { type = string }
 variable "auth_backend" { type = string }
 variable "database_backend" { type = string }
 variable "database_connection" { type = string }
@@ -19,6 +20,13 @@ locals {
 
 resource "postgresql_role" "owner" {
   name = "${var.name}_role"
+}
+
+# From PostgreSQL 16 on, only who administers a role can give it to the users that he creates.
+resource "postgresql_grant_role" "editor" {
+  role              = var.editor_role
+  grant_role        = postgresql_role.owner.name
+  with_admin_option = true
 }
 
 resource "postgresql_database" "app" {
@@ -75,7 +83,7 @@ resource "vault_database_secret_backend_role" "app" {
   name        = var.name
   default_ttl = local.lease_seconds
   creation_statements = [
-    "CREATE ROLE \"{{name}}\" LOGIN PASSWORD '{{password}}' VALID UNTIL '{{expiration}}' IN ROLE \"${postgresql_role.owner.name}\"",
+    "CREATE ROLE \"{{name}}\" LOGIN PASSWORD '{{password}}' VALID UNTIL '{{expiration}}' IN ROLE \"${postgresql_grant_role.editor.grant_role}\"",
   ]
   revocation_statements = ["DROP ROLE IF EXISTS \"{{name}}\""]
 }
