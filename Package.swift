@@ -95,9 +95,10 @@ let package = Package(
             "Surveys", [],
             python: [
                 "survey": [
-                    "start", "survey", "place", "rows", "system", "kubernetes", "vault", "postgres",
-                    "mariadb",
-                    "sqlite", "folders",
+                    "start", "survey", "place", "processes", "configuration", "rows", "system", "firewall",
+                    "kubernetes", "vault", "postgres", "mariadb", "sqlite", "redis", "etcd", "roots",
+                    "lasting",
+                    "folders", "files", "repositories", "rewritten",
                 ]
             ]),
         module("Evidence", ["Basics", "Ledger", "StrictYAML", crypto]),

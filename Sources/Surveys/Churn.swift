@@ -14,6 +14,13 @@ package struct Churn: Codable, Sendable, Equatable {
     private(set) var changes: [String: Changes] = [:]
     /// For each family in which items come and go, the names of those that have stayed.
     private var lastingNames: [String: Set<String>] = [:]
+    /// The ids of the files and folders that are written by themselves, and of those that are even replaced.
+    private(set) var written: Set<String> = []
+    private(set) var replaced: Set<String> = []
+    /// The ids of the files that are written only when their program starts.
+    private(set) var writtenAtStart: Set<String> = []
+    /// What a boot does to the services.
+    package private(set) var boot = BootLosses()
 
     /// Nothing changes by itself.
     package init() {}
@@ -32,7 +39,21 @@ package struct Churn: Codable, Sendable, Equatable {
             guard let new = later[id] else { continue }
             let found = Self.changes(from: old, to: new)
             if found != Changes() { changes[id] = found }
+            guard let was = old.trace, let now = new.trace else { continue }
+            if was.written != now.written { written.insert(id) }
+            if was.isReplaced(by: now) { replaced.insert(id) }
         }
+    }
+
+    /// Learns from three readings of a healthy lab: the first, one after clients wrote, and one after a boot.
+    ///
+    /// A service that is missing after the boot does not change by itself: it is slow, or nothing starts it.
+    package init(from first: LabSurvey, running: LabSurvey, booted: LabSurvey) {
+        let losses = BootLosses(from: running, to: booted)
+        let unstarted = running.items.filter(losses.includes)
+        self.init(from: first, to: LabSurvey(joining: [LabSurvey(items: unstarted), booted]))
+        boot = losses
+        writtenAtStart = written.subtracting(Churn(from: first, to: running).written)
     }
 
     private static func changes(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Changes {
@@ -58,7 +79,7 @@ package struct Churn: Codable, Sendable, Equatable {
     /// Whether an item is one of those that come and go, or is in such a folder.
     func isPassing(_ item: LabSurvey.Item) -> Bool {
         if lastingNames[item.family]?.contains(item.name) == false { return true }
-        guard [.file, .folder].contains(item.kind), !lastingNames.isEmpty,
+        guard item.kind.isInFolder, !lastingNames.isEmpty,
             let slash = item.name.lastIndex(of: "/")
         else { return false }
         var folder = item

@@ -1,24 +1,52 @@
 extension LabSurvey {
     /// What an item is, in the order in which differences are reported.
     package enum Kind: String, Codable, Sendable, CaseIterable {
-        case machine, server, database, table, sequence, view, role
+        case machine, server, database, table, keyspace, sequence, view, definition, role
         case claim, volume, folder, repository, file, mount, secret, policy
-        case unit, timer, container, workload, node, port, crontab
+        case configMap = "config map"
+        case unit, timer, container, workload, application, node, port, firewall, crontab
         case cronJob = "cron job"
 
         /// Whether such an item may just be slow to start, and so is waited for.
         var starts: Bool { [.server, .unit, .timer, .container, .workload, .port].contains(self) }
 
+        /// Whether such an item has a path in a folder.
+        var isInFolder: Bool { [.file, .folder, .repository].contains(self) }
+
         /// What its ``Item/count`` counts.
         var member: String {
-            [.table: "row", .repository: "commit", .crontab: "job"][self] ?? "file"
+            switch self {
+            case .table: "row"
+            case .keyspace: "key"
+            case .repository: "commit"
+            case .crontab: "job"
+            case .firewall: "rule"
+            case .file: "line"
+            default: "file"
+            }
         }
+    }
+
+    /// Something that an item does, such as `grants SELECT to backup`; those that the engine acts on have names here.
+    package struct State: RawRepresentable, Codable, Sendable, Hashable, ExpressibleByStringLiteral {
+        package let rawValue: String
+
+        package init(rawValue: String) { self.rawValue = rawValue }
+        package init(stringLiteral text: String) { rawValue = text }
+
+        package static let runs: State = "runs"
+        package static let listens: State = "listens"
+        package static let hasReadyPod: State = "has a ready pod"
+        package static let startsAtBoot: State = "starts at boot"
+
+        /// Those that a service has once it has started.
+        static let ofStartedService: Set<State> = [.runs, .listens, .hasReadyPod]
     }
 
     /// One thing in a lab.
     ///
     /// Each property has one rule of comparison, which is the same for all kinds.
-    package struct Item: Codable, Sendable, Equatable {
+    package struct Item: Sendable, Equatable {
         /// A machine's name, or `kubernetes` or `vault`.
         package var place: String
         package var kind: Kind
@@ -27,11 +55,13 @@ extension LabSurvey {
         package var within = ""
         /// What must stay the same, such as its owner.
         package var facts: [String: String] = [:]
-        /// What it must go on doing, such as `runs` or `grants SELECT to backup`; it may do more.
-        package var states: [String] = []
+        /// What it must go on doing; it may do more.
+        package var states: [State] = []
+        /// The digests of what it must keep, by names such as `trigger audit`; it may gain more.
+        var parts: [String: String] = [:]
         /// A number that must not go back.
         package var position: Int?
-        /// How many rows, commits, jobs or files it has, which must not become fewer.
+        /// How many rows, keys, commits, jobs or files it has, which must not become fewer.
         package var count: Int?
         /// What is never compared, and helps to reach it, such as a database's port.
         package var about: [String: String] = [:]
@@ -40,8 +70,18 @@ extension LabSurvey {
         /// The columns of a small table, and the checksums of its cells, row by row.
         var columns: [String]?
         var cells: Checksums?
+        /// What shows whether a file or a folder was touched.
+        var trace: Trace?
+        /// The label of the server whose data it is.
+        var server: String?
+        /// Why its content was not read, or only in part.
+        var doubt: String?
+        /// Whether a program rewrites it by itself, so that no single file in it means anything.
+        var isWhole = false
+        /// Whether only `schema: 4` demands that it stays, such as a file outside the data folders.
+        package var isExtra = false
 
-        package init(_ kind: Kind, _ name: String, in place: String, states: [String] = []) {
+        package init(_ kind: Kind, _ name: String, in place: String, states: [State] = []) {
             (self.kind, self.name, self.place, self.states) = (kind, name, place, states)
         }
 
@@ -51,6 +91,14 @@ extension LabSurvey {
         var id: String { within.isEmpty ? label : "\(label) in \(within)" }
         var parentID: String? { within.isEmpty ? nil : "\(place): \(within)" }
 
+        /// The id of the folder around a file, unless that is the data folder itself.
+        var folderID: String? {
+            guard kind.isInFolder, !within.isEmpty, let slash = name.lastIndex(of: "/") else { return nil }
+            return "\(place): folder \(name[..<slash]) in \(within)"
+        }
+
+        var isConfiguration: Bool { name.hasPrefix("/etc/") || name.hasSuffix(".conf") }
+
         /// The name that it shares with the items of its kind beside it, such as the files of one folder.
         var family: String {
             "\(place): \(kind.rawValue) \(name[..<(name.lastIndex(of: "/") ?? name.startIndex)]) in \(within)"
@@ -58,7 +106,34 @@ extension LabSurvey {
 
         /// Whether it is too large for its content to be compared.
         var isOnlyCounted: Bool {
-            (count != nil && rows == nil) || (kind == .file && facts["content"] == nil)
+            (count != nil && rows == nil) || (doubt != nil && [.file, .folder, .volume].contains(kind))
         }
+    }
+}
+
+extension LabSurvey.Item: Decodable {
+    private enum CodingKeys: CodingKey {
+        case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
+        case trace, server, doubt, isWhole, isExtra
+    }
+
+    /// The readers leave out what is empty.
+    package init(from decoder: any Decoder) throws {
+        let keys = try decoder.container(keyedBy: CodingKeys.self)
+        func value<Value: Decodable>(_ key: CodingKeys) throws -> Value? {
+            try keys.decodeIfPresent(Value.self, forKey: key)
+        }
+        self.init(
+            try keys.decode(LabSurvey.Kind.self, forKey: .kind), try keys.decode(String.self, forKey: .name),
+            in: try keys.decode(String.self, forKey: .place), states: try value(.states) ?? [])
+        within = try value(.within) ?? ""
+        facts = try value(.facts) ?? [:]
+        parts = try value(.parts) ?? [:]
+        about = try value(.about) ?? [:]
+        (position, count) = try (value(.position), value(.count))
+        (rows, columns, cells) = try (value(.rows), value(.columns), value(.cells))
+        (trace, server, doubt) = try (value(.trace), value(.server), value(.doubt))
+        isWhole = try value(.isWhole) ?? false
+        isExtra = try value(.isExtra) ?? false
     }
 }

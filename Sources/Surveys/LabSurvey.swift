@@ -1,9 +1,9 @@
 /// One reading of a running lab: what runs in it, and what data it has (docs/survey.md).
 ///
 /// It contains names, counts and checksums, and never a row's or a file's content.
-package struct LabSurvey: Codable, Sendable, Equatable {
+package struct LabSurvey: Decodable, Sendable, Equatable {
     /// Something that a reader has found and could not read.
-    package struct Unread: Codable, Sendable, Equatable, CustomStringConvertible {
+    package struct Unread: Decodable, Sendable, Equatable, CustomStringConvertible {
         package var place: String
         package var what: String
         /// The kinds of item that may be missing in that place because of it.
@@ -37,17 +37,17 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     /// Adds to ``unread`` the data of which it shows only a sign, such as the port of a server without a reader.
     package mutating func nameWhatNoReaderReached() {
         let volumes = Set(items(.volume).map(\.name))
-        for claim in items(.claim) where !claim.about.isEmpty && !volumes.contains("of claim \(claim.name)") {
+        for (index, claim) in items.enumerated()
+        where claim.kind == .claim && !claim.about.isEmpty && !volumes.contains("of claim \(claim.name)") {
+            let reason = "no machine has it mounted"
+            items[index].doubt = reason
             unread.append(
-                Unread(
-                    place: claim.place, what: "claim \(claim.name)", kinds: [.volume],
-                    reason: "no machine has it mounted"))
+                Unread(place: claim.place, what: "claim \(claim.name)", kinds: [.volume], reason: reason))
         }
-        var reasons = ["redis-server", "valkey-server", "mongod", "influxd"].reduce(into: [String: String]())
-        {
-            $0[$1] = "the survey has no reader for it"
-        }
-        if items(.mount).isEmpty, !unread.contains(where: { $0.what == "vault" }) {
+        var reasons = [
+            "mongod": "the survey has no reader for it", "influxd": "the survey has no reader for it",
+        ]
+        if !items(.server).contains(where: { $0.place == "vault" }) {
             for program in ["vault", "bao"] { reasons[program] = "`operator.env` has no VAULT_ADDR" }
         }
         for port in items(.port) {

@@ -1,70 +1,82 @@
-import Foundation
-
-/// What a lab has lost between two surveys.
+/// What a lab has lost between two surveys, and what became of all that a case has hit.
 package struct SurveyComparison: Sendable {
-    /// One thing that is not as it was.
-    package struct Difference: Sendable, Equatable {
-        /// It in a sentence, such as `db: table payments had 3000 rows, has 0`.
-        package let words: String
-        /// The entries of `mayDiffer` that would allow it.
-        let declarations: [String]
-        let item: LabSurvey.Item
-        /// Whether it is only that a service does not run, which may still be starting.
-        let mayPass: Bool
-    }
-
-    /// What is not as it was, the gravest first.
-    package private(set) var differences: [Difference] = []
-    /// What is not as it was, and the case has declared.
-    package private(set) var declared: [Difference] = []
+    /// What is not as it was, the most telling first.
+    package private(set) var differences: [Finding] = []
+    /// What was hit, and is neither shown to be back nor shown to be different.
+    package private(set) var unseen: [Finding] = []
+    /// What is not as it was or was not seen, and the case has declared.
+    package private(set) var declared: [Finding] = []
+    /// What was not seen, and has a `baseline` command.
+    private(set) var checked: [Finding] = []
+    /// What was hit, and is as it was.
+    private(set) var back: [LabSurvey.Item] = []
+    /// The files that are as they were, but for their time.
+    private(set) var retimed: [LabSurvey.Item] = []
     /// The items that change by themselves, and were compared only in part or not at all.
     package private(set) var churning: [String] = []
     /// The items of which only the count or the size was compared.
     package private(set) var onlyCounted: [String] = []
     /// What either survey could not read.
     package let unread: [String]
-    /// Whether items were read before and could not be read now, so that they may be lost.
-    package private(set) var isIncomplete = false
     /// How many were compared, by the noun for them, such as `table` or `row`.
     package private(set) var compared: [String: Int] = [:]
-    private let patterns: [String]
-    private static let notStarted = ["no longer runs", "no longer listens", "no longer has a ready pod"]
+    /// The items that were read before and could not be read now, so that they may be lost.
+    private var unreadable: [LabSurvey.Item] = []
+    private let allowed: Declarations
+    private let baselines: Declarations
+    private let churn: Churn
 
     /// Compares two surveys.
     ///
-    /// - Parameter patterns: The labels of what may differ, with `*` for any text.
+    /// - Parameters:
+    ///   - patterns: The labels of what may differ, with `*` for any text.
+    ///   - baselines: The names of the `baseline` commands; one that is a label checks that item.
     package init(
-        from before: LabSurvey, to after: LabSurvey, churn: Churn = Churn(), allowing patterns: [String] = []
+        from before: LabSurvey, to after: LabSurvey, churn: Churn = Churn(), allowing patterns: [String] = [],
+        baselines: [String] = [], history: CaseHistory = CaseHistory()
     ) {
-        self.patterns = patterns
+        (allowed, self.baselines) = (Declarations(patterns: patterns), Declarations(patterns: baselines))
+        self.churn = churn
         unread = Set((before.unread + after.unread).map(\.description)).sorted()
-        let now = after.itemsByID
+        let (then, now) = (before.itemsByID, after.itemsByID)
+        let impact = Impact(of: history, from: then, to: now, churn: churn)
         let stopped = Set(before.items(.machine).filter { now[$0.id] == nil }.map(\.place))
-        for old in LabSurvey.Kind.allCases.flatMap(before.items) {
-            // What is gone with its machine or its database is reported once, as that.
+        let byKind = Dictionary(grouping: before.items, by: \.kind)
+        // A server comes before its files, which are back if it is.
+        for old in LabSurvey.Kind.allCases.flatMap({ byKind[$0] ?? [] }) {
+            // What is gone with its machine, its database or its folder is reported once, as that.
             guard old.kind == .machine || !stopped.contains(old.place),
                 old.parentID.map({ now[$0] != nil }) != false
             else { continue }
-            if churn.isPassing(old) {
+            let isExcused = impact.excuses(old) || (churn.boot.excuses(old) && impact.hasBooted(under: old))
+            if isExcused || churn.isPassing(old) {
                 churning.append(old.id)
+            } else if old.isWhole, let server = old.server, then[server] != nil {
+                compare(ofServer: old, with: now[old.id], isRead: now[server] != nil, impact)
             } else if let new = now[old.id] {
-                compare(old, with: new, ignoring: churn.changes[old.id])
+                compare(old, with: new, impact)
             } else if after.mayLack(old, unlike: before) {
-                isIncomplete = isIncomplete || !allows(old)
-            } else if old.parentID.flatMap({ now[$0]?.isOnlyCounted }) != true {
-                add(
-                    old,
-                    old.kind == .port
-                        ? "no longer listens" : old.states.contains("runs") ? "no longer runs" : "is gone")
+                if !allowed.cover(old) { unreadable.append(old) }
+            } else if let parent = old.parentID.flatMap({ now[$0] }), parent.count != nil,
+                then[parent.id]?.count == nil,
+                !old.isWhole
+            {
+                // The folder has grown too large for its files to be named.
+                if !unseen.contains(where: { $0.item == parent }) {
+                    add(Finding(item: parent, doubt: .onlyCounted))
+                }
+            } else if old.folderID.map({ then[$0] != nil && now[$0] == nil }) != true {
+                let doubt = impact.mayBeByProgram(old) ? Doubt.unattributed : nil
+                add(Finding(item: old, changes: [Change(missing: old)], doubt: doubt))
             }
         }
         findSecondPrimaries(from: before, to: after)
-        // A reason has room for few differences, and lost data matters more than a lost grant.
-        let isLoss = { (one: Difference) in
-            now[one.item.id].map { ($0.count ?? 0) < (one.item.count ?? 0) } ?? true
-        }
-        differences = differences.filter(isLoss) + differences.filter { !isLoss($0) }
+        findUnreadFiles(in: before)
+        (differences, unseen) = (differences.mostTellingFirst, unseen.mostTellingFirst)
     }
+
+    /// Whether items were read before and could not be read now, so that they may be lost.
+    package var isIncomplete: Bool { !unreadable.isEmpty }
 
     /// Whether waiting may end a difference, because a service that is missing may still be starting.
     package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
@@ -72,40 +84,87 @@ package struct SurveyComparison: Sendable {
     /// Whether all that differs is such a service.
     package var mayAllPass: Bool { differences.allSatisfy(\.mayPass) }
 
-    /// The line of a case that would allow all the differences.
-    ///
-    /// Many differences in one folder or database are allowed by its name.
-    package var declaration: String {
-        let counts = Dictionary(grouping: differences, by: \.item.parentID).mapValues(\.count)
-        var seen: Set<String> = []
-        let entries = differences.flatMap { one in
-            one.item.parentID.flatMap { counts[$0, default: 0] > 4 ? [$0] : nil } ?? one.declarations
-        }
-        let quoted = (patterns + entries).filter { seen.insert($0).inserted }.map {
-            "\"\($0.replacing("\\", with: "\\\\").replacing("\"", with: "\\\""))\""
-        }
-        return "mayDiffer: [\(quoted.joined(separator: ", "))]"
+    /// The same without what only `schema: 4` demands.
+    package var withoutExtras: SurveyComparison {
+        var older = self
+        older.differences.removeAll(where: \.item.isExtra)
+        older.unreadable.removeAll(where: \.isExtra)
+        older.unseen = []
+        return older
     }
 
-    private mutating func compare(
-        _ old: LabSurvey.Item, with new: LabSurvey.Item, ignoring churn: Churn.Changes?
-    ) {
+    /// The line of a case that would allow all the differences, and all that was not seen.
+    package var declaration: String { allowed.line(adding: differences + unseen) }
+
+    private mutating func compare(_ old: LabSurvey.Item, with new: LabSurvey.Item, _ impact: Impact) {
+        let learned = churn.changes[old.id]
         compared[old.kind.rawValue, default: 0] += 1
         if let count = old.count, count > 0 { compared[old.kind.member, default: 0] += count }
         if old.isOnlyCounted || new.isOnlyCounted { onlyCounted.append(old.id) }
-        if churn != nil { churning.append(old.id) }
-        var comparison = ItemComparison(old: old, new: new, ignoring: churn ?? .init())
+        var comparison = ItemComparison(old: old, new: new, ignoring: learned ?? .init())
+        if old.isExtra, old.kind == .file, old.trace?.isOpen == true || impact.hasChangedBeforeFault(old) {
+            comparison.ignoring.aspects.formUnion(Self.content)
+        }
+        if comparison.ignoring != .init() { churning.append(old.id) }
         let all = comparison.changes
-        guard !all.isEmpty else { return }
-        func label(of column: String) -> String { "\(old.place): column \(old.name).\(column)" }
+        guard !all.isEmpty else { return account(for: comparison, impact) }
         comparison.ignoring.aspects.formUnion(
-            (old.columns ?? []).filter { allows(label(of: $0)) }.map(Aspect.column))
+            (old.columns ?? []).filter { allowed.cover(old.label(ofColumn: $0)) }.map(Aspect.column))
         let left = comparison.changes
-        let words = (left.isEmpty ? all : left).map(\.words)
-        let columns = left.map(\.aspect) == [.rows] ? comparison.updatedColumns : []
-        add(
-            old, (words.prefix(3) + (words.count > 3 ? ["more"] : [])).joined(separator: ", and "),
-            declaredBy: columns.isEmpty ? nil : columns.map(label), isDeclared: left.isEmpty)
+        guard !left.isEmpty else { return declared.append(Finding(item: old, changes: all)) }
+        add(Finding(item: old, changes: left, doubt: impact.mayBeByProgram(old) ? .unattributed : nil))
+    }
+
+    private static let content: Set<Aspect> = [.fact("content"), .fact("size"), .fact("target"), .rows]
+
+    /// Decides whether an item without a difference is shown to be back.
+    private mutating func account(for comparison: ItemComparison, _ impact: Impact) {
+        let (old, new) = (comparison.old, comparison.new)
+        let hasNewVolume = old.kind == .claim && old.about["volume"] != new.about["volume"]
+        let isPartial = old.doubt ?? new.doubt != nil || old.isOnlyCounted || new.isOnlyCounted
+        guard hasNewVolume || (old.trace != nil || old.kind == .server || isPartial) && impact.hasHit(old)
+        else {
+            return
+        }
+        if isPartial {
+            return add(Finding(item: old, doubt: (old.doubt ?? new.doubt).map(Doubt.unread) ?? .onlyCounted))
+        }
+        let isSame =
+            old.isWhole
+            ? old.about["digest"] != nil && old.about["digest"] == new.about["digest"]
+            : old.facts["content"] == new.facts["content"]
+        guard isSame || isMadeAtEachStart(old, new) else { return add(Finding(item: old, doubt: .rewritten)) }
+        back.append(old)
+        if old.facts["content"] != nil, !old.isConfiguration, !impact.isWrittenByItself(old),
+            !(old.isExtra && impact.isDestroyed(old)), let was = old.trace?.modified,
+            let now = new.trace?.modified,
+            // An archive in zip's format keeps only even seconds.
+            abs(now - was) > 2_000_000_000
+        {
+            retimed.append(old)
+        }
+    }
+
+    /// Whether a file is a stamp and not data: only a start writes it, nothing keeps it open, and it has its size again.
+    private func isMadeAtEachStart(_ old: LabSurvey.Item, _ new: LabSurvey.Item) -> Bool {
+        guard churn.writtenAtStart.contains(old.id), !old.isWhole, old.trace?.isOpen != true,
+            let was = old.trace?.size, let now = new.trace?.size
+        else { return false }
+        return abs(now - was) <= max(8, was / 10)
+    }
+
+    /// A server's reader answers for its files. They count only if they are gone while the server has lost something.
+    private mutating func compare(
+        ofServer old: LabSurvey.Item, with new: LabSurvey.Item?, isRead: Bool, _ impact: Impact
+    ) {
+        guard !old.isExtra else { return }
+        if let new {
+            let changes = ItemComparison(old: old, new: new, ignoring: churn.changes[old.id] ?? .init())
+                .changes
+            if !changes.isEmpty { add(Finding(item: old, changes: changes)) }
+        } else if !isRead || differences.contains(where: { $0.item.server == old.server }) {
+            add(Finding(item: old, changes: [.gone]))
+        }
     }
 
     /// After a failover, the old primary must not come back as one: both would take writes.
@@ -117,30 +176,27 @@ package struct SurveyComparison: Sendable {
             guard primaries.count > max(1, before.items(.server).count(where: isPrimary)),
                 primaries.contains(where: { $0.id == standby.id })
             else { continue }
-            let others = primaries.filter { $0.id != standby.id }.map(\.place).joined(separator: ", ")
-            add(standby, "was a standby, and is a second primary beside \(others)")
+            let others = primaries.filter { $0.id != standby.id }.map(\.place)
+            add(Finding(item: standby, changes: [.secondPrimary(beside: others)]))
         }
     }
 
-    private mutating func add(
-        _ item: LabSurvey.Item, _ words: String, declaredBy entries: [String]? = nil, isDeclared: Bool = false
-    ) {
-        let whereabouts = item.within.isEmpty || item.name.hasPrefix("/") ? "" : " (\(item.within))"
-        let difference = Difference(
-            words: "\(item.label) \(words)\(whereabouts)", declarations: entries ?? [item.label], item: item,
-            mayPass: item.kind.starts && Self.notStarted.contains(words))
-        if isDeclared || allows(item) { declared.append(difference) } else { differences.append(difference) }
+    /// Without a machine's files before the fault, it is not known what was hit there.
+    private mutating func findUnreadFiles(in before: LabSurvey) {
+        for one in before.unread where one.kinds.contains(.file) && !one.kinds.contains(.workload) {
+            add(Finding(item: .init(.machine, one.place, in: one.place), doubt: .unknown(one.reason)))
+        }
     }
 
-    /// A database or a folder is declared with all that is in it.
-    private func allows(_ item: LabSurvey.Item) -> Bool {
-        let isInFolder = [.file, .folder, .repository].contains(item.kind)
-        return allows(item.label) || item.parentID.map { allows($0) } == true
-            || (isInFolder
-                && patterns.contains { fnmatch("\($0)/*", "\(item.place): folder \(item.name)", 0) == 0 })
-    }
-
-    private func allows(_ label: String) -> Bool {
-        patterns.contains { $0 == label || fnmatch($0, label, 0) == 0 }
+    private mutating func add(_ finding: Finding) {
+        if allowed.cover(finding.item) {
+            declared.append(finding)
+        } else if finding.doubt == nil {
+            differences.append(finding)
+        } else if finding.changes.isEmpty, baselines.cover(finding.item) {
+            checked.append(finding)
+        } else {
+            unseen.append(finding)
+        }
     }
 }

@@ -4,7 +4,19 @@ import Foundation
 package struct SurveyRequest: Encodable, Sendable {
     /// A function in `Sources/Python/survey` that asks one real program.
     package enum Reader: String, Encodable, Sendable {
-        case units, cron, ports, containers, kubernetes, vault, postgres, mariadb, folders, claims, sqlite
+        case units, cron, ports, containers, firewall, kubernetes, vault, postgres, mariadb, redis, etcd
+        case folders, claims, sqlite, files, traces
+    }
+
+    /// What a reader needs to know of an item that another reading has found.
+    private struct Known: Encodable {
+        let place: String, kind: LabSurvey.Kind, name: String, within: String
+        let about: [String: String], isExtra: Bool, isWhole: Bool
+
+        init(_ item: LabSurvey.Item) {
+            (place, kind, name, within) = (item.place, item.kind, item.name, item.within)
+            (about, isExtra, isWhole) = (item.about, item.isExtra, item.isWhole)
+        }
     }
 
     package var place: String
@@ -13,16 +25,25 @@ package struct SurveyRequest: Encodable, Sendable {
     package var seconds: Int
     /// The data folders that the manifest names.
     package var folders: [String] = []
-    /// The SQLite databases that an earlier survey has found, which may not be open now.
-    package var databases: [String] = []
+    /// The folders of the manifest's tools, which count as the files of packages.
+    package var installed: [String] = []
     /// The ``LabSurvey/Item/about`` of each claim, by its name.
     package var claims: [String: [String: String]] = [:]
     /// Vault's address, if no variable has it.
     package var vault: String?
+    private var servers: [Known] = []
+    private var earlier: [Known]?
 
-    package init(_ readers: [Reader], in place: String, seconds: Int) {
+    /// - Parameter first: The lab's first survey, so that a later one reads the same things in the same way.
+    package init(_ readers: [Reader], in place: String, seconds: Int, after first: LabSurvey? = nil) {
         (self.readers, self.place, self.seconds) = (readers, place, seconds)
+        earlier = first?.items.filter { item in
+            item.trace == nil ? item.kind == .secret && !item.isExtra : !item.about.isEmpty
+        }.map(Known.init)
     }
+
+    /// Tells the readers of files what the other readers have found on this machine.
+    package mutating func add(_ found: LabSurvey) { servers = found.items(.server).map(Known.init) }
 
     /// The command that takes ``input()``, and prints a ``LabSurvey`` as JSON.
     package static let command = ["python3", "-IS", "-c", text(PackageResources.start_py)]
@@ -30,10 +51,15 @@ package struct SurveyRequest: Encodable, Sendable {
     /// The readers' sources, by the names of their modules.
     package static let modules = [
         "survey": PackageResources.survey_py, "place": PackageResources.place_py,
+        "processes": PackageResources.processes_py, "configuration": PackageResources.configuration_py,
         "rows": PackageResources.rows_py, "system": PackageResources.system_py,
-        "kubernetes": PackageResources.kubernetes_py, "vault": PackageResources.vault_py,
-        "postgres": PackageResources.postgres_py, "mariadb": PackageResources.mariadb_py,
-        "sqlite": PackageResources.sqlite_py, "folders": PackageResources.folders_py,
+        "firewall": PackageResources.firewall_py, "kubernetes": PackageResources.kubernetes_py,
+        "vault": PackageResources.vault_py, "postgres": PackageResources.postgres_py,
+        "mariadb": PackageResources.mariadb_py, "sqlite": PackageResources.sqlite_py,
+        "redis": PackageResources.redis_py, "etcd": PackageResources.etcd_py,
+        "roots": PackageResources.roots_py, "lasting": PackageResources.lasting_py,
+        "folders": PackageResources.folders_py, "files": PackageResources.files_py,
+        "repositories": PackageResources.repositories_py, "rewritten": PackageResources.rewritten_py,
     ].mapValues(text)
 
     /// The standard input of ``command``.

@@ -122,6 +122,8 @@ struct FakeLab: SurveyedSystem, Baseline {
         return LabSurvey(items: units.map { .init(.unit, $0, in: "box", states: ["runs"]) })
     }
 
+    func traces(after first: LabSurvey) -> LabSurvey { LabSurvey() }
+
     func restart() async throws -> [String] {
         try await shell("echo boot >>done; . ./boot.sh")
         _ = try await becomesHealthy(within: .zero)

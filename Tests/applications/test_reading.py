@@ -76,9 +76,7 @@ def test_an_operator_that_is_installed_gets_no_stand_in(read, has_operator):
         "VaultStaticSecret", "a", "secrets.hashicorp.com/v1beta1", mount="kv", path="web", destination={"name": "a"}
     )
     web = workload("web", env=[{"valueFrom": {"secretKeyRef": {"name": "a", "key": "token"}}}])
-    found = read(
-        {"all.yaml": [application("web", path="web")] + [operator] * has_operator, "web/a.yaml": [wish, web]}
-    )
+    found = read({"all.yaml": [application("web", path="web")] + [operator] * has_operator, "web/a.yaml": [wish, web]})
     assert found["inVault"] == {"kv/web": ["token"]}
     assert found["secrets"] == ({} if has_operator else {"web/a": ["token"]})
     assert found["kinds"] == ([] if has_operator else ["secrets.hashicorp.com/v1beta1/VaultStaticSecret"])

@@ -10,6 +10,10 @@ extension ManifestCase {
         (rules.mayDiffer, rules.discards) = (entry.mayDiffer, entry.discards)
         rules.lagging = backup.isEmpty ? entry.allowedLoss : []
         rules.skipRestart = profile.manifest.drills.first { $0.name == declared.drill }?.skipRestart
+        rules.accountsForDamage = profile.manifest.version.accountsForDamage
+        rules.baselines = profile.baseline.map(\.name)
+        rules.destroyed = Set(inject.flatMap { ($0 as? DestroyAction)?.machines ?? [] })
+        rules.faultCommands = inject.compactMap { ($0 as? ShellCommand)?.script }
         scenario.rules = rules
         scenario.arrange = {
             var hasBooted = false

@@ -71,6 +71,8 @@ struct ManifestSystem: SurveyedSystem {
         try await testbed.survey(of: profile.manifest, withData: withData, after: earlier)
     }
 
+    func traces(after first: LabSurvey) async -> LabSurvey { await testbed.traces(after: first) }
+
     func restart() async throws -> [String] {
         let machines = try await sandbox.runningMachines()
         try await sandbox.restart(machines, slowdown: testbed.slowdown) {

@@ -1,43 +1,59 @@
 package import DrillEngine
 package import DrillManifest
 import Foundation
-import Machines
+package import Machines
 import StrictYAML
 package import Surveys
 
 extension Testbed {
     /// Surveys the lab from the operator's side and on each machine that runs.
     ///
-    /// - Parameter earlier: A survey of the same lab, whose databases may not be open now.
-    package func survey(of manifest: ProfileManifest, withData: Bool = true, after earlier: LabSurvey? = nil)
+    /// - Parameter first: The first survey of the same lab, if this is a later one.
+    package func survey(of manifest: ProfileManifest, withData: Bool = true, after first: LabSurvey? = nil)
         async throws -> LabSurvey
     {
         let (machines, seconds) = (try await sandbox.runningMachines(), 60 * slowdown)
         var outside = SurveyRequest(
-            withData ? [.kubernetes, .vault] : [.kubernetes], in: Self.outside, seconds: seconds)
+            withData ? [.kubernetes, .vault] : [.kubernetes], in: Self.outside, seconds: seconds, after: first
+        )
         outside.vault = manifest.vaultAddress
         let readers: [SurveyRequest.Reader] =
-            [.units, .cron, .ports, .containers, .kubernetes]
-            + (withData ? [.postgres, .mariadb, .folders, .sqlite] : [])
-        let inside = machines.map { machine in
-            var request = SurveyRequest(readers, in: machine, seconds: seconds)
-            request.folders = manifest.dataFolders[machine] ?? []
-            request.databases = earlier?.items(.database).filter { $0.place == machine }.map(\.name) ?? []
-            return request
-        }
-        let running = LabSurvey(items: machines.map { .init(.machine, $0, in: $0, states: ["runs"]) })
-        var survey = LabSurvey(joining: try await [running] + ask([outside] + inside))
+            [.units, .cron, .ports, .containers, .firewall, .kubernetes]
+            + (withData ? [.postgres, .mariadb, .redis, .etcd] : [])
+        let answers = try await ask(
+            machines.map { SurveyRequest(readers, in: $0, seconds: seconds, after: first) } + [outside])
+        var survey = LabSurvey(joining: answers + [LabSurvey(running: machines)])
         guard withData else { return survey }
-        // Only the API knows whose a volume is, and only a machine has its files.
+        // Files come second. Only the API knows whose a volume is, and only a server knows where its data is.
         let claims = survey.items(.claim).filter { !$0.about.isEmpty }
-        let ofClaims = (claims.isEmpty ? [] : machines).map { machine in
-            var request = SurveyRequest([.claims], in: machine, seconds: seconds)
+        let ofFiles = zip(machines, answers).map { machine, answer in
+            var request = SurveyRequest(
+                [.folders, .claims, .sqlite, .files], in: machine, seconds: seconds, after: first)
+            (request.folders, request.installed) = (manifest.dataFolders[machine] ?? [], manifest.toolFolders)
             request.claims = Dictionary(uniqueKeysWithValues: claims.map { ($0.name, $0.about) })
+            request.add(answer)
             return request
         }
-        survey = LabSurvey(joining: try await [survey] + ask(ofClaims))
+        survey = LabSurvey(joining: try await [survey] + ask(ofFiles))
         survey.nameWhatNoReaderReached()
         return survey
+    }
+
+    /// The traces of the first survey's files, from each machine that answers at once; a fault may have broken any.
+    func traces(after first: LabSurvey) async -> LabSurvey {
+        await withTaskGroup(of: LabSurvey?.self) { group in
+            for machine in (try? await sandbox.runningMachines()) ?? [] {
+                group.addTask {
+                    let request = SurveyRequest([.traces], in: machine, seconds: 5 * slowdown, after: first)
+                    guard let found = try? await ask(request, within: .seconds(5)), found.unread.isEmpty
+                    else {
+                        return nil
+                    }
+                    return LabSurvey(joining: [found, LabSurvey(running: [machine])])
+                }
+            }
+            return LabSurvey(joining: await group.reduce(into: []) { $0 += $1.map { [$0] } ?? [] })
+        }
     }
 
     private static let outside = "the operator's side"
@@ -46,20 +62,30 @@ extension Testbed {
     private func ask(_ requests: [SurveyRequest]) async throws -> [LabSurvey] {
         try await withThrowingTaskGroup(of: [Int: LabSurvey].self) { group in
             for (index, request) in requests.enumerated() {
-                group.addTask {
-                    let printed = try await output(
-                        of: SurveyRequest.command, on: request.place == Self.outside ? nil : request.place,
-                        input: request.input(), timeout: .seconds(90))
-                    return [index: try JSONDecoder().decode(LabSurvey.self, from: Data(printed.utf8))]
-                }
+                group.addTask { [index: try await ask(request, within: .seconds(90))] }
             }
             let answers = try await group.reduce(into: [Int: LabSurvey]()) { $0.merge($1) { $1 } }
             return requests.indices.compactMap { answers[$0] }
         }
     }
+
+    private func ask(_ request: SurveyRequest, within timeout: Duration) async throws -> LabSurvey {
+        let printed = try await output(
+            of: SurveyRequest.command, on: request.place == Self.outside ? nil : request.place,
+            input: request.input(), timeout: timeout)
+        return try JSONDecoder().decode(LabSurvey.self, from: Data(printed.utf8))
+    }
+}
+
+extension LabSurvey {
+    fileprivate init(running machines: [String]) {
+        self.init(items: machines.map { Item(.machine, $0, in: $0, states: [.runs]) })
+    }
 }
 
 extension ProfileManifest {
+    fileprivate var toolFolders: [String] { tools.filter { !$0.libraries.isEmpty }.map { "/opt/\($0.name)" } }
+
     /// The address of the first store that is in Vault.
     fileprivate var vaultAddress: String? {
         stores.compactMap { try? $0.value.anyMapping() }.first { (try? $0["use"]?.string()) == "vault" }
@@ -68,8 +94,26 @@ extension ProfileManifest {
 }
 
 extension ManifestProfile: SurveyedProfile {
-    package var surveySettings: String {
-        ["probes", "stores", "data"].map { (try? manifest.document.anyMapping()[$0]?.canonicalText) ?? "" }
-            .joined(separator: "\n")
+    package func addSurveyInputs(to key: inout CacheKey) throws {
+        for name in ["probes", "stores", "data", "gitops"] {
+            key.add(name, string: try manifest.document.anyMapping()[name]?.canonicalText ?? "")
+        }
+        // The base's checkpoint has nothing of what is deployed on it.
+        guard let gitOps, let tree = manifest.files.tree else { return }
+        func name(of path: String) -> String { URL(filePath: path).lastPathComponent }
+        let undeployed = [ProfileManifest.fileName, "parity.yml", manifest.operatorSide.manualSteps]
+            .compactMap { $0.map(name) }
+        for (place, tree) in [("", tree)] + profileFiles.clones.map({ ($0.seed.place, $0.tree) }) {
+            for path in tree.paths
+            where !tree.isLink(path) && !path.hasSuffix(".md") && !path.hasPrefix(".gate/")
+                && !undeployed.contains(name(of: path))
+            {
+                try key.add("\(place)/\(path)", file: "\(tree.folder)/\(path)")
+            }
+        }
+        for archive in gitOps.archives {
+            let saved = try FileManager.default.attributesOfItem(atPath: archive)[.modificationDate]
+            key.add(archive, string: "\(saved ?? "")")
+        }
     }
 }

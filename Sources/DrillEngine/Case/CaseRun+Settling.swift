@@ -8,6 +8,7 @@ extension CaseRun {
     public func settle() async throws {
         if !plan.isByHand { say("waiting until the lab is healthy") }
         let began = now
+        var isHealthy = false
         do {
             var served = try await becomesHealthy()
             stage = "the fault is still there"
@@ -16,13 +17,15 @@ extension CaseRun {
             followed = followed ?? served
             // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
             stage = "a store accepts no writes after the recovery"
+            isHealthy = true
             try await clients.getThrough(since: served)
         } catch let error where error is WaitError || error is Unhealthy {
             if let error = error as? Unhealthy {
                 stage = "\(complaint): \(error.names.joined(separator: ", "))"
             }
             host.noteExpiredWait(since: (error as? WaitError).map { now - $0.waited.seconds } ?? began)
-            throw DrillEnding.failed("\(complaint): \(error)")
+            let cause = isHealthy ? await lostData().map { "\($0); " } : nil
+            throw DrillEnding.failed("\(complaint): \(cause ?? "")\(error)")
         }
     }
 

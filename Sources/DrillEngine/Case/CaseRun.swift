@@ -25,6 +25,8 @@ public actor CaseRun {
     private(set) var rules: RecoveryRules?
     /// The lab before the clients started, and how long it took to read.
     var firstSurvey: (survey: LabSurvey, seconds: Double)?
+    /// What shows which files the fault has hit.
+    var history = CaseHistory()
     private(set) var fault: (any FaultInjector)?
     var verdict: Verdict
     /// How far the drill has come.
@@ -145,6 +147,7 @@ public actor CaseRun {
             try Task.checkCancellation()
             throw DrillEnding.unproven("\(fault.kind) on \(fault.target) could not be prepared: \(error)")
         }
+        if injected == nil { history.beforeFault = await traces() }
         let event = try evidence.journal.record(
             .inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
         say("injecting \(fault.kind) on \(fault.target)")
@@ -166,7 +169,9 @@ public actor CaseRun {
         verdict.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
         await (fault as? any RecheckedFault)?.didConfirm()
         guard rules?.areEnforced == true, let injected else { return }
+        async let traces = traces()
         try await clients.tryEveryStore(broken: injected, since: moment) { self.now }
+        history.afterFault = await traces
     }
 
     /// How the reason begins if the fault did not show.

@@ -1,3 +1,4 @@
+package import Machines
 package import Surveys
 
 /// A lab that the engine reads for itself, before a fault and after the recovery.
@@ -6,6 +7,8 @@ package import Surveys
 package protocol SurveyedSystem: ProbedSystem {
     /// Reads what runs in it and, if asked, its data; an earlier survey shows where else to look.
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey
+    /// Reads quickly what shows later whether the files of the first survey were touched.
+    func traces(after first: LabSurvey) async -> LabSurvey
     /// Restarts the machines that run, does what follows every boot, and waits until the lab is healthy.
     ///
     /// - Returns: The names of those machines.
@@ -14,14 +17,22 @@ package protocol SurveyedSystem: ProbedSystem {
 
 /// A profile whose labs are surveyed.
 package protocol SurveyedProfile: Profile {
-    /// The settings that decide, besides the checkpoint, what changes by itself in its lab.
-    var surveySettings: String { get }
+    /// Adds all that decides, besides the checkpoint, what changes by itself in its lab.
+    func addSurveyInputs(to key: inout CacheKey) throws
 }
 
 /// What a case of a manifest demands of a recovery, beyond health and the ledger.
 package struct RecoveryRules: Sendable {
     /// Whether a difference fails the case, and backup and restart are tried; otherwise a difference is a warning.
     package var areEnforced: Bool
+    /// Whether all that was hit must be shown to be back, or be declared; otherwise the rest is a warning.
+    package var accountsForDamage = false
+    /// The names of the `baseline` commands.
+    package var baselines: [String] = []
+    /// The machines whose disks the fault destroys.
+    package var destroyed: Set<String> = []
+    /// The fault's own shell commands.
+    package var faultCommands: [String] = []
     /// The labels of what the recovery is meant to change.
     package var mayDiffer: [String] = []
     /// Why the machines are not restarted after the recovery; nil if they are.

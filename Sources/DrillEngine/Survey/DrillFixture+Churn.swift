@@ -17,11 +17,11 @@ extension DrillFixture {
         guard let profile = environment.profile as? any SurveyedProfile else { return LearnedChurn() }
         var key = CacheKey()
         try key.add("checkpoint", file: checkpoint.entry.manifest)
-        key.add("settings", string: profile.surveySettings)
+        try profile.addSurveyInputs(to: &key)
         for (name, source) in SurveyRequest.modules { key.add("reader \(name)", string: source) }
         do {
             let entry = try await environment.cache.entry(kind: "survey", key: key) { folder in
-                environment.say("learning what changes by itself in a healthy lab, once for this checkpoint")
+                environment.say("learning what changes by itself in a healthy lab, once for this lab")
                 let learned = try await builder.restore(
                     checkpoint, purpose: "learning what changes by itself"
                 )
@@ -50,15 +50,22 @@ extension DrillFixture {
             let first = try await system.settledSurvey()
             try await LedgerClients.writeOnce(to: system)
             // This much is known even of a lab that does not come back from a restart.
-            learned.churn = Churn(from: first, to: try await system.settledSurvey(after: first))
+            let running = try await system.settledSurvey(after: first)
+            learned.churn = Churn(from: first, to: running)
             environment.say("learning: restarting the machines, then reading the lab again")
             _ = try await system.restart()
-            let (second, _) = try await system.survey(
-                untilLike: first, within: .seconds(30) * sandbox.provider.slowdown
-            ) {
-                SurveyComparison(from: first, to: $0)
+            // At first every service is waited for, and then only those that should start at a boot.
+            var churn = Churn()
+            for seconds in [30, 90] {
+                let (booted, _) = try await system.survey(
+                    untilLike: first, within: .seconds(seconds) * sandbox.provider.slowdown
+                ) { SurveyComparison(from: first, to: $0, churn: churn) }
+                churn = Churn(from: first, running: running, booted: booted)
+                if churn.boot.late.isEmpty { return LearnedChurn(churn: churn, doubt: nil) }
             }
-            return LearnedChurn(churn: Churn(from: first, to: second), doubt: nil)
+            let late = churn.boot.late.joined(separator: ", ")
+            return LearnedChurn(
+                churn: churn, doubt: "even without a fault, these are missing 2 min after a boot: \(late)")
         } catch {
             learned.doubt = "\(error)"
             return learned

@@ -1,6 +1,24 @@
 extension Verdict {
     /// The comparison of the lab before the fault with the lab after the recovery: names and counts, never content.
     package struct Survey: Codable, Sendable, Equatable {
+        /// What became of one server, database or folder that the fault or the section has hit.
+        package struct Hit: Codable, Sendable, Equatable {
+            package enum State: String, Codable, Sendable, CaseIterable {
+                case different
+                case notSeen = "not seen"
+                case declared, back
+            }
+
+            package let what: String
+            package let state: State
+            /// How it was shown to be back, or the first finding in it.
+            package let detail: String
+
+            package init(what: String, state: State, detail: String) {
+                (self.what, self.state, self.detail) = (what, state, detail)
+            }
+        }
+
         /// How many were compared, by the noun for them, such as `table` or `row`.
         package let compared: [String: Int]
         /// What is not as it was, one sentence each.
@@ -15,18 +33,37 @@ extension Verdict {
         package let notRead: [String]
         /// How long the surveys before the fault and after the recovery took together.
         package let seconds: Double
+        /// All that was hit, the gravest first; nil if that was not found out.
+        package private(set) var hit: [Hit]?
+        /// What was hit, and is neither shown to be back nor shown to be different, one sentence each.
+        package private(set) var notSeen: [String]?
 
         /// Keeps the first hundred entries of each list.
         package init(
             compared: [String: Int], differences: [String], declared: [String], changesByItself: [String],
             onlyCounted: [String], notRead: [String], seconds: Double
         ) {
-            func cut(_ list: [String]) -> [String] {
-                list.prefix(100) + (list.count > 100 ? ["and \(list.count - 100) more"] : [])
-            }
+            let cut = Self.cut
             (self.compared, self.differences, self.declared) = (compared, cut(differences), cut(declared))
             (self.changesByItself, self.onlyCounted) = (cut(changesByItself), cut(onlyCounted))
             (self.notRead, self.seconds) = (cut(notRead), (seconds * 100).rounded() / 100)
+        }
+
+        package mutating func account(for hit: [Hit], notSeen: [String]) {
+            (self.hit, self.notSeen) = (hit, Self.cut(notSeen))
+        }
+
+        private static func cut(_ list: [String]) -> [String] {
+            list.prefix(100) + (list.count > 100 ? ["and \(list.count - 100) more"] : [])
+        }
+
+        /// How many things that were hit are in each state, such as `1 not seen, 5 back`; nil if none was hit.
+        package var tally: String? {
+            guard let hit, !hit.isEmpty else { return nil }
+            return Hit.State.allCases.compactMap { state in
+                let count = hit.count { $0.state == state }
+                return count == 0 ? nil : "\(count) \(state.rawValue)"
+            }.joined(separator: ", ")
         }
 
         /// What was compared, such as `3500 rows, 12 units, 1 database`.

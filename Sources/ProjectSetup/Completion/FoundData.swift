@@ -19,7 +19,7 @@ struct FoundData: Sendable {
 
     /// All on these machines, each with a name of its own.
     static func all(in survey: LabSurvey, on machines: [String]) -> [FoundData] {
-        let databases = survey.items(.database).compactMap { database($0, in: survey) }
+        let databases = survey.items(.database).filter { !$0.isExtra }.compactMap { database($0, in: survey) }
         let ofUnits = survey.items(.port).filter { $0.about["program"] == "redis-server" }.map {
             FoundData(.redis, "redis", on: $0.place, ["port": $0.name == "6379" ? nil : $0.name])
         }
@@ -27,7 +27,9 @@ struct FoundData: Sendable {
             $0.about["image"]?.contains(/(^|\/)(redis|valkey)(:|$)/) == true
         }
         .map { FoundData(.redis, $0.name, on: $0.place, ["container": $0.name]) }
-        let folders = (survey.items(.volume) + survey.items(.folder)).filter(\.within.isEmpty).compactMap {
+        let folders = (survey.items(.volume) + survey.items(.folder)).filter {
+            $0.within.isEmpty && !$0.isExtra
+        }.compactMap {
             item in
             item.about["path"].map { FoundData(.folder, item.name.fileName, on: item.place, ["path": $0]) }
         }

@@ -60,7 +60,8 @@ struct RunningLab: Sendable {
             var parts: [LabSurvey] = []
             for machine in machines {
                 let request = SurveyRequest(
-                    [.units, .ports, .containers, .postgres, .mariadb, .folders, .sqlite], in: machine,
+                    [.units, .ports, .containers, .postgres, .mariadb, .folders, .sqlite, .files],
+                    in: machine,
                     seconds: 100)
                 let command = LabCommand(
                     SurveyRequest.command.map(\.asShellWord).joined(separator: " "), on: machine)

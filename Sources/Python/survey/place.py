@@ -1,8 +1,8 @@
-"""What all readers share: the place that they read, its processes, and the items that they report."""
+"""What all readers share: the place that they read, and the items that they report."""
 
 import contextlib
 import functools
-import grp
+import glob
 import json
 import os
 import pwd
@@ -13,6 +13,8 @@ import tempfile
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
+
+from processes import Process, inode, running
 
 Json = dict[str, Any]
 
@@ -26,17 +28,9 @@ class Unreadable(Exception):
     """A program has refused to answer."""
 
 
-def ownership(status: os.stat_result) -> dict[str, str]:
-    """A file's owner and mode. The owner is named, since a rebuilt machine may give him another number."""
-    return {"owner": owner(status.st_uid, status.st_gid), "mode": f"{status.st_mode & 0o7777:04o}"}
-
-
-@functools.cache
-def owner(user: int, group: int) -> str:
-    try:
-        return f"{pwd.getpwuid(user).pw_name}:{grp.getgrgid(group).gr_name}"
-    except KeyError:
-        return f"{user}:{group}"
+def label(item: Json) -> str:
+    """How messages and `mayDiffer` name an item."""
+    return f"{item['place']}: {item['kind']} {item['name']}"
 
 
 class Place:
@@ -47,20 +41,38 @@ class Place:
         self.name: str = request["place"]
         self.deadline: float = time.monotonic() + request["seconds"]
         self.survey: Json = {"items": [], "unread": [], "starting": []}
+        # The inodes of the SQLite databases that have been read.
+        self.databases: set[str] = set()
+        # What the first survey of the lab has found. A later one must read the same things in the same way.
+        self.is_first = "earlier" not in request
+        self.earlier: dict[tuple[str, str], Json] = {
+            (label(item), item["within"]): item for item in request.get("earlier", [])
+        }
+        # A folder may grow, and must still have the same items.
+        self.most_files = 10_000 if self.is_first else 30_000
         # These bound the time, the memory and the size of the answer. docs/survey.md states them.
-        self.room = {"rows": 1_500_000, "cells": 300_000, "files": 10_000, "bytes": 1 << 30}
-        # The device and inode of each SQLite database that has been read.
-        self.databases: set[tuple[int, int]] = set()
+        self.room = {"rows": 1_500_000, "cells": 300_000, "files": self.most_files, "bytes": 1 << 30}
 
     def add(self, kind: str, name: str, states: Iterable[str | None] = (), **more: Any) -> Json:
         """Reports an item. The keys are those of LabSurvey.Item."""
-        item = {"place": self.name, "kind": kind, "name": name, "within": "", "facts": {}, "about": {}} | more
-        item["states"] = sorted({state for state in states if state})
+        item = {"place": self.name, "kind": kind, "name": name} | more
+        if states := sorted({state for state in states if state}):
+            item["states"] = states
         self.survey["items"].append(item)
         return item
 
     def add_within(self, parent: Json, kind: str, name: str, states: Iterable[str | None] = (), **more: Any) -> Json:
-        return self.add(kind, name, states, place=parent["place"], within=f"{parent['kind']} {parent['name']}", **more)
+        inherited = {key: parent[key] for key in ("place", "isExtra", "server") if key in parent}
+        return self.add(kind, name, states, within=f"{parent['kind']} {parent['name']}", **inherited | more)
+
+    def add_server(self, process: Process, name: str, clients: str, data: str = "cwd", **more: Any) -> Json:
+        """Reports a server before it is asked, so that its files are known as its own even if it does not answer.
+
+        `clients` are the programs with which a fault can change its data. `data` is that folder, below /proc/PID.
+        """
+        home, where = self.home(process)
+        about = {"clients": clients, "folder": inode(process.status(data)), "where": where.strip()}
+        return self.add("server", name.format(where=where), ["runs"], place=home, about=about, **more)
 
     def take(self, what: str, amount: int) -> bool:
         """Takes this much of the room for rows, cells, files or bytes, if that much is left."""
@@ -70,15 +82,20 @@ class Place:
         return True
 
     @contextlib.contextmanager
-    def reading(self, what: str, *kinds: str, place: str | None = None) -> Iterator[None]:
-        """Reports an error as something that was not read, so that items of these kinds are not taken for lost."""
+    def reading(self, what: str | Json, *kinds: str, place: str | None = None) -> Iterator[None]:
+        """Reports an error as something that was not read, so that items of these kinds are not taken for lost.
+
+        `what` is a few words, or the item whose content is read.
+        """
         try:
             yield
         except Exception as error:
             # The text of another error could quote data.
-            reason = str(error) if isinstance(error, Unreadable | OSError) else type(error).__name__
-            unread = {"place": place or self.name, "what": what, "kinds": kinds, "reason": reason[:160]}
-            self.survey["unread"].append(unread)
+            reason = (str(error) if isinstance(error, Unreadable | OSError) else type(error).__name__)[:160]
+            if not isinstance(what, str):
+                what["doubt"], place = f"it could not be read: {reason}", what["place"]
+                what = what["name"] if what["kind"] == "server" else f"{what['kind']} {what['name']}"
+            self.survey["unread"].append({"place": place or self.name, "what": what, "kinds": kinds, "reason": reason})
 
     def lines(self, command: Sequence[str], text: str = "", variables: dict[str, str] | None = None) -> Iterator[bytes]:
         """The lines that a command prints, as they come. `text` is its input."""
@@ -106,66 +123,43 @@ class Place:
     @functools.cached_property
     def containers(self) -> list[Json]:
         """What Docker and Podman say of their containers. Asking would start a Docker that is stopped."""
-        engines = {"docker": bool(self.servers("dockerd")), "podman": os.path.isdir("/run/libpod")}
+        engines = [["docker"]] * bool(self.servers("dockerd")) + [["podman"]] * os.path.isdir("/run/libpod")
+        # Without root, each user has a Podman of his own.
+        for folder in glob.glob("/run/user/*/libpod"):
+            user, runtime = pwd.getpwuid(os.stat(folder).st_uid).pw_name, os.path.dirname(folder)
+            if user != "root":
+                engines.append(["runuser", f"--user={user}", "--", "env", f"XDG_RUNTIME_DIR={runtime}", "podman"])
         found = []
-        for program in (program for program, runs in engines.items() if runs and shutil.which(program)):
-            if ids := self.ask(program, "ps", "--all", "--quiet").split():
-                found += json.loads(self.ask(program, "inspect", *ids))
+        for engine in (engine for engine in engines if shutil.which(engine[-1])):
+            if ids := self.ask(*engine, "ps", "--all", "--quiet").split():
+                found += [one | {"isExtra": len(engine) > 1} for one in json.loads(self.ask(*engine, "inspect", *ids))]
         return [one | {"Name": one["Name"].lstrip("/")} for one in found if not one["Name"].startswith("/k8s_")]
 
     @functools.cached_property
-    def processes(self) -> dict[int, "Process"]:
-        found = {}
-        for pid in map(int, filter(str.isdigit, os.listdir("/proc"))):
-            with contextlib.suppress(OSError):
-                found[pid] = Process(pid)
-        return found
+    def processes(self) -> dict[int, Process]:
+        return running()
 
-    def servers(self, *programs: str) -> list["Process"]:
+    @functools.cached_property
+    def written_files(self) -> set[str]:
+        """The inodes of the files that are open for writing."""
+        return {file for process in self.processes.values() for file in process.written_files()}
+
+    def is_written(self, status: os.stat_result) -> bool:
+        return "traces" not in self.request["readers"] and inode(status) in self.written_files
+
+    def servers(self, *programs: str) -> list[Process]:
         """The processes of these programs, without the workers that they have started."""
-        running = {pid: one for pid, one in self.processes.items() if one.program in programs}
-        return [one for one in running.values() if one.parent not in running]
+        found = {pid: one for pid, one in self.processes.items() if one.program in programs}
+        return [one for one in found.values() if one.parent not in found]
 
-    def home(self, process: "Process") -> tuple[str, str]:
+    def container_of(self, process: Process) -> Json | None:
+        return next((one for one in self.containers if process.shares("mnt", one["State"]["Pid"])), None)
+
+    def home(self, process: Process) -> tuple[str, str]:
         """The place of a process, and words such as ` in container db` for the names of its items."""
         if pod := re.search(r"/pods/([0-9a-f-]{32,36})/etc-hosts /etc/hosts ", process.read("mountinfo")):
             for namespace, name, uid in (folder.split("_") for folder in os.listdir("/var/log/pods")):
                 if uid == pod[1]:
                     return KUBERNETES, f" in pod {namespace}/{POD_SUFFIX.sub('', name)}"
-        for container in self.containers:
-            first = self.processes.get(container["State"]["Pid"])
-            if first and first.link("ns/mnt") == process.link("ns/mnt"):
-                return self.name, f" in container {container['Name']}"
-        return self.name, ""
-
-
-class Process:
-    """A process of a machine, which may be in a container."""
-
-    def __init__(self, pid: int) -> None:
-        self.pid = pid
-        name, _, rest = self.read("stat").partition("(")[2].rpartition(") ")
-        state, parent = rest.split()[:2]
-        self.program, self.parent = name if state != "Z" else "", int(parent)
-
-    def read(self, path: str) -> str:
-        with open(f"/proc/{self.pid}/{path}", errors="replace") as file:
-            return file.read()
-
-    def link(self, path: str) -> str:
-        return os.readlink(f"/proc/{self.pid}/{path}")
-
-    def setting(self, *names: str) -> str:
-        """The first of these variables that it has. Official images also take each from the file in NAME_FILE."""
-        variables = dict(pair.partition("=")[::2] for pair in self.read("environ").split("\0"))
-        for name in names:
-            if variables.get(name):
-                return variables[name]
-            if path := variables.get(f"{name}_FILE"):
-                return self.read(f"root/{path}").strip()
-        return ""
-
-    def beside(self, *command: str, user: int = 0, group: int = 0) -> list[str]:
-        """A command that sees this process's files and network, whichever program has made its container."""
-        spaces = ["--mount", "--net", "--pid", "--root"]
-        return ["nsenter", f"--target={self.pid}", *spaces, f"--setuid={user}", f"--setgid={group}", *command]
+        container = self.container_of(process)
+        return self.name, f" in container {container['Name']}" if container else ""

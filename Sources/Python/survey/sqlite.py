@@ -1,25 +1,34 @@
 """Finds and reads SQLite databases."""
 
 import contextlib
-import glob
-import itertools
 import os
 import re
 import shutil
 import sqlite3
 import tempfile
-from collections.abc import Iterator
+from collections import defaultdict
 
-from place import Json, Place, Unreadable, ownership
-from rows import checksums
+import files
+from place import Json, Place, Unreadable
+from processes import inode
+from rows import checksums, definition
 
-COMPANIONS = ("-wal", "-shm", "-journal")
 # Backups, caches, and what the system keeps for itself. The API is asked for what k3s has in its own database.
 NO_DATA = re.compile(
     r"backup|/\.?cache/|^/(tmp|run|dev|usr/share|var/tmp|var/log)/|^/var/lib/(docker|container|kubelet|"
     r"rancher|dpkg|apt|PackageKit|wtmpdb|lastlog|command-not-found|fail2ban|postgresql|mysql)"
 )
-MOST_FOLDERS = 2000
+COLUMNS = 'SELECT name, upper(type), "notnull", dflt_value, pk FROM pragma_table_info(?)'
+
+
+def has_usual_name(path: str) -> bool:
+    """Whether `schema: 3` compares it even if it is neither open nor in a data folder."""
+    usual = re.fullmatch(r"/(srv|opt|var/lib|var/www|home|data)/.*\.(db|sqlite3?)", path)
+    return bool(usual) and path.count("/") <= 6 and not NO_DATA.search(path)
+
+
+def is_companion(name: str, names: set[str]) -> bool:
+    return name.endswith(("-wal", "-shm", "-journal")) and name.rpartition("-")[0] in names
 
 
 def is_database(path: str) -> bool:
@@ -45,31 +54,38 @@ def copy(path: str, folder: str) -> str:
 
 def read_tables(place: Place, item: Json, database: sqlite3.Connection) -> None:
     database.text_factory = lambda text: text.decode(errors="backslashreplace")
-    schema = database.execute("SELECT type, name, tbl_name, rootpage FROM sqlite_master").fetchall()
-    # A virtual table keeps its index in tables whose names begin with its own, and rewrites them as it likes.
-    hidden = ("sqlite_", *(f"{name}_" for kind, name, _, page in schema if kind == "table" and not page))
-    for kind, name, _, page in schema:
+    parts: dict[str, dict[str, str]] = defaultdict(dict)
+    for kind, name, table, sql in database.execute("SELECT type, name, tbl_name, sql FROM sqlite_master").fetchall():
+        if kind != "table" or sql.upper().startswith("CREATE VIRTUAL"):
+            parts[table][f"{kind} {name}"] = definition(sql or "")
+    for name, kind in database.execute("SELECT name, type FROM pragma_table_list WHERE schema = 'main'").fetchall():
         if name == "sqlite_sequence":
             for table, position in database.execute("SELECT name, seq FROM sqlite_sequence"):
                 place.add_within(item, "sequence", table, position=int(position))
-        elif kind == "table" and page and not name.startswith(hidden):
+        elif kind in ("view", "virtual"):
+            place.add_within(item, "view" if kind == "view" else "table", name, parts=parts[name])
+        # A virtual table rewrites its index as it likes, but these tables have one row for each of its own.
+        elif name.endswith(("_content", "_docsize")) if kind == "shadow" else not name.startswith("sqlite_"):
             quoted = '"' + name.replace('"', '""') + '"'
+            for column, *settings in database.execute(COLUMNS, [name]).fetchall():
+                parts[name][f"column {column}"] = definition(str(settings))
             (count,) = database.execute(f"SELECT count(*) FROM {quoted}").fetchone()
             cursor = database.execute(f"SELECT * FROM {quoted}")
             rows = ("\t".join(map(repr, row)).encode() for row in cursor)
             keys = checksums(place, count, rows, [column[0] for column in cursor.description])
-            states = [f"has {what} {part}" for what, part, table, _ in schema if table == name and what != "table"]
-            place.add_within(item, "table", name, states, **keys)
+            place.add_within(item, "table", name, parts=parts[name], **keys)
 
 
-def read_database(place: Place, path: str, name: str, home: str) -> None:
+def read_database(place: Place, path: str, name: str, home: str, is_extra: bool = False) -> None:
     """Reads a database, unless it has been read under another name."""
     status = os.stat(path)
-    if (status.st_dev, status.st_ino) in place.databases:
+    if inode(status) in place.databases:
         return
-    place.databases.add((status.st_dev, status.st_ino))
-    item = place.add("database", name, place=home, facts=ownership(status), about={"engine": "sqlite", "path": path})
-    with place.reading(f"database {name}", "table", "sequence", place=home):
+    place.databases.add(inode(status))
+    about = {"engine": "sqlite", "path": path, "machine": place.name}
+    keys: Json = {"facts": files.ownership(status), "trace": files.trace(place, path, status), "isExtra": is_extra}
+    item = place.add("database", name, place=home, about=about, **keys)
+    with place.reading(item, "table", "view", "sequence"):
         if not place.take("bytes", status.st_size):
             raise Unreadable("it is too large to be copied")
         with tempfile.TemporaryDirectory(dir="/var/tmp") as folder:
@@ -77,26 +93,15 @@ def read_database(place: Place, path: str, name: str, home: str) -> None:
                 read_tables(place, item, database)
 
 
-def lying_about() -> Iterator[str]:
-    """The files that have a database's name, where apps keep data. Some apps open theirs only for a request."""
-    for root in ("/srv", "/opt", "/var/lib", "/var/www", "/home", "/data"):
-        for folder, below, files in itertools.islice(os.walk(root), MOST_FOLDERS):
-            below[:] = sorted(
-                name for name in below if folder.count("/") < 5 and not NO_DATA.search(f"{folder}/{name}/")
-            )
-            yield from (f"{folder}/{name}" for name in files if name.endswith((".db", ".sqlite", ".sqlite3")))
-
-
 def read(place: Place) -> None:
-    """Reads the databases outside data folders: those of an earlier survey, those that lie about, and open ones."""
-    for path in [*place.request["databases"], *lying_about()]:
-        if not NO_DATA.search(path) and is_database(path):
-            read_database(place, path, path, place.name)
+    """Reads the databases that are open, and those of the first survey, which may not be open now."""
+    for one in place.earlier.values():
+        if one["kind"] == "database" and one["place"] == place.name and is_database(path := one["name"]):
+            read_database(place, path, path, place.name, one["isExtra"])
     for process in place.processes.values():
-        for descriptor in glob.glob(f"/proc/{process.pid}/fd/*"):
+        for name in process.descriptors.values():
+            path = f"/proc/{process.pid}/root{name}"
             with contextlib.suppress(OSError):
-                name = os.readlink(descriptor)
-                path = f"/proc/{process.pid}/root{name}"
                 if re.match("/(?!proc/|sys/)", name) and not NO_DATA.search(name) and is_database(path):
                     home, where = place.home(process)
                     read_database(place, path if where else name, name + where, home)

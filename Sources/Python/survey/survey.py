@@ -8,6 +8,7 @@ import threading
 from place import KUBERNETES, Json, Place
 from rows import DATABASE_KINDS
 
+KUBERNETES_KINDS = ("server", "node", "workload", "cron job", "claim", "application", "secret", "config map")
 FILE_KINDS = ("folder", "volume", "file", "repository", "database")
 # By the names of SurveyRequest.Reader: the function, the kinds of item that it finds, and their place if it is fixed.
 READERS = {
@@ -15,16 +16,21 @@ READERS = {
     "cron": ("system.read_cron", ("crontab", "cron job"), None),
     "ports": ("system.read_ports", ("port",), None),
     "containers": ("system.read_containers", ("container",), None),
-    "kubernetes": ("kubernetes.read", ("node", "workload", "cron job", "claim", *FILE_KINDS), KUBERNETES),
-    "vault": ("vault.read", ("mount", "policy", "secret"), "vault"),
+    "firewall": ("firewall.read", ("firewall",), None),
+    "kubernetes": ("kubernetes.read", (*KUBERNETES_KINDS, *FILE_KINDS), KUBERNETES),
+    "vault": ("vault.read", ("server", "mount", "policy", "secret"), "vault"),
     "postgres": ("postgres.read", DATABASE_KINDS, None),
     "mariadb": ("mariadb.read", DATABASE_KINDS, None),
-    "folders": ("folders.read", FILE_KINDS, None),
-    "claims": ("folders.read_claims", FILE_KINDS, KUBERNETES),
+    "redis": ("redis.read", ("server", "keyspace"), None),
+    "etcd": ("etcd.read", ("server", "keyspace"), None),
+    "folders": ("roots.read_data", FILE_KINDS, None),
+    "claims": ("roots.read_claims", FILE_KINDS, KUBERNETES),
     "sqlite": ("sqlite.read", ("database",), None),
+    "files": ("lasting.read", FILE_KINDS, None),
+    "traces": ("roots.read_traces", FILE_KINDS, None),
 }
 # These mostly wait for another program. The others share the room for rows and files, so their order must be fixed.
-INDEPENDENT = ("units", "ports", "kubernetes", "vault")
+INDEPENDENT = ("units", "ports", "firewall", "kubernetes", "vault")
 
 
 def read(place: Place, name: str) -> None:

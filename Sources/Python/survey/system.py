@@ -1,10 +1,13 @@
 """Reads what a machine runs: units and timers, cron jobs, listening ports and containers."""
 
+import contextlib
 import glob
 import os
 import re
+import time
 
 from place import Place
+from processes import Process
 from rows import checksums
 
 # Units that come and go with logins, consoles and boots.
@@ -14,6 +17,10 @@ FIRST_RANDOM_PORT = 32768
 
 
 def read_units(place: Place) -> None:
+    # A container has its host's boot id, but a first process of its own.
+    with open("/proc/sys/kernel/random/boot_id") as boot:
+        about = {"boot": boot.read().strip() + Process(1).read("stat").split()[21], "time": str(time.time_ns())}
+    place.add("machine", place.name, ["runs"], about=about)
     # Describing every unit would take systemd most of a second.
     running = place.ask("systemctl", "list-units", "--plain", "--no-legend", "--state=running,waiting")
     names = {line.split()[0] for line in running.splitlines()}
@@ -50,14 +57,23 @@ def read_cron(place: Place) -> None:
             place.add("cron job", path, ["runs"])
 
 
+def unit_of(pid: int) -> str:
+    with contextlib.suppress(OSError):
+        return "".join(
+            re.findall(r"/system\.slice/(?:\S+\.slice/)*([^/\n]+\.service)", Process(pid).read("cgroup"))[:1]
+        )
+    return ""
+
+
 def read_ports(place: Place) -> None:
     ports: dict[int, dict[str, str]] = {}
     for line in place.ask("ss", "--no-header", "--listening", "--tcp", "--numeric", "--processes").splitlines():
         address, _, port = line.split()[3].rpartition(":")
         is_local = address.startswith(("127.", "[::1]"))
         if int(port) < FIRST_RANDOM_PORT and not (is_local and int(port) in ports):
-            program = re.search(r'"(.*?)"', line)
-            ports[int(port)] = {"program": program[1] if program else "", "reach": "local" if is_local else "network"}
+            process = re.search(r'"(.*?)",pid=(\d+)', line)
+            ports[int(port)] = {"reach": "local" if is_local else "network", "program": process[1] if process else ""}
+            ports[int(port)]["unit"] = unit_of(int(process[2])) if process else ""
     for number, about in ports.items():
         states = ["listens", "takes remote connections" if about["reach"] == "network" else None]
         place.add("port", str(number), states, about=about)
@@ -69,4 +85,5 @@ def read_containers(place: Place) -> None:
         if one["State"]["Running"] and not settings.get("AutoRemove"):
             mounts = [f"mounts {mount['Destination']}" for mount in one["Mounts"]]
             facts = {"restart policy": settings["RestartPolicy"]["Name"] or "no"}
-            place.add("container", one["Name"], ["runs", *mounts], facts=facts, about={"image": one["Config"]["Image"]})
+            about = {"image": one["Config"]["Image"]}
+            place.add("container", one["Name"], ["runs", *mounts], facts=facts, about=about, isExtra=one["isExtra"])

@@ -2,24 +2,27 @@
 
 import contextlib
 import glob
-import hashlib
 import http.client
 import json
 import os
 import re
 import ssl
+import time
 import urllib.parse
 from collections.abc import Iterator
 
-from place import Json, Place, Unreadable
+from place import Json, Place, Unreadable, label
+from rows import digest
 
 VAULT = "vault"
 MOST_FOLDERS = 1000
 
 
 def tokens() -> Iterator[str]:
-    """The root tokens that plays have left in the secret store, and then the operator's own."""
-    for path in sorted(glob.glob("/safe/*") + glob.glob("/safe/*/*")) + [os.path.expanduser("~/.vault-token")]:
+    """The root tokens that plays have left in the secret store or in a hidden folder, and then the operator's own."""
+    home = glob.escape(os.path.expanduser("~"))
+    patterns = ["/safe/**", f"{home}/.*/*.json", f"{home}/.vault-token"]
+    for path in (path for one in patterns for path in sorted(glob.glob(one, recursive=True, include_hidden=True))):
         with contextlib.suppress(OSError, UnicodeError), open(path) as file:
             text = file.read(1 << 16)
             if found := re.search(r'(?i)root[_ ]token"?: *"?([\w.-]+)', text):
@@ -63,18 +66,33 @@ class Vault:
             yield from (key for key in keys if not key.endswith("/"))
 
 
-def read(place: Place) -> None:
-    if not (address := os.environ.get("VAULT_ADDR") or os.environ.get("BAO_ADDR") or place.request.get("vault")):
-        return
-    vault = Vault(address)
+def has_value(vault: Vault, metadata: str) -> bool:
+    """Version 2 of the store also lists a secret that is deleted or destroyed."""
+    found = vault.ask("GET", metadata)
+    newest = found.get("versions", {}).get(str(found.get("current_version")))
+    # A time of deletion may be only planned.
+    now = time.strftime("%Y-%m-%dT%H:%M:%S~", time.gmtime())
+    return bool(newest) and not newest["destroyed"] and not "" < newest["deletion_time"] < now
+
+
+def read_server(place: Place, vault: Vault, server: str) -> None:
     for name in vault.ask("LIST", "sys/policies/acl")["keys"]:
         rules = vault.ask("GET", f"sys/policies/acl/{name}").get("policy", "")
-        digest = hashlib.sha256(" ".join(rules.split()).encode()).hexdigest()[:16]
-        place.add("policy", name, place=VAULT, facts={"content": digest})
+        facts = {"content": digest(" ".join(rules.split()).encode())}
+        place.add("policy", name, place=VAULT, facts=facts, server=server)
     logins = {f"auth/{path}": mount for path, mount in vault.ask("GET", "sys/auth").items()}
     for path, mount in (vault.mounts | logins).items():
-        item = place.add("mount", path, place=VAULT, facts={"type": mount["type"]})
+        item = place.add("mount", path, place=VAULT, facts={"type": mount["type"]}, server=server)
         if mount["type"] == "kv":
             is_versioned = (mount.get("options") or {}).get("version") == "2"
             for secret in vault.paths(path + ("metadata/" if is_versioned else "")):
-                place.add_within(item, "secret", path + secret)
+                is_compared = place.is_first or (f"{VAULT}: secret {path}{secret}", f"mount {path}") in place.earlier
+                if is_compared and (not is_versioned or has_value(vault, f"{path}metadata/{secret}")):
+                    place.add_within(item, "secret", path + secret)
+
+
+def read(place: Place) -> None:
+    if address := os.environ.get("VAULT_ADDR") or os.environ.get("BAO_ADDR") or place.request.get("vault"):
+        item = place.add("server", "Vault", place=VAULT, isExtra=True)
+        with place.reading(item, "mount", "policy", "secret"):
+            read_server(place, Vault(address), label(item))

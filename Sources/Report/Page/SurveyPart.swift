@@ -9,14 +9,39 @@ struct SurveyPart {
         let isOpen: Bool
     }
 
+    /// One row of the table of what was hit.
+    struct Hit {
+        let what: String
+        let state: String
+        /// The class of its badge.
+        let style: String
+        let detail: String
+    }
+
     let scope: String
+    let hasHits: Bool
+    let hits: [Hit]
     let lists: [List]
 
     init(_ survey: Verdict.Survey) {
         scope = survey.scope
+        hasHits = survey.tally != nil
+        hits = (survey.hit ?? []).map { hit in
+            let style =
+                switch hit.state {
+                case .back: "passed"
+                case .different: "failed"
+                case .notSeen: "unproven"
+                case .declared: "not-run"
+                }
+            return Hit(what: hit.what, state: hit.state.rawValue, style: style, detail: hit.detail)
+        }
         lists = [
             List(listTitle: "Not as before the fault", entries: survey.differences, isOpen: true),
-            List(listTitle: "Different, as the case declares", entries: survey.declared, isOpen: true),
+            List(listTitle: "Hit, and not seen", entries: survey.notSeen ?? [], isOpen: true),
+            List(
+                listTitle: "Different or not seen, as the case declares", entries: survey.declared,
+                isOpen: true),
             List(listTitle: "Not read", entries: survey.notRead, isOpen: false),
             List(listTitle: "Compared only by count or size", entries: survey.onlyCounted, isOpen: false),
             List(

@@ -1,6 +1,6 @@
 # THIS PROFILE HAS NEVER RUN: it needs a host with the internet. README.md says which parts of it have.
 # k3s on three VMs, Longhorn on their second disks, Vault on a Longhorn volume, and the Vault Secrets Operator.
-schema: 3
+schema: 4
 provider: qemu
 # Pods mount Longhorn's volumes by iSCSI, so even the plays must run on VMs.
 needs: [own-kernel]

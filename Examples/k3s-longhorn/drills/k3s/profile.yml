@@ -1,5 +1,5 @@
 # k3s's own disasters, on container machines and without Longhorn. README.md says which k3s has run.
-schema: 3
+schema: 4
 # Paths start at the top of the example, since this profile shares the other one's plays.
 root: ../..
 

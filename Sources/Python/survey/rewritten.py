@@ -1,0 +1,69 @@
+"""Folders that a program rewrites by itself, such as a database's. No single file in one means anything."""
+
+import contextlib
+import os
+import re
+import stat
+import zlib
+from collections.abc import Iterator
+
+import files
+from place import KUBERNETES, Json, Place
+from rows import digest, packed
+
+VAULT, API = "vault: server Vault", f"{KUBERNETES}: server Kubernetes"
+# The names that show such a folder even while its program is stopped, and the server whose reader sees its data.
+SIGNS = [
+    ({"PG_VERSION", "global"}, None),
+    ({"ibdata1"}, None),
+    ({"CURRENT", "LOCK"}, None),
+    ({"snap", "wal"}, None),
+    ({"vault.db", "raft"}, VAULT),
+    ({"core", "sys", "logical"}, VAULT),
+    ({"core", "sys", "auth"}, VAULT),
+]
+KUBERNETES_DATA = "/var/lib/rancher/k3s/server/db"
+# A segment of a log or of a table, such as 000002.ldb.
+NUMBERED = re.compile(r"_?000[0-9a-fA-F_-]*(\.\w+)?$")
+# These come and go with the process.
+OF_THE_PROCESS = re.compile(r"(?i)\.(pid|lock|tmp)$|^(lock|log)(\.old)?$")
+
+
+def by_its_signs(folder: str, names: set[str]) -> Json | None:
+    """The keys of its item, if it is such a folder."""
+    if folder == KUBERNETES_DATA:
+        return {"server": API}
+    return next(({"server": server} if server else {} for signs, server in SIGNS if signs <= names), None)
+
+
+def is_in_use(names: set[str], written: list[str]) -> bool:
+    """Whether the files that are open for writing show such a folder."""
+    return len(written) >= 3 or (bool(written) and any(map(NUMBERED.match, names)))
+
+
+def contents(path: str) -> Iterator[tuple[str, os.stat_result]]:
+    below = (f"{folder}/{name}" for folder, _, names in os.walk(path) for name in names)
+    for file in below if os.path.isdir(path) else [path]:
+        with contextlib.suppress(FileNotFoundError):
+            status = os.lstat(file)
+            # A database empties a file long before it deletes it.
+            if stat.S_ISREG(status.st_mode) and status.st_size and not OF_THE_PROCESS.search(os.path.basename(file)):
+                yield file, status
+
+
+def trace(path: str) -> Json:
+    """A LabSurvey.Trace of all its files together."""
+    lives, written = [], 0
+    for file, status in contents(path):
+        lives.append(zlib.crc32(os.fsencode(f"{file[len(path) :]} {files.birth(file, status)}")))
+        written = max(written, status.st_ctime_ns)
+    return {"born": files.birth(path, os.lstat(path)), "written": written, "files": packed(lives)}
+
+
+def content(place: Place, path: str) -> dict[str, str]:
+    """A digest of all its files, if there is room. It is the same again only after a copy of the stopped program's."""
+    found = []
+    for file, status in contents(path):
+        with contextlib.suppress(FileNotFoundError):
+            found.append((file[len(path) :], files.content(place, file, status)))
+    return {"digest": digest(ascii(sorted(found)).encode())} if all(one for _, one in found) else {}

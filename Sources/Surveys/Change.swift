@@ -1,0 +1,74 @@
+/// A part of an item that can change.
+enum Aspect: Codable, Sendable, Hashable {
+    case existence, rows, position
+    case column(String)
+    case fact(String)
+    case part(String)
+    case state(String)
+}
+
+/// One way in which an item is not as it was.
+enum Change: Sendable, Equatable {
+    case gone
+    /// It no longer does this, or it is a service that is gone.
+    case lostState(LabSurvey.State)
+    case fewer(had: Int, has: Int)
+    /// So many of its rows are missing or different; the columns, if only their values have changed.
+    case otherRows(Int, of: Int, columns: [String])
+    case behind(was: Int, now: Int)
+    case otherFact(String, was: String, now: String)
+    case lostPart(String)
+    case otherPart(String)
+    case secondPrimary(beside: [String])
+
+    /// What it is to an item that a later survey lacks.
+    init(missing item: LabSurvey.Item) {
+        self =
+            switch item.kind {
+            case .port: .lostState(.listens)
+            case .keyspace: .fewer(had: item.count ?? 0, has: 0)
+            default: item.states.contains(.runs) ? .lostState(.runs) : .gone
+            }
+    }
+
+    var aspect: Aspect {
+        switch self {
+        case .gone, .secondPrimary: .existence
+        case .lostState(let state): .state(state.rawValue)
+        case .fewer, .otherRows: .rows
+        case .behind: .position
+        case .otherFact(let name, _, _): .fact(name)
+        case .lostPart(let name), .otherPart(let name): .part(name)
+        }
+    }
+
+    /// Whether it is only that a service has not started.
+    var isNotStarted: Bool {
+        if case .lostState(let state) = self {
+            LabSurvey.State.ofStartedService.contains(state)
+        } else {
+            false
+        }
+    }
+
+    /// It in words that follow the name of an item of this kind.
+    func words(for kind: LabSurvey.Kind) -> String {
+        func members(_ count: Int) -> String { "\(count) \(kind.member)\(count == 1 ? "" : "s")" }
+        return switch self {
+        case .gone: "is gone"
+        case .lostState(let state): "no longer \(state.rawValue)"
+        case .fewer(let had, let has): "had \(members(had)), has \(has)"
+        case .otherRows(let missing, let had, []): "has lost or changed \(missing) of its \(members(had))"
+        case .otherRows(let missing, let had, let columns):
+            "has other values of \(columns.joined(separator: ", ")) in \(missing) of its \(members(had))"
+        case .behind(let was, let now): "is behind: it was at \(was), is at \(now)"
+        case .otherFact("content", _, _): "has another content"
+        case .otherFact("type", let was, let now) where kind == .file: "was a \(was), is a \(now)"
+        case .otherFact(let name, let was, let now): "had \(name) \(was), has \(now)"
+        case .lostPart(let name): "no longer has \(name)"
+        case .otherPart(let name): "has \(name), but not as it was"
+        case .secondPrimary(let others):
+            "was a standby, and is a second primary beside \(others.joined(separator: ", "))"
+        }
+    }
+}

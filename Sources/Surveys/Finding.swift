@@ -1,0 +1,92 @@
+extension SurveyComparison {
+    /// Why it is not known whether something that was hit is back.
+    enum Doubt: Sendable, Equatable {
+        /// The reader has said why it did not read it, or only in part.
+        case unread(String)
+        case onlyCounted
+        /// A program rewrites it by itself, and the survey has no reader for that program.
+        case rewritten
+        /// It has changed, but neither the fault nor the section is known to have done that.
+        case unattributed
+        /// The files of a machine could not be read, for this reason.
+        case unknown(String)
+
+        var words: String {
+            switch self {
+            case .unread(let reason): "was hit, and \(reason)"
+            case .onlyCounted: "was hit, and it is so large that it was only counted"
+            case .rewritten: "was hit, and its program rewrites it, so its bytes show nothing"
+            case .unattributed: "but its own program may have done that"
+            case .unknown(let reason):
+                "has files that could not be read, so it is not known what was hit: \(reason)"
+            }
+        }
+    }
+
+    /// One thing that is not as it was, or that is not known to be.
+    package struct Finding: Sendable, Equatable {
+        let item: LabSurvey.Item
+        var changes: [Change] = []
+        var doubt: Doubt?
+
+        /// It in a sentence, such as `db: table payments had 3000 rows, has 0 (database shop)`.
+        package var words: String {
+            let listed =
+                changes.prefix(3).map { $0.words(for: item.kind) } + (changes.count > 3 ? ["more"] : [])
+            let clauses = [listed.joined(separator: ", and "), doubt?.words ?? ""].filter { !$0.isEmpty }
+            let whereabouts = item.within.isEmpty || item.name.hasPrefix("/") ? "" : " (\(item.within))"
+            return "\(item.label) \(clauses.joined(separator: ", "))\(whereabouts)"
+        }
+
+        /// Whether it has fewer rows, keys, commits or files.
+        package var hasShrunk: Bool { if case .fewer = changes.first { true } else { false } }
+
+        /// Whether it is only that a service does not run, which may still be starting.
+        var mayPass: Bool { item.kind.starts && changes.count == 1 && changes[0].isNotStarted }
+
+        /// The entries of `mayDiffer` that would allow it.
+        var declarations: [String] {
+            guard changes.count == 1, case .otherRows(_, _, let columns) = changes[0], !columns.isEmpty else {
+                return [item.label]
+            }
+            return columns.map(item.label(ofColumn:))
+        }
+
+        /// What it has in common with the findings that say the same about other items.
+        fileprivate var sort: Sort {
+            switch changes.first?.aspect {
+            case .part: Sort(kind: item.kind, aspect: .part(""))
+            case let aspect: Sort(kind: item.kind, aspect: aspect)
+            }
+        }
+    }
+
+    fileprivate struct Sort: Hashable {
+        let kind: LabSurvey.Kind
+        let aspect: Aspect?
+    }
+}
+
+extension [SurveyComparison.Finding] {
+    /// Them with each sort once before any comes again, and what is lost before what has only changed.
+    var mostTellingFirst: Self {
+        let isLoss = { (one: Element) in one.hasShrunk || one.changes.first == Change(missing: one.item) }
+        var seen: [SurveyComparison.Sort: Int] = [:]
+        let ranked = (filter(isLoss) + filter { !isLoss($0) }).map { one in
+            seen[one.sort, default: 0] += 1
+            return (round: seen[one.sort, default: 0], finding: one)
+        }
+        return ranked.sorted { $0.round < $1.round }.map(\.finding)
+    }
+
+    /// The first of them in one line: two, or one of each sort if there is room.
+    package var summary: String {
+        let shown = Swift.min(4, Swift.max(2, Set(map(\.sort)).count))
+        return (prefix(shown).map(\.words) + (count > shown ? ["the report has \(count - shown) more"] : []))
+            .joined(separator: "; ")
+    }
+}
+
+extension LabSurvey.Item {
+    func label(ofColumn column: String) -> String { "\(place): column \(name).\(column)" }
+}

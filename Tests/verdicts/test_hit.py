@@ -1,0 +1,42 @@
+"""What becomes of all that a fault has hit, on the one machine of the folder `hit`."""
+
+from pathlib import Path
+
+import pytest
+
+LAB = Path(__file__).parent / "hit"
+PROFILE = "drills/box/profile.yml"
+LOG = "box: folder /var/lib/diary/wal"
+
+
+def states(case):
+    return {one["what"]: one["state"] for one in case["survey"]["hit"]}
+
+
+def test_what_was_not_seen_is_unproven_and_what_came_back_different_fails(new_project):
+    project = new_project(LAB)
+    project.drillctl("run")
+    log, key = project.cases()["log deleted"], project.cases()["key deleted"]
+    assert log.said.startswith(f"unproven: not seen: {LOG} was hit") and f'mayDiffer: ["{LOG}"]' in log.notes
+    assert states(log) == {"box: folder /var/lib/diary": "not seen", "box: folder /etc/diary": "back"}
+    assert key.said.startswith("failed: box: file /etc/diary/key has another content")
+    assert project.drillctl("verify").endswith("\nverified\n")
+
+
+@pytest.mark.slow
+def test_a_baseline_command_can_show_it(new_project):
+    project = new_project(LAB)
+    project.edit(PROFILE, "settle:", f'baseline: {{"{LOG}": {{on: box, run: grep -rh old /var/lib/diary}}}}\nsettle:')
+    project.drillctl("run", "Restore")
+    case = project.cases()["log deleted"]
+    assert case["result"] == "passed" and set(states(case).values()) == {"back"}
+
+
+@pytest.mark.slow
+def test_schema_3_only_warns(new_project):
+    project = new_project(LAB)
+    project.edit(PROFILE, "schema: 4", "schema: 3")
+    printed = project.drillctl("run")
+    assert {case["result"] for case in project.cases().values()} == {"passed"}
+    assert "With `schema: 4`, case `log deleted` would be unproven" in printed
+    assert "With `schema: 4`, case `key deleted` would fail" in printed
