@@ -4,7 +4,7 @@
 # nothing is missing.
 # --check installs nothing and exits 1 if something is missing. --arm64 adds what an x86-64 host needs to build and
 # boot an arm64 guest. --browser adds Chromium (300 MB), in which `make report-check` opens a report. --tests adds
-# PostgreSQL, the guests' agent and Python's venv; without them, some tests and a part of `make lint` are skipped.
+# the servers that the readers' tests start, the guests' agent and Python's venv; without them, some tests and a part of `make lint` are skipped.
 # --dist adds what builds a Debian package. --downloads adds squid and HAProxy, for a manifest with `downloads`, and keeps their
 # services off; --tests does that too.
 # --chosen-profile leaves out QEMU and OpenBao if the profile and the provider that are meant run on containers.
@@ -96,10 +96,13 @@ wanted=(
 
 [ -z "$dist" ] || wanted+=(dpkg-dev)
 [ -z "$browser" ] || wanted+=(chromium)
-[ -z "$tests" ] || wanted+=(postgresql qemu-guest-agent python3-venv python3-jsonschema faketime)
-# Each of these packages starts a proxy for the whole host. Drills start their own, so those services are kept off.
-proxies=(squid haproxy)
-[ -z "$tests$downloads" ] || wanted+=("${proxies[@]}")
+[ -z "$tests" ] || wanted+=(
+    qemu-guest-agent python3-venv python3-jsonschema faketime
+    postgresql mariadb-server-core mariadb-client-core redis-tools etcd-server etcd-client sqlite3 iptables nftables acl attr
+)
+[ -z "$tests$downloads" ] || wanted+=(squid haproxy)
+# Each of these packages starts a service for the whole host. Drills and tests start their own, so those are kept off.
+declare -A service_of=([squid]=squid [haproxy]=haproxy [etcd-server]=etcd)
 
 # bao_is_there FOLDER
 bao_is_there() { [ -x "$1/bao" ] && [ -x "$1/vault" ]; }
@@ -207,7 +210,7 @@ install_packages() {
     update_packages || say "apt-get update failed ($(tail -1 "$log")); trying with the package lists that are here"
     for name in "$@"; do
         case $name in qemu-system-* | qemu-utils) own+=("$name") ;; *) others+=("$name") ;; esac
-        [[ " ${proxies[*]} " != *" $name "* ]] || services+=("$name")
+        [ -z "${service_of[$name]-}" ] || services+=("${service_of[$name]}")
     done
     # QEMU's packages must all have the same version. With -t they all come from one release; with PACKAGE/RELEASE, some
     # were left at the old version.

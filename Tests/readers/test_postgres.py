@@ -1,0 +1,83 @@
+import glob
+
+import pytest
+
+BIN = max(glob.glob("/usr/lib/postgresql/*/bin"))
+AS_OWNER = "setpriv --reuid=postgres --regid=postgres --clear-groups"
+SHOP = """
+CREATE EXTENSION unaccent;
+CREATE ROLE app; CREATE ROLE editor; CREATE ROLE lease VALID UNTIL '2999-01-01'; GRANT lease, app TO editor;
+CREATE TABLE orders (id serial PRIMARY KEY, state varchar(9) CHECK (state IN ('new', 'paid')), note text DEFAULT '');
+INSERT INTO orders (state) VALUES ('new'), ('paid');
+CREATE INDEX by_state ON orders (state);
+CREATE VIEW unpaid AS SELECT id FROM orders WHERE state IN ('new', 'late');
+CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
+CREATE TRIGGER audit BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION audit();
+CREATE POLICY own ON orders USING (id > 0); ALTER TABLE orders ENABLE ROW LEVEL SECURITY;
+GRANT SELECT ON orders TO app, lease; GRANT EXECUTE ON FUNCTION audit TO lease;
+SELECT lo_from_bytea(0, 'scan');
+"""
+
+
+def start(machine, user="postgres", login="trust", around="exec"):
+    machine.run(f"""install -d -o postgres /srv/pg; echo right >/srv/password
+        {AS_OWNER} {BIN}/initdb -N -U {user} -A {login} --pwfile /srv/password /srv/pg""")
+    server = f"{around} {AS_OWNER} {BIN}/postgres -D /srv/pg -k /tmp -c fsync=off"
+    machine.serve(server, until=f"{BIN}/pg_isready -h /tmp")
+
+
+def sql(text, database="shop"):
+    return f"{BIN}/psql -q -h /tmp -U postgres -v ON_ERROR_STOP=1 {database} <<'END'\n{text}\nEND\n"
+
+
+@pytest.fixture
+def shop(machine):
+    start(machine)
+    machine.run(sql("CREATE DATABASE shop", "postgres") + sql(SHOP))
+    return machine
+
+
+def test_a_right_restore_loses_nothing_and_neither_does_the_end_of_a_lease(shop):
+    restore = f"{BIN}/pg_dump -h /tmp -U postgres --clean --create shop >/tmp/dump\n" + sql(r"\i /tmp/dump", "postgres")
+    additions = sql("DROP OWNED BY lease; DROP ROLE lease; CREATE INDEX ON orders (note)")
+    assert shop.losses(restore + additions, "postgres") == {}
+
+
+def test_each_loss_of_data_or_structure_is_seen(shop):
+    damage = """DROP EXTENSION unaccent; SELECT lo_unlink(oid) FROM pg_largeobject_metadata;
+        DELETE FROM orders WHERE id = 1;
+        ALTER TABLE orders DISABLE TRIGGER audit, DISABLE ROW LEVEL SECURITY, ALTER note DROP DEFAULT;
+        DROP POLICY own ON orders; DROP INDEX by_state; REVOKE SELECT ON orders FROM app; REVOKE app FROM editor;
+        CREATE OR REPLACE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+        CREATE OR REPLACE VIEW unpaid AS SELECT id FROM orders; SELECT setval('orders_id_seq', 1);"""
+    assert shop.losses(sql(damage), "postgres") == {
+        "role editor": ["belongs to app"],
+        "definition of extension unaccent": ["all"],
+        "definition of comment EXTENSION unaccent": ["all"],
+        "definition of function audit()": ["content"],
+        "sequence orders_id_seq": ["position"],
+        "view unpaid": ["view unpaid"],
+        "table of large objects": ["1 rows"],
+        "table orders": [
+            *["1 rows", "column note", "grants SELECT to app", "index by_state"],
+            *["policy own", "row security orders", "trigger audit"],
+        ],
+    }
+
+
+def test_it_logs_in_as_the_container_was_configured_though_the_process_has_forgotten_that(machine):
+    bundle = "/run/containerd/io.containerd.runtime.v2.task/k8s.io/1"
+    machine.run(f"mkdir -p {bundle}")
+    start(machine, "album", "scram-sha-256", f"echo -n $$ >{bundle}/init.pid; exec unshare --mount")
+    refused = machine.read("postgres")
+    assert "no password supplied" in refused["server PostgreSQL"]["doubt"] and len(refused.unread) == 1
+    variables = '["POSTGRES_USER=album", "POSTGRES_PASSWORD_FILE=/srv/password"]'
+    machine.run(f"cat >{bundle}/config.json", f'{{"process": {{"env": {variables}}}}}')
+    read = machine.read("postgres", "files")
+    assert read.unread == [] and "role album" in read
+
+
+def test_its_files_are_one_item_but_for_its_settings(shop):
+    read = shop.read("postgres", "folders", folders=["/srv/pg"])
+    assert read["folder /srv/pg"]["server"] == "box: server PostgreSQL"
+    assert "file /srv/pg/pg_hba.conf" in read and "file /srv/pg/PG_VERSION" not in read
