@@ -53,7 +53,6 @@ def test_each_loss_of_data_or_structure_is_seen(shop):
     assert shop.losses(sql(damage), "postgres") == {
         "role editor": ["belongs to app"],
         "definition of extension unaccent": ["all"],
-        "definition of comment EXTENSION unaccent": ["all"],
         "definition of function audit()": ["content"],
         "sequence orders_id_seq": ["position"],
         "view unpaid": ["view unpaid"],

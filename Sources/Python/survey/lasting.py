@@ -72,9 +72,8 @@ def foreign_mounts() -> set[str]:
 @functools.cache
 def read_elsewhere(place: Place) -> set[str]:
     """The folders that are reported by themselves, and those that are not this machine's own."""
-    known = (
-        one.get("about", {}) for one in (*place.survey["items"], *place.earlier.values()) if one["kind"] != "database"
-    )
+    first = place.survey["items"] if place.is_first else place.earlier.values()
+    known = (one.get("about", {}) for one in first if one["kind"] != "database")
     reported = {about["path"] for about in known if about.get("machine") == place.name}
     return reported | foreign_mounts() | set(place.request["installed"])
 

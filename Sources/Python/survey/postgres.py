@@ -66,6 +66,7 @@ LARGE_OBJECTS = {
     "states": [],
     "keys": {},
 }
+DUMP = ("--no-password", "--schema-only", "--create", "--no-blobs", "--no-comments", "--lock-wait-timeout=5000")
 # What pg_dump writes above each object, and the lines between objects.
 HEADING = re.compile(r"^--\n-- Name: (.*); Type: ([A-Z ]+); Schema: (.*); Owner: .*\n--\n", re.MULTILINE)
 BETWEEN = re.compile(r"(SET \w+ = |SELECT pg_catalog\.set_config|\\|--)")
@@ -83,10 +84,10 @@ def structure(dump: str, relations: set[str], leases: list[str]) -> dict[str | N
         lines = [line for line in sql.splitlines() if line and not BETWEEN.match(line)]
         lines = [line for line in lines if not any(f" {lease}" in line for lease in leases)]
         relation = next((one for one in QUALIFIED.findall(sql) if one in relations), None)
-        if relation and kind in ("ACL", "COMMENT") and re.match("TABLE|COLUMN|SEQUENCE|.*VIEW", name):
-            # The catalogue has given its grants.
-            if kind == "COMMENT" or name.startswith("COLUMN"):
-                found[relation][f"{kind.lower()} on {name.partition(' ')[2]}"] = definition("\n".join(lines))
+        if relation and kind == "ACL" and re.match("TABLE|COLUMN|SEQUENCE", name):
+            # The catalogue has given the grants on all of it.
+            if name.startswith("COLUMN"):
+                found[relation][f"grants on {name.partition(' ')[2]}"] = definition("\n".join(lines))
         elif relation and kind == "TABLE":
             # It may gain columns.
             for line in (line for line in lines if line.startswith("    ")):
@@ -145,9 +146,7 @@ class Server:
 
     def read_database(self, name: str, item: Json, leases: list[str]) -> None:
         relations = json.loads(self.text(name, RELATIONS))
-        dump = self.text(
-            name, "", "pg_dump", "-w", "--schema-only", "--create", "--no-blobs", "--lock-wait-timeout=5000"
-        )
+        dump = self.text(name, "", "pg_dump", *DUMP)
         parts = structure(dump, {one["qualified"] for one in relations}, leases)
         for what, digest in parts[None].items():
             self.place.add_within(item, "definition", f"of {what}", facts={"content": digest})

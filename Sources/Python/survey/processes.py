@@ -8,7 +8,6 @@ import os
 import socket
 import stat
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 
 # A socket's path, or a host and a port.
 Address = str | tuple[str, int]
@@ -93,7 +92,9 @@ class Process:
                         raise OSError("its network cannot be entered")
             return socket.create_connection(address, timeout)
 
-        # Only this thread moves into the other network.
+        # Only this thread moves into the other network. Importing the pool takes longer than most readers do.
+        from concurrent.futures import ThreadPoolExecutor
+
         with ThreadPoolExecutor(1) as thread:
             return thread.submit(enter_and_connect).result()
 
