@@ -1,4 +1,3 @@
-import Foundation
 import Yams
 
 /// A value in a YAML file that knows its place, and is read only as the type that it has.
@@ -21,29 +20,17 @@ public struct YAMLNode: Sendable {
     let content: Content
 
     /// The most values that a document may have once its aliases are expanded.
-    private static let mostValues = 200_000
+    static let mostValues = 200_000
 
     /// Reads a file; `name` is what errors call it, by default its path.
     public init(contentsOf path: String, name: String? = nil) throws(YAMLError) {
-        let file = name ?? path
-        guard let data = FileManager.default.contents(atPath: path) else {
-            let reason = FileManager.default.fileExists(atPath: path) ? "cannot be read" : "does not exist"
-            throw YAMLError(file: file, line: nil, message: "this file \(reason)")
-        }
-        guard let text = String(validating: data, as: UTF8.self) else {
-            throw YAMLError(file: file, line: nil, message: "this is not UTF-8 text; save it as UTF-8")
-        }
-        try self.init(parsing: text, file: file)
+        let file = try TextFile(path, name: name)
+        try self.init(parsing: file.text(), file: file.name)
     }
 
     /// Parses one document; an empty one is null.
     public init(parsing text: String, file: String) throws(YAMLError) {
-        let root: Node?
-        do {
-            root = try Yams.compose(yaml: text.hasPrefix("\u{FEFF}") ? String(text.dropFirst()) : text)
-        } catch {
-            throw Self.explain(error, in: file)
-        }
+        let root = try YAMLSyntax(text, file: file).document()
         var budget = Self.mostValues
         try self.init(root ?? Node(""), file: file, path: "", near: 1, budget: &budget)
     }
@@ -94,23 +81,11 @@ public struct YAMLNode: Sendable {
         self.init(file: file, line: line, path: path, content: content)
     }
 
-    private static func explain(_ error: any Error, in file: String) -> YAMLError {
-        switch error as? YamlError {
-        case .scanner(_, let problem, let mark, _)?, .parser(_, let problem, let mark, _)?,
-            .composer(_, let problem, let mark, _)?:
-            YAMLError(file: file, line: mark.line, message: "this is not valid YAML: \(problem)")
-        case .duplicatedKeysInMapping(let keys, let context)?:
-            YAMLError(
-                file: file, line: context.mark.line,
-                message: "a key is given twice: \(keys.sorted().joined(separator: ", "))")
-        case .reader(let problem, _, _, _)?:
-            YAMLError(file: file, line: nil, message: "this is not valid YAML: \(problem)")
-        default: YAMLError(file: file, line: nil, message: "this is not valid YAML: \(error)")
-        }
-    }
-
     /// An error at this value, which names the keys that lead to it.
     public func error(_ message: String) -> YAMLError {
-        YAMLError(file: file, line: line, message: path.isEmpty ? message : "\(path): \(message)")
+        var message = path.isEmpty ? message : "\(path): \(message)"
+        // The message would show a value that looks right.
+        if case .scalar(let text, _) = content, text.hasOddSpace { message += " (it has a no-break space)" }
+        return YAMLError(file: file, line: line, message: message)
     }
 }

@@ -1,3 +1,4 @@
+import Foundation
 import StrictYAML
 import Testing
 
@@ -45,6 +46,39 @@ struct StrictYAMLTests {
         let text = "\u{FEFF}base: &base {a: x, b: y}\r\nmine: {<<: *base, b: z}\r\n"
         let mine = try YAMLNode(parsing: text, file: "a.yml").mapping(keys: ["base", "mine"]).require("mine")
         #expect(try mine.stringsByKey() == ["a": "x", "b": "z"])
+    }
+
+    @Test(arguments: [
+        (
+            "secrets:\n  login:\n    user:\u{A0}anna\n    password: a\n",
+            "a.yml:3: this line has a no-break space"
+        ),
+        ("# a\u{A0}b\nlogin:\n\u{A0}\u{A0}user: anna\n", "a.yml:3: this line has a no-break space"),
+        ("user:\u{A0}anna\n", "a.yml:1: this line has a no-break space"),
+        ("a: 1\nlogin:\n\tuser: anna\n", "a.yml:3: a tab indents this line"),
+        ("```yaml\na: 1\n```\n", "a.yml:1: this line is a fence of Markdown"),
+        ("a: 1\nb: \u{1B}\n", "a.yml:2: this is not valid YAML"),
+    ])
+    func whatAnEditorHidesIsNamed(text: String, start: String) {
+        #expect(message { try YAMLNode(parsing: text, file: "a.yml") }?.hasPrefix(start) == true)
+    }
+
+    @Test func aNoBreakSpaceInAValueIsKept() throws {
+        #expect(try value("Attention\u{A0}: un\u{A0}mot").string() == "Attention\u{A0}: un\u{A0}mot")
+        #expect(message { try value("3\u{A0}").int() }?.hasSuffix("(it has a no-break space)") == true)
+    }
+
+    @Test(
+        arguments: [
+            (.utf16, "a.yml:1: this file is UTF-16"), (.utf16LittleEndian, "a.yml:1: this file is UTF-16"),
+            (.isoLatin1, "a.yml:2: this is not UTF-8 text"),
+        ] as [(String.Encoding, String)])
+    func anotherEncodingIsNamed(encoding: String.Encoding, start: String) throws {
+        let file = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
+        try #require("a: 1\nb: é\n".data(using: encoding)).write(to: file)
+        defer { try? FileManager.default.removeItem(at: file) }
+        #expect(message { try YAMLNode(contentsOf: file.path, name: "a.yml") }?.hasPrefix(start) == true)
+        #expect(try TextFile(file.path).apparentText.hasPrefix("a: 1\nb: "))
     }
 
     @Test(arguments: ["a: 1\nb: [1\n", "a: 1\na: 2\n", "a:\n\t- 1\n", "a: *nowhere\n"])

@@ -1,0 +1,105 @@
+import Foundation
+
+/// A file that a person has typed and an editor has saved, with the mistakes that neither of them shows.
+package struct TextFile {
+    /// Spaces that look ordinary or like nothing, and that parsers take for letters.
+    static let oddSpaces: Set<Unicode.Scalar> = ["\u{A0}", "\u{2007}", "\u{202F}", "\u{200B}"]
+
+    /// What errors call it.
+    package let name: String
+    private let bytes: Data
+
+    /// Reads a file; `name` is what errors call it, by default its path.
+    package init(_ path: String, name: String? = nil) throws(YAMLError) {
+        self.name = name ?? path
+        guard let bytes = FileManager.default.contents(atPath: path) else {
+            let reason = FileManager.default.fileExists(atPath: path) ? "cannot be read" : "does not exist"
+            throw YAMLError(file: self.name, line: nil, message: "this file \(reason)")
+        }
+        self.bytes = bytes
+    }
+
+    /// Its text; throws with the first line that is not UTF-8.
+    package func text() throws(YAMLError) -> String {
+        guard utf16 == nil else {
+            throw YAMLError(file: name, line: 1, message: "this file is UTF-16; save it as UTF-8")
+        }
+        if let text = String(validating: bytes, as: UTF8.self) { return text }
+        let index = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+            .firstIndex { String(validating: $0, as: UTF8.self) == nil }
+        throw YAMLError(
+            file: name, line: index.map { $0 + 1 }, message: "this is not UTF-8 text; save it as UTF-8")
+    }
+
+    /// The text that its author sees, to tell what the file is meant to be even if no parser can read it.
+    ///
+    /// It is empty for a file that is no text.
+    package var apparentText: String {
+        guard utf16 != nil || !bytes.prefix(1024).contains(0) else { return "" }
+        let text =
+            utf16.flatMap { String(data: bytes, encoding: $0) } ?? String(decoding: bytes, as: UTF8.self)
+        guard text.utf8.contains(where: { $0 >= 0x80 || $0 == UInt8(ascii: "\r") }) else { return text }
+        return String(text.withPlainSpaces.unicodeScalars.filter { $0 != "\u{FEFF}" && $0 != "\r" })
+    }
+
+    /// Why it is no YAML, or not the YAML that it looks like; a key may be given twice, as Ansible allows.
+    package var yamlMistake: YAMLError? {
+        do throws(YAMLError) {
+            return YAMLSyntax(try text(), file: name).mistake
+        } catch {
+            return error
+        }
+    }
+
+    /// What keeps it from being read as an INI file, apart from its syntax.
+    package var iniMistake: YAMLError? {
+        if bytes.starts(with: [0xEF, 0xBB, 0xBF]) {
+            return YAMLError(
+                file: name, line: 1,
+                message: "this file begins with a byte order mark; save it as UTF-8 without one")
+        }
+        do throws(YAMLError) {
+            let index = try text().textLines.firstIndex { line in
+                line.prefix { !"#;\"'".contains($0) }.hasOddSpace
+            }
+            return index.map { .oddSpace(file: name, line: $0 + 1) }
+        } catch {
+            return error
+        }
+    }
+
+    /// Its encoding if that is UTF-16, by the byte order mark or by the zero in a first letter.
+    private var utf16: String.Encoding? {
+        let start = Array(bytes.prefix(2))
+        if start == [0xFF, 0xFE] || start == [0xFE, 0xFF] { return .utf16 }
+        guard start.count(where: { $0 == 0 }) == 1, start.count == 2 else { return nil }
+        return start[0] == 0 ? .utf16BigEndian : .utf16LittleEndian
+    }
+}
+
+extension YAMLError {
+    static func oddSpace(file: String, line: Int) -> YAMLError {
+        YAMLError(
+            file: file, line: line,
+            message: "this line has a no-break space, which is read as a letter; type an ordinary space")
+    }
+}
+
+extension StringProtocol {
+    /// Whether it has a space that a parser takes for a letter.
+    package var hasOddSpace: Bool {
+        utf8.contains { $0 >= 0x80 } && unicodeScalars.contains(where: TextFile.oddSpaces.contains)
+    }
+
+    var withPlainSpaces: String {
+        let seen = unicodeScalars.filter { $0 != "\u{200B}" }
+        return String(String.UnicodeScalarView(seen.map { TextFile.oddSpaces.contains($0) ? " " : $0 }))
+    }
+
+    /// The lines between LFs, empty ones included.
+    var textLines: [String] {
+        utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map {
+            String(decoding: $0, as: UTF8.self)
+        }
+    }
+}

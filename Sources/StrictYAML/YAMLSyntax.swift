@@ -1,0 +1,93 @@
+import Yams
+
+/// Parses one document, and finds the cause of a mistake where the parser names only a consequence.
+struct YAMLSyntax {
+    private let text: String
+    private let file: String
+
+    init(_ text: String, file: String) {
+        self.text = text.hasPrefix("\u{FEFF}") ? String(text.dropFirst()) : text
+        self.file = file
+    }
+
+    /// The document; nil if it is empty.
+    func document() throws(YAMLError) -> Node? {
+        if let misleadingSpace { throw misleadingSpace }
+        do { return try Yams.compose(yaml: text) } catch { throw explain(error) }
+    }
+
+    /// What `document()` throws, unless that is only a key which is given twice.
+    var mistake: YAMLError? {
+        if let misleadingSpace { return misleadingSpace }
+        do { _ = try Yams.compose(yaml: text) } catch YamlError.duplicatedKeysInMapping {
+            return nil
+        } catch {
+            return explain(error)
+        }
+        return nil
+    }
+
+    /// The first no-break space that makes another document of the text than the one that its author sees.
+    ///
+    /// One inside a value or a comment changes nothing, and may be meant.
+    private var misleadingSpace: YAMLError? {
+        guard text.hasOddSpace, let seen = Self.shape(of: text.withPlainSpaces), Self.shape(of: text) != seen
+        else { return nil }
+        let lines = text.textLines
+        let (plain, suspects) = (lines.map(\.withPlainSpaces), lines.indices.filter { lines[$0].hasOddSpace })
+        let culprit = suspects.prefix(50).first { index in
+            var tried = plain
+            tried[index] = lines[index]
+            return Self.shape(of: tried.joined(separator: "\n")) != seen
+        }
+        return (culprit ?? suspects.first).map { .oddSpace(file: file, line: $0 + 1) }
+    }
+
+    /// The keys and the nesting of a document, without its values; nil if it is no YAML.
+    private static func shape(of text: String) -> [String]? {
+        var shape: [String] = []
+        func add(_ node: Node?) {
+            // Aliases can make a small text stand for a document of any size.
+            guard shape.count < YAMLNode.mostValues else { return }
+            shape.append(node?.mapping != nil ? "{" : node?.sequence != nil ? "[" : "")
+            for item in node?.sequence ?? [] { add(item) }
+            for (key, value) in node?.mapping ?? [:] {
+                shape.append(key.scalar?.string.withPlainSpaces ?? "")
+                add(value)
+            }
+            shape.append("end")
+        }
+        do { add(try Yams.compose(yaml: text)) } catch { return nil }
+        return shape
+    }
+
+    private func explain(_ error: any Error) -> YAMLError {
+        switch error as? YamlError {
+        case .scanner(_, let problem, let mark, _)?, .parser(_, let problem, let mark, _)?,
+            .composer(_, let problem, let mark, _)?:
+            return cause(at: mark.line)
+                ?? YAMLError(file: file, line: mark.line, message: "this is not valid YAML: \(problem)")
+        case .duplicatedKeysInMapping(let keys, let context)?:
+            return YAMLError(
+                file: file, line: context.mark.line,
+                message: "a key is given twice: \(keys.sorted().joined(separator: ", "))")
+        case .reader(let problem, _, let value, _)?:
+            let index = text.textLines.firstIndex { $0.unicodeScalars.contains { $0.value == value } }
+            return YAMLError(
+                file: file, line: index.map { $0 + 1 }, message: "this is not valid YAML: \(problem)")
+        default: return YAMLError(file: file, line: nil, message: "this is not valid YAML: \(error)")
+        }
+    }
+
+    /// What is on the line where the parser gave up, if that is a usual reason.
+    private func cause(at number: Int) -> YAMLError? {
+        let line = text.textLines.dropFirst(max(0, number - 1)).first ?? ""
+        let indentation = line.prefix { $0.isWhitespace || $0 == "-" }
+        if indentation.hasOddSpace { return .oddSpace(file: file, line: number) }
+        if indentation.contains("\t") {
+            return YAMLError(file: file, line: number, message: "a tab indents this line; YAML needs spaces")
+        }
+        guard line.hasPrefix("```") else { return nil }
+        return YAMLError(file: file, line: number, message: "this line is a fence of Markdown; remove it")
+    }
+}
