@@ -20,9 +20,6 @@ extension ProfileManifest {
         /// Whether a pass needs all that the fault and the section destroyed to be shown back or declared.
         package var accountsForDamage: Bool { self >= .four }
 
-        /// Whether every finding of `runbook check` stops a run, and not only a step that would be typed in the wrong place.
-        package var refusesEveryFinding: Bool { self != .one }
-
         /// Whether a machine is a stock Debian server: with its packages, a default route, an index for apt, and the
         /// manifest's memory and processors among its facts.
         package var hasStockServers: Bool { self != .one }
@@ -69,8 +66,21 @@ extension ProfileManifest {
 
         /// The least weight of a finding of `runbook check` that stops a run.
         package var stoppingWeight: Finding.Weight {
-            self >= .three ? .warning : refusesEveryFinding ? .undrillable : .blocking
+            switch self {
+            case .one: .blocking
+            case .two: .undrillable
+            case .three: .warning
+            case .four: .question
+            }
         }
+
+        /// The first schema under which a finding of some weight stops a run.
+        package static func first(refusing weight: Finding.Weight) -> Version {
+            [.one, .two, .three].first { $0.stoppingWeight <= weight } ?? .four
+        }
+
+        /// Whether `validate` counts a task for another family of Linux as a mistake.
+        package var refusesOtherFamilies: Bool { self >= .four }
 
         /// Whether a section starts at the top of the repository, if that is the manifest's `root`.
         package var startsInRepository: Bool { self >= .three }

@@ -20,6 +20,8 @@ public struct Finding: Sendable, Hashable {
     package enum Weight: Sendable, Comparable {
         /// It only says how the text is read.
         case note
+        /// The plan may differ from what the text means; before `schema: 4` a drill still follows it.
+        case question
         /// The check calls the section not drillable; under `schema: 1` and `2` a drill still tries it.
         case warning
         /// The check calls the section not drillable; under `schema: 1` a drill still tries it.
@@ -30,12 +32,25 @@ public struct Finding: Sendable, Hashable {
         case refused
     }
 
+    /// What a note says that no drill plays.
+    enum Omission: String, Sendable, CaseIterable {
+        /// A numbered item or heading without a command, or a command that is taken for output.
+        case step
+        case block
+        /// Prose that tells a person what to do.
+        case instruction
+        /// A block or a command with `run: never`, of which the author has said that it is no step.
+        case excluded
+    }
+
     /// The lines of the manifest that would settle a finding.
     enum Suggestion: Sendable, Hashable {
         /// A key of `runbook:` with its value.
         case setting(String, String)
         /// An entry of the mapping `sections`, `values` or `hosts`.
         case entry(of: String, key: String, value: String)
+        /// An entry of `sections` with several headings.
+        case headings(of: String, [String])
         /// An entry of `steps` for what stands on a line, with its keys as YAML.
         case rule(StepRule.Subject, line: Int, String)
         /// The same entry of `steps` for the block at each of some lines.
@@ -51,6 +66,7 @@ public struct Finding: Sendable, Hashable {
     public internal(set) var message: String
     package let weight: Weight
     var suggestion: Suggestion?
+    private(set) var omission: Omission?
 
     init(_ weight: Weight, _ kind: Kind, line: Int, _ message: String, suggest suggestion: Suggestion? = nil)
     {
@@ -61,13 +77,20 @@ public struct Finding: Sendable, Hashable {
         self.suggestion = suggestion
     }
 
+    /// A note about something that is not played; `omission` is nil if that need not be a step.
+    init(
+        omitting omission: Omission?, _ kind: Kind, line: Int, _ message: String,
+        suggest suggestion: Suggestion? = nil
+    ) {
+        self.init(.note, kind, line: line, message, suggest: suggestion)
+        self.omission = omission
+    }
+
     /// Whether it only says how the text is read, and leaves the section drillable.
     public var isNote: Bool { weight == .note }
 
     /// Whether it notes something that a person might do, and that no setting speaks of.
-    package var isLeftOut: Bool {
-        isNote && suggestion != nil && [.inlineCommand, .proseStep, .undecided].contains(kind)
-    }
+    package var isLeftOut: Bool { omission != nil && omission != .excluded }
 }
 
 extension Sequence<Finding> {

@@ -14,20 +14,51 @@ extension Runbook {
         return try Runbook(text: text, name: noSection).section(titled: noSection)
     }
 
-    /// The sections that cover the whole runbook, each with one procedure.
+    /// What one drill would follow: a heading, or several in a row.
+    package struct Procedure: Sendable {
+        package let sections: [Section]
+
+        /// Its title in the map, which is that of its first heading.
+        package var title: String { sections[0].title }
+        package var hasSteps: Bool { sections.contains { !$0.steps.isEmpty } }
+    }
+
+    /// The procedures that cover the whole runbook.
     ///
     /// A heading such as "Diagnosis", or one whose title is repeated, is part of the heading above it.
-    package var procedures: [Section] {
+    package var procedures: [Procedure] {
         let counts = Dictionary(sections.map { ($0.title, 1) }, uniquingKeysWith: +)
         var coveredUpTo = 0
-        return sections.filter { section in
+        return sections.compactMap { section in
+            guard section.line > coveredUpTo else { return nil }
             let hasParts = section.subsections.contains {
                 counts[$0.title] != 1 || section.level > 1 && $0.isPhase
             }
-            guard section.line > coveredUpTo, hasParts || !section.isOnlyTitle else { return false }
-            coveredUpTo = section.lastLine
-            return true
+            let row = sequence(with: section)
+            guard row != nil || hasParts || !section.isOnlyTitle || isOneSequence(section) else { return nil }
+            coveredUpTo = (row?.last ?? section).lastLine
+            return Procedure(sections: row ?? [section])
         }
+    }
+
+    /// The least that a drill of a section must follow: if it is a numbered step, all steps.
+    package func procedure(with section: Section) -> Procedure {
+        guard let row = sequence(with: section) else { return Procedure(sections: [section]) }
+        let parent = sections.last { $0.line < section.line && $0.level < section.level }
+        return Procedure(sections: parent.flatMap { isOneSequence($0) ? [$0] : nil } ?? row)
+    }
+
+    /// The numbered steps of which a section is one.
+    func sequence(with section: Section) -> [Section]? {
+        builder.sequences[section.line]?.flatMap { sections.on($0.line...$0.line, by: \.line) }
+    }
+
+    /// Whether the nested headings that have something to do are all steps of one sequence.
+    func isOneSequence(_ section: Section) -> Bool {
+        let rows = section.subsections.filter { !$0.steps.isEmpty }.map {
+            builder.sequences[$0.line]?.first?.line
+        }
+        return Set(rows).count == 1 && rows[0] != nil
     }
 }
 
@@ -36,8 +67,6 @@ extension Section {
     var isOnlyTitle: Bool { !subsections.isEmpty && ownSteps.isEmpty && ownProblems.isEmpty }
 
     fileprivate var isPhase: Bool {
-        title.words.begins(withAnyOf: [
-            " step ", " étape ", " diagnos", " sympt", " resolution ", " résolution ",
-        ])
+        title.words.begins(withAnyOf: [" diagnos", " sympt", " resolution ", " résolution "])
     }
 }

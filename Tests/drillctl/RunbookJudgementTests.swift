@@ -29,6 +29,23 @@ import Testing
         #expect(plan.notes == refused.map { $0 + " (`schema: 2` would not start the drill)" })
     }
 
+    @Test func aQuestionStopsARunOnlyUnderSchema4() async throws {
+        let body = "```sh\ntail /var/log/archive.log\n```"
+        let refused = try await RunbookProject(schema: 4, body).objections("run", "Down")
+        #expect(refused.map { $0.hasSuffix("set `on: MACHINE`") } == [true])
+        let older = try await RunbookProject(schema: 3, body).plan()
+        #expect(older.notes == refused.map { $0 + " (`schema: 4` would not start the drill)" })
+    }
+
+    @Test func theVerdictSaysThatAStepIsLeftOut() async throws {
+        let project = try await RunbookProject(
+            schema: 4, "```sh\ndate\n```\n\nClick Restore.\n\nThen:\n\n```sh\nid\n```")
+        #expect(
+            try await project.plan().notes == [
+                "CLUSTER_RECOVERY.md: drilled only in part; not played: line 7; `drillctl runbook check` says why"
+            ])
+    }
+
     @Test(arguments: [
         (service, "networks: [10.43.0.0/16]"), (service, "steps: [{command: curl, accept: unknown-host}]"),
         ("```sh\nssh 203.0.113.7 date\n```", ""),

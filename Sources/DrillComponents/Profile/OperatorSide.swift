@@ -15,6 +15,15 @@ struct OperatorSide: Sendable {
     /// The folder with the operator's SSH key and the machines' host keys, inside the secret store.
     static let ssh = "ssh"
 
+    /// All that a step of the runbook can find there; the rest of the root is empty and read-only.
+    static let folders =
+        [
+            home, OperatorHome.pristine, AnsibleSetup.inside, "/tools", "/safe", "/collections", "/backups",
+            "/base",
+        ]
+        + ["/usr", "/bin", "/sbin", "/lib", "/dev", "/proc", "/tmp", "/run", "/var/tmp"]
+        + ["/etc/hosts", "/etc/passwd", "/etc/group", "/etc/drill-sandbox", "/etc/ssl"]
+
     var ansible: AnsibleSetup { AnsibleSetup(manifest) }
 
     /// The variables of every command.

@@ -5,13 +5,12 @@ import Foundation
 package import Machines
 package import Runbooks
 
-/// The programs that a provisioned lab has, so that a runbook can be checked against them without a machine.
+/// The programs and folders that a provisioned lab has, so that a runbook can be checked against them without a machine.
 ///
 /// They are listed inside the sandbox, which works on any provider and includes what the plays have installed. The list
 /// is kept in the secret store, the one folder that every checkpoint has as plain files.
 struct ProgramList {
-    private static let folders = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin"]
-    private static let (operatorMark, machineMark) = ("operator ", "machine ")
+    private static let (operatorMark, machineMark, fileMark) = ("operator ", "machine ", "file ")
 
     /// The file's name, which tells this profile's list from those of other images, tools and provisioners.
     private let name: String
@@ -28,16 +27,30 @@ struct ProgramList {
         ]
         var lines: Set<String> = []
         for machine in [nil] + testbed.sandbox.machines.keys.map(Optional.some) {
-            let folders = machine == nil ? ["/tools"] : Self.folders
+            let folders = machine == nil ? ["/tools"] : MachineFiles.programFolders
             let paths = try await testbed.output(of: list + folders, on: machine, timeout: .seconds(60))
             let mark = machine == nil ? Self.operatorMark : Self.machineMark
             lines.formUnion(paths.split(separator: "\n").map { "\(mark)\($0)\n" })
+            guard let machine else { continue }
+            let files = try await testbed.output(of: Self.listFiles, on: machine, timeout: .seconds(60))
+            lines.formUnion(
+                (paths + "\n" + files).split(separator: "\n").map { "\(Self.fileMark)\(machine) \($0)\n" })
         }
         try SharedPath("\(testbed.sandbox.safe)/\(name)").replace(with: Array(lines.sorted().joined().utf8))
     }
 
+    /// A folder that cannot be read, or a share that hangs, makes the list shorter and does not fail the build.
+    private static var listFiles: [String] {
+        let pruned = MachineFiles.unlisted.map { "-path \($0)" }.joined(separator: " -o ")
+        let script = """
+            find \(MachineFiles.unitFolders.joined(separator: " ")) -maxdepth 1
+            timeout 20 find / -maxdepth \(MachineFiles.depth) '(' \(pruned) ')' -prune -o -print | head -n 10000
+            """
+        return ["sh", "-c", script]
+    }
+
     /// The list of the newest checkpoint; nil if none is built.
-    func read(from cache: Cache) -> (tools: [String], machines: ProgramSet)? {
+    func read(from cache: Cache) -> (tools: [String], machines: ProgramSet, files: MachineFiles?)? {
         let files = FileManager.default
         let lists = ["checkpoint", "provisioned"].flatMap { kind in
             ((try? files.contentsOfDirectory(atPath: "\(cache.root)/\(kind)")) ?? []).compactMap { entry in
@@ -53,8 +66,11 @@ struct ProgramList {
         func paths(after mark: String) -> [String] {
             text.split(separator: "\n").filter { $0.hasPrefix(mark) }.map { String($0.dropFirst(mark.count)) }
         }
+        let byMachine = Dictionary(grouping: paths(after: Self.fileMark)) { String($0.prefix { $0 != " " }) }
+            .mapValues { Set($0.map { String($0.drop { $0 != "/" }) }) }
         return (
-            paths(after: Self.operatorMark + "/tools/"), ProgramSet(paths: paths(after: Self.machineMark))
+            paths(after: Self.operatorMark + "/tools/"), ProgramSet(paths: paths(after: Self.machineMark)),
+            byMachine.isEmpty ? nil : MachineFiles(byMachine)
         )
     }
 }
@@ -73,6 +89,8 @@ extension ManifestProfile: CheckableProfile {
         let tools = programs?.tools ?? (named.contains(nil) ? nil : named.flatMap { $0 ?? [] })
         profile.operatorPrograms = tools.map(ProgramSet.operatorSide)
         profile.machinePrograms = programs?.machines
+        profile.machineFiles = programs?.files
+        profile.operatorFolders = OperatorSide.folders
         profile.labFolder = manifest.files.folder
         for drill in manifest.drills {
             for one in drill.cases { profile.mustReport[drill.name, default: [:]][one.name] = one.mustReport }

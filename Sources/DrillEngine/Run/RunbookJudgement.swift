@@ -74,9 +74,11 @@ package struct RunbookJudgement: Sendable {
 
     /// The same, each with the first schema that refuses it.
     fileprivate var toleratedWithSchemas: [String] {
-        let warnings = ofDrilledSections { $0.problems { $0.weight == .warning } }
-        return tolerated.map {
-            "\($0) (`schema: \(warnings.contains($0) ? 3 : 2)` would not start the drill)"
+        let findings = sections.flatMap(\.findings)
+        return tolerated.map { problem in
+            let weight = findings.first { $0.line == problem.line && $0.message == problem.message }?.weight
+            let schema = ProfileManifest.Version.first(refusing: weight ?? .undrillable)
+            return "\(problem) (`schema: \(schema.rawValue)` would not start the drill)"
         }
     }
 
@@ -116,7 +118,9 @@ extension DrillEnvironment {
         }
         if !notPlayed.isEmpty {
             let lines = notPlayed.compactMap(\.line).map { String($0) }.joined(separator: ", ")
-            notes.append("\(runbook.name): not played: line \(lines); `drillctl runbook check` says why")
+            let extent = judgement.sections.contains(where: \.isPartial) ? "drilled only in part; " : ""
+            notes.append(
+                "\(runbook.name): \(extent)not played: line \(lines); `drillctl runbook check` says why")
         }
         return notes
     }

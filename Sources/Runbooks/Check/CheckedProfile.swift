@@ -28,6 +28,9 @@ public struct CheckedProfile {
     package var mustReport: [String: [String: String]] = [:]
     /// The folder of this host that the operator has as `~/lab`.
     package var labFolder: String?
+    /// The folders and files that the operator's side has, with all that is in them.
+    package var operatorFolders: [String]?
+    package var machineFiles: MachineFiles?
     var networks: [LabNetwork] = []
 
     /// A profile of which nothing is known.

@@ -32,6 +32,7 @@ public enum RunbookCheck {
     ///
     /// A heading under a section of the map is part of that section, and has a finding of its own only if the map names
     /// it too. Any other heading is checked without its nested headings, unless those are its numbered steps.
+    /// Headings that are numbered in sequence are checked together.
     /// Syntax and variables are `ShellLint`'s.
     ///
     /// - Parameter map: The rows of one profile; nil if there is no map, so that no section lacks its drill.
@@ -54,25 +55,17 @@ public enum RunbookCheck {
         var covered = Set(plays.flatMap(\.labels).flatMap(\.lines))
         var others: [SectionFinding] = []
         for section in runbook.sections where !covered.contains(section.line) {
-            let isProcedure =
-                section.hasNumberedSteps && covered.isDisjoint(with: section.line...section.lastLine)
-            let last =
-                isProcedure ? section.lastLine : (section.subsections.first?.line ?? section.lastLine + 1) - 1
-            covered.formUnion(section.line...last)
-            others += checker.unplayed(
-                Label(title: section.title, lines: section.line...last, level: section.level))
+            let whole = runbook.sequence(with: section) ?? (runbook.isOneSequence(section) ? [section] : [])
+            var labels = whole.map { Label(title: $0.title, lines: $0.line...$0.lastLine, level: $0.level) }
+            if labels.isEmpty || !covered.isDisjoint(with: labels.flatMap(\.lines)) {
+                let last = (section.subsections.first?.line ?? section.lastLine + 1) - 1
+                labels = [Label(title: section.title, lines: section.line...last, level: section.level)]
+            }
+            covered.formUnion(labels.flatMap(\.lines))
+            others += checker.unplayed(labels)
         }
         return checker.preamble() + (plays.map(checker.played) + others).sorted { $0.line < $1.line }
             + missing + unused
-    }
-}
-
-extension Section {
-    /// Whether its nested headings are "Step 1", "Step 2" of one procedure; near the top, numbers count disasters.
-    fileprivate var hasNumberedSteps: Bool {
-        subsections.count {
-            $0.title.words.hasPrefix(" step ") || $0.level > 2 && $0.title.first?.isNumber == true
-        } > 1
     }
 }
 
@@ -112,7 +105,7 @@ private struct Checker {
 
     private func candidates(for row: RecoveryMap.Row) -> [Play] {
         if let labels = try? runbook.labels(titled: row.section, drill: row.drill) {
-            return [Play(labels: labels, rows: [row], findings: [])]
+            return [Play(labels: labels, rows: [row], findings: otherSteps(besides: labels, of: row))]
         }
         let similar = builder.outline.labels(titled: row.section)
         return similar.map { label in
@@ -126,6 +119,21 @@ private struct Checker {
                 suggest: similar.count > 1 ? nil : .entry(of: "sections", key: row.drill, value: label.title))
             return Play(labels: [label], rows: [row], findings: [finding])
         }
+    }
+
+    /// Asks about a drill that follows one numbered step, unless the settings have chosen that.
+    private func otherSteps(besides labels: [Label], of row: RecoveryMap.Row) -> [Finding] {
+        let chosen = builder.rules.played
+        guard chosen[row.drill] == nil, chosen[row.section] == nil, let label = labels.first,
+            let steps = builder.sequences[label.line]
+        else { return [] }
+        return [
+            Finding(
+                .question, .title, line: label.line,
+                "this is one of \(steps.count) numbered headings, and \(row.drill) follows no other; "
+                    + "name all that it must follow under `sections`",
+                suggest: .headings(of: row.drill, steps.map(\.title)))
+        ]
     }
 
     private func missing(_ row: RecoveryMap.Row) -> SectionFinding {
@@ -203,13 +211,13 @@ private struct Checker {
         return Array(notes.prefix(1))
     }
 
-    /// A heading that no drill plays; nothing if there is nothing to do under it.
-    func unplayed(_ label: Label) -> [SectionFinding] {
-        var result = check([label], cases: namedCases(in: [label]).map(\.name), drills: [])
+    /// Headings that no drill plays; nothing if there is nothing to do under them.
+    func unplayed(_ labels: [Label]) -> [SectionFinding] {
+        var result = check(labels, cases: namedCases(in: labels).map(\.name), drills: [])
         guard result.stepCount > 0 || !result.findings.isEmpty else { return [] }
         if map != nil, result.stepCount > 0 || !result.reasons.isEmpty {
             result.add([
-                Finding(.undrillable, .title, line: label.line, RunbookCheck.noDrill)
+                Finding(.undrillable, .title, line: result.line, RunbookCheck.noDrill)
             ])
         }
         return [result]

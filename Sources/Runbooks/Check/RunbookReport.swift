@@ -5,7 +5,11 @@ public enum RunbookReport {
     /// Each section's steps, what is not run and the findings, and the count at the end.
     public static func text(_ findings: [SectionFinding]) -> String {
         let sections = findings.filter { $0.part != .settings }
-        let count = "\(sections.count.counted("section")), \(sections.count(where: \.isDrillable)) drillable"
+        let drillable = sections.filter(\.isDrillable)
+        let partial = drillable.count(where: \.isPartial)
+        let count =
+            "\(sections.count.counted("section")), \(drillable.count - partial) drillable"
+            + (partial > 0 ? ", \(partial) only in part" : "")
         let proviso = sections.count < findings.count ? " once the settings are corrected" : ""
         return (findings.flatMap { SectionPlan(section: $0).lines } + [count + proviso]).map { $0 + "\n" }
             .joined()
@@ -18,6 +22,7 @@ public enum RunbookReport {
             [
                 "file": section.file, "title": section.title, "line": section.line, "drills": section.drills,
                 "drillable": section.isDrillable, "demands": section.demands,
+                "partial": section.isPartial, "notPlayed": section.findings.count { $0.omission != nil },
                 "steps": section.steps.map { step -> [String: Any] in
                     [
                         "line": step.position, "script": step.block?.script ?? "", "host": orNull(step.host),

@@ -40,11 +40,13 @@ public struct SectionFinding: Sendable, Hashable {
     public var steps: [Step] {
         guard runs.count > 1 else { return runs.first ?? [] }
         var seen: Set<Step> = []
-        func rank(_ step: Step) -> (Int, Int) {
-            (order.firstIndex { $0.contains(step.position) } ?? 0, step.position)
+        return runs.joined().filter { seen.insert($0).inserted }.sorted {
+            rank($0.position) < rank($1.position)
         }
-        return runs.joined().filter { seen.insert($0).inserted }.sorted { rank($0) < rank($1) }
     }
+
+    /// Where a line comes when the section is played.
+    private func rank(_ line: Int) -> (Int, Int) { (order.firstIndex { $0.contains(line) } ?? 0, line) }
 
     /// How many steps it has.
     public var stepCount: Int { steps.count }
@@ -59,6 +61,21 @@ public struct SectionFinding: Sendable, Hashable {
 
     /// Whether it has steps, and nothing keeps them from being drilled.
     public var isDrillable: Bool { reasons.isEmpty && stepCount > 0 }
+
+    /// Whether a drill leaves out something between two steps that it plays, so that it tests only a part.
+    package var isPartial: Bool {
+        let steps = steps
+        guard let first = steps.first, let last = steps.last else { return false }
+        let (start, end) = (rank(first.position), rank(last.block?.lastLine ?? last.position))
+        return findings.contains { $0.isLeftOut && start < rank($0.line) && rank($0.line) < end }
+    }
+
+    /// How much of each kind is not played; a kind of which all is played is left out.
+    var omissions: [(kind: Finding.Omission, count: Int)] {
+        Finding.Omission.allCases.map { kind in (kind, findings.count { $0.omission == kind }) }.filter {
+            $0.1 > 0
+        }
+    }
 
     package mutating func add(_ more: [Finding]) {
         let weighed = more.map { finding in

@@ -28,12 +28,21 @@ struct SectionPlan {
     private static let leftOut: Set<Finding.Kind> = [.notRun, .inlineCommand, .proseStep]
 
     private var verdict: String {
-        guard section.isDrillable else {
-            let drills = section.drills.isEmpty ? "" : " (\(section.drills.joined(separator: ", ")))"
-            return section.reasons.isEmpty ? "no steps" : "not drillable" + drills
+        let omitted = section.omissions.map { kind, count in
+            kind == .excluded ? "\(count) with `run: never`" : count.counted(kind.rawValue)
         }
-        return "drillable (" + (section.drills + [section.stepCount.counted("step")]).joined(separator: ", ")
-            + ")"
+        let played = section.drills + (section.isDrillable ? [section.stepCount.counted("step")] : [])
+        let details = [
+            played.joined(separator: ", "),
+            omitted.isEmpty ? "" : "not played: " + omitted.joined(separator: ", "),
+        ].filter { !$0.isEmpty }
+        let word =
+            switch (section.isDrillable, section.reasons.isEmpty) {
+            case (true, _): section.isPartial ? "drillable only in part" : "drillable"
+            case (false, true): "no steps"
+            case (false, false): "not drillable"
+            }
+        return details.isEmpty ? word : "\(word) (\(details.joined(separator: "; ")))"
     }
 
     /// A line for each step, below the names of the cases that take it if not all do.

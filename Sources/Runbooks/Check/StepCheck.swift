@@ -13,10 +13,12 @@ struct StepCheck {
     /// Whether the block that is being checked has been reported as one for a machine.
     private var isMisplaced = false
     private var hostCheck = HostCheck()
+    private var pathCheck: PathCheck
 
     init(section: Section, profile: CheckedProfile) {
         self.section = section
         self.profile = profile
+        pathCheck = PathCheck(profile: profile)
         let played = Set(profile.playedItems.map(\.whitespaceNormalised))
         var logins: Set<Login> = []
         for step in section.steps {
@@ -63,10 +65,14 @@ struct StepCheck {
         let production = checkProduction(block.numberedLines)
         for (host, line) in hostCheck.hosts(in: block)
         where !profile.has(host: host) && !production.contains(where: { $0.has(host) }) {
-            reportHost(host, line: line)
+            let isDownload =
+                !LabNetwork.isAddress(host) && block.script.has(anyOf: ["http://\(host)", "https://\(host)"])
+            reportHost(host, line: line, mayBeDownload: isDownload)
         }
         defined.formUnion(script.functions)
         isMisplaced = !isOnMachine && !isLogin && checkPlace(of: block, script: script)
+        // One path is enough to show that a block is in the wrong place.
+        var checksPaths = !isOnMachine && !isMisplaced && !isLogin
         for command in script.commands {
             let offset = script.line(at: command.range.lowerBound)
             let line = block.firstLine + offset
@@ -75,6 +81,14 @@ struct StepCheck {
             for call in calls {
                 checkProgram(call, line: line, isOnMachine: isOnMachine || call.place == .host)
             }
+            if checksPaths, findings.last?.line != line, !hasLogin(before: line),
+                let finding = pathCheck.onOperatorSide(command, calls: calls, line: line)
+            {
+                findings.append(finding)
+                checksPaths = false
+            }
+            let remote = calls.filter { $0.place == .host || $0.place == .here && isOnMachine }
+            if let note = pathCheck.onMachine(remote, line: line) { findings.append(note) }
             for host in HostCheck.shareServers(in: calls)
             where !profile.has(host: host) && !production.contains(where: { $0.has(host) }) {
                 reportHost(host, line: line, weight: .warning)
@@ -149,6 +163,7 @@ struct StepCheck {
         }
         guard programs.has(program) == false else { return }
         let side = isOnMachine ? "on the machines" : "on the operator's side"
+        let place = "on: \(profile.machineFiles?.machines(withProgram: call.name).only ?? "MACHINE")"
         let (fix, suggestion): (String, Finding.Suggestion) =
             if programs.has(call.name) == true {
                 (
@@ -157,8 +172,13 @@ struct StepCheck {
                 )
             } else if !isOnMachine, profile.machinePrograms?.has(program) == true {
                 (
-                    "the machines have it, so set `on: MACHINE` if it is typed there",
-                    .rule(.block, line: line, "on: MACHINE")
+                    "a machine has it, so set `\(place)` if it is typed there",
+                    .rule(.block, line: line, place)
+                )
+            } else if !isOnMachine, profile.machinePrograms == nil, !call.isClient {
+                (
+                    "set `\(place)` if it is typed on a machine, or add it to the profile's `tools`",
+                    .rule(.block, line: line, place)
                 )
             } else {
                 (
@@ -249,10 +269,20 @@ struct StepCheck {
             call.administers
             ? "\(script.text(range).quoted) is typed on the operator's side, which has no root and no services"
             : "`\(call.name)` is typed on the operator's side, which runs no containers"
+        let place = "on: \(machine(for: calls.map(\.call)) ?? "MACHINE")"
         report(
-            .login, line, "\(what); set `on: MACHINE`", suggest: .rule(.block, line: line, "on: MACHINE"),
+            .login, line, "\(what); set `\(place)`", suggest: .rule(.block, line: line, place),
             weight: call.administers ? .blocking : .undrillable)
         return true
+    }
+
+    /// The machine that alone has a unit or a program of some calls.
+    private func machine(for calls: [Call]) -> String? {
+        guard let files = profile.machineFiles else { return nil }
+        let units = calls.filter { ["systemctl", "journalctl", "service"].contains($0.name) }.flatMap(
+            \.arguments)
+        let owners = units.map(files.machines(withUnit:)) + calls.map { files.machines(withProgram: $0.name) }
+        return Array(Set(owners.compactMap(\.only))).only
     }
 
     /// Reports the lines that name production, and returns the messages.
@@ -279,11 +309,15 @@ struct StepCheck {
         }
     }
 
-    private mutating func reportHost(_ host: String, line: Int, weight: Finding.Weight = .undrillable) {
+    private mutating func reportHost(
+        _ host: String, line: Int, mayBeDownload: Bool = false, weight: Finding.Weight = .undrillable
+    ) {
         let network = LabNetwork.isAddress(host) ? ", or name its network under `networks`" : ""
+        let download =
+            mayBeDownload ? ", or list it under `downloads.duringDrills` if it is a public site" : ""
         report(
             .unknownHost, line,
-            "\(host) is not a machine of the lab; map it to a machine under `hosts`\(network)",
+            "\(host) is not a machine of the lab; map it to a machine under `hosts`\(network)\(download)",
             suggest: .entry(of: "hosts", key: host, value: "MACHINE"), weight: weight)
     }
 

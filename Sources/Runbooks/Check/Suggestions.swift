@@ -38,6 +38,8 @@ public enum Suggestions {
         switch suggestion {
         case .setting(let key, let value): return [("", key, "\(key): \(value)")]
         case .entry(let group, let key, let value): return [(group, key, "\(quoted(key)): \(quoted(value))")]
+        case .headings(let key, let titles):
+            return [("sections", key, "\(quoted(key)): [\(titles.map(quoted).joined(separator: ", "))]")]
         case .file(let path): return path.has("..") ? [] : [("files", path, "- \(quoted(path))")]
         case .blocks(let lines, let keys):
             return lines.flatMap { entries(for: .rule(.block, line: $0, keys), in: outline) }

@@ -161,7 +161,9 @@ public struct MapCheck: Sendable {
             map.rows(profile: profile).flatMap {
                 [$0.section] + runbook.sections(titled: $0.section, drill: $0.drill).map(\.title)
             }
-                + waivers.filter { $0.profile == profile }.map(\.section))
+                + waivers.filter { $0.profile == profile }.flatMap {
+                    [$0.section] + runbook.sections(titled: $0.section, drill: $0.section).map(\.title)
+                })
         var coveredUpTo = 0
         return runbook.sections.compactMap { section in
             guard section.line > coveredUpTo else { return nil }

@@ -23,47 +23,89 @@ struct Doubts {
                     && !labelled[cue, default: []].insert([parent?.line ?? 0, level ?? 0]).inserted
             }
             ask(remark, about: blocks, repeating: repeated)
+            guard remark.isOnlyCondition, remark.position != .apart else { continue }
+            // Before the first step, a condition says when the whole section is needed.
+            let start = (level == nil ? headings[..<above].last : parent)?.line ?? 0
+            let follows = !self.entries.on(start...remark.line, by: \.step.position).isEmpty
+            askAboutCondition(remark, of: blocks, afterAStep: follows)
         }
         for tab in outline.labels where tab.isLaterTab {
-            guard self.entries.on(tab.lines, by: \.step.position).contains(where: { !$0.rule.decides }) else {
-                continue
-            }
-            report(.alternative, tab.title, line: tab.line, isCertain: true, about: .heading, at: tab.line)
+            let open = self.entries.on(tab.lines, by: \.step.position).filter { !$0.rule.decides }
+            guard let entry = Self.leastSettled(open) else { continue }
+            let weight = entry.rule.weight(ofDoubt: usualWeight(isCertain: true))
+            report(.alternative, tab.title, line: tab.line, weight: weight, about: .heading, at: tab.line)
         }
         for entry in self.entries where !entry.rule.decides && !entry.isMarked { askAboutComments(of: entry) }
+    }
+
+    private static func leastSettled(_ entries: [StepPlan.Entry]) -> StepPlan.Entry? {
+        entries.first { $0.rule.on == nil } ?? entries.first
+    }
+
+    private func usualWeight(isCertain: Bool) -> Finding.Weight {
+        isCertain && rules.settings.reading == .wide ? .refused : .undrillable
     }
 
     private mutating func ask(
         _ remark: Remark, about blocks: ArraySlice<StepPlan.Entry>, repeating labels: [Cue]
     ) {
-        let open = blocks.filter { !$0.rule.decides && (remark.position == .title || !$0.isMarked) }
-        for entry in remark.position == .title ? Array(open.prefix(1)) : open {
+        let isTitle = remark.position == .title
+        let open = blocks.filter { !$0.rule.decides && (isTitle || !$0.isMarked) }
+        for entry in isTitle ? [Self.leastSettled(open)].compactMap(\.self) : open {
             let (subject, line): (StepRule.Subject, Int) =
-                remark.position == .title ? (.heading, remark.line) : (.block, entry.line)
+                isTitle ? (.heading, remark.line) : (.block, entry.line)
             // "Never run `vault operator init`" is about that command.
             let script = entry.step.block?.script ?? ""
             let isAboutIt =
                 remark.position == .leadIn || remark.quotes.isEmpty || script.has(anyOf: remark.quotes)
+            let (kind, weight): (Finding.Kind, Finding.Weight)
             if remark.cues.has(.warning), isAboutIt {
-                report(
-                    .doNotRun, remark.text, line: line, isCertain: remark.isCertain(.warning), about: subject,
-                    at: line)
+                (kind, weight) = (.doNotRun, usualWeight(isCertain: remark.isCertain(.warning)))
             } else if remark.cues.has(.alternative) || labels.contains(.variant) {
-                report(
-                    .alternative, remark.text, line: line, isCertain: remark.isCertain(.alternative),
-                    about: subject,
-                    at: line)
+                (kind, weight) = (.alternative, usualWeight(isCertain: remark.isCertain(.alternative)))
             } else if labels.contains(.option) {
-                report(
-                    .alternative, remark.text, line: line, isCertain: false, about: subject, at: line,
-                    weight: .warning)
-            } else if remark.cues.has(.condition), remark.position == .leadIn {
-                findings.append(
-                    Finding(
-                        .note, .alternative, line: line,
-                        "the block runs whether or not \(remark.text.quoted) is true; `cases` can limit it"))
+                (kind, weight) = (.alternative, .warning)
+            } else {
+                continue
             }
+            report(
+                kind, remark.text, line: line, weight: entry.rule.weight(ofDoubt: weight), about: subject,
+                at: line)
         }
+    }
+
+    /// Names the blocks that run whatever the condition above them says.
+    private mutating func askAboutCondition(
+        _ remark: Remark, of blocks: ArraySlice<StepPlan.Entry>, afterAStep: Bool
+    ) {
+        let open = blocks.filter { !$0.rule.decides && !$0.isMarked }
+        let changing = open.filter { afterAStep && Self.changesUntested($0.step.block?.script ?? "") }
+        guard remark.position != .title else {
+            if !changing.isEmpty { report(remark, about: .heading, at: remark.line) }
+            return
+        }
+        for entry in open {
+            let matters = changing.contains { $0.line == entry.line }
+            report(remark, about: .block, at: entry.line, weight: matters ? .question : .note)
+        }
+    }
+
+    /// Whether a script changes something, and has no test of its own that could stand for the condition.
+    private static func changesUntested(_ script: String) -> Bool {
+        !script.lines.contains { $0.trimmed.hasPrefix("if ") } && !script.has(anyOf: ["||", "] &&"])
+            && !Change.all(in: script, typedAt: []).isEmpty
+    }
+
+    private mutating func report(
+        _ condition: Remark, about subject: StepRule.Subject, at line: Int, weight: Finding.Weight = .question
+    ) {
+        let what = subject == .heading ? "what follows" : "the \(subject.rawValue)"
+        findings.append(
+            Finding(
+                weight, .alternative, line: line,
+                "\(what) runs whether or not \(condition.text.quoted) is true; "
+                    + (weight == .note ? "`cases` can limit it" : "give it its `cases`, or set `run`"),
+                suggest: weight == .note ? nil : .rule(subject, line: line, "cases: [CASE]")))
     }
 
     private mutating func askAboutComments(of entry: StepPlan.Entry) {
@@ -74,24 +116,29 @@ struct Doubts {
             let command = remark.subject.lowerBound
             guard !rules.rule(forCommandAt: command).decides else { continue }
             let isSecondVariant = variants.dropFirst().contains { $0.line == remark.line }
+            func ask(_ kind: Finding.Kind, by cue: Cue) {
+                let weight = entry.rule.weight(ofDoubt: usualWeight(isCertain: remark.isCertain(cue)))
+                report(kind, remark.text, line: remark.line, weight: weight, about: .command, at: command)
+            }
             if remark.cues.has(.warning) {
-                report(
-                    .doNotRun, remark.text, line: remark.line, isCertain: remark.isCertain(.warning),
-                    about: .command,
-                    at: command)
+                ask(.doNotRun, by: .warning)
             } else if command != first,
                 isSecondVariant || remark.cues.has(.alternative) && remark.line < command
             {
-                report(
-                    .alternative, remark.text, line: remark.line, isCertain: remark.isCertain(.alternative),
-                    about: .command, at: command)
+                ask(.alternative, by: .alternative)
+            } else if remark.isOnlyCondition, remark.position == .comment {
+                let lines = command - block.firstLine...remark.subject.upperBound - block.firstLine
+                if Self.changesUntested(block.part(lines).script) {
+                    report(remark, about: .command, at: command)
+                }
             }
         }
     }
 
     private mutating func report(
-        _ kind: Finding.Kind, _ words: String, line: Int, isCertain: Bool, about subject: StepRule.Subject,
-        at subjectLine: Int, weight: Finding.Weight = .undrillable
+        _ kind: Finding.Kind, _ words: String, line: Int, weight: Finding.Weight,
+        about subject: StepRule.Subject,
+        at subjectLine: Int
     ) {
         let message =
             kind == .doNotRun
@@ -101,8 +148,7 @@ struct Doubts {
                 + "give each its `cases`, or set `run: never` or `run: always`"
         findings.append(
             Finding(
-                isCertain && rules.settings.reading == .wide ? .refused : weight, kind, line: line,
-                message,
+                weight, kind, line: line, message,
                 suggest: .rule(subject, line: subjectLine, kind == .doNotRun ? "run: never" : "cases: [CASE]")
             ))
     }

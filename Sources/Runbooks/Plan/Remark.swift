@@ -24,6 +24,9 @@ struct Remark: Sendable {
 
     var namesPlace: Bool { cues.has(.place) || quotesLogin }
 
+    /// Whether it sets a condition, and says nothing stronger.
+    var isOnlyCondition: Bool { cues.has(.condition) && !cues.has(.warning) && !cues.has(.alternative) }
+
     /// Whether a cue is beyond doubt, by its words and by where they are.
     func isCertain(_ cue: Cue) -> Bool {
         cues.isCertain(cue) && (position != .apart || cue == .place && cues.has(.everything))

@@ -3,6 +3,8 @@ struct SectionBuilder: Sendable {
     let outline: Outline
     let rules: RuleBook
     let plan: StepPlan
+    /// The headings that are numbered in sequence, by the line of each.
+    let sequences: [Int: [Label]]
     private let setting: ValueSetting
     private let context: Section.Context
     private let operatorHosts: Set<String>
@@ -11,6 +13,8 @@ struct SectionBuilder: Sendable {
         outline = Outline(text: text, name: name, reading: settings.reading)
         rules = try RuleBook(settings, for: outline)
         plan = StepPlan(outline, rules: rules)
+        let rows = plan.siblings.flatMap(\.sequences).filter { $0[0].level != nil }
+        sequences = Dictionary(rows.flatMap { row in row.map { ($0.line, row) } }) { first, _ in first }
         setting = ValueSetting(rules.settings)
         context = Section.Context(
             shell: settings.shell, values: rules.settings.values, folder: folder, files: settings.files,

@@ -20,6 +20,7 @@ struct StepPlan: Sendable {
 
     private(set) var entries: [Entry] = []
     private(set) var findings: [Finding] = []
+    let siblings: [Siblings]
     private let outline: Outline
     private let rules: RuleBook
     private let isWide: Bool
@@ -32,6 +33,7 @@ struct StepPlan: Sendable {
         self.outline = outline
         self.rules = rules
         isWide = rules.settings.reading == .wide
+        siblings = Siblings.all(in: outline, wording: rules.wording)
         let manual = rules.placed.filter { $0.rule.manual != nil }
         for one in manual {
             for line in one.lines { manualLines[line] = one.lines.lowerBound }
@@ -43,13 +45,15 @@ struct StepPlan: Sendable {
         let remarks = Remark.all(in: outline, wording: rules.wording)
         for remark in remarks { notePlace(of: remark) }
         findings += Doubts(about: entries, remarks: remarks, in: outline, rules: rules).findings
+        noteParallelWays()
         findings += outline.preformatted.map {
             Finding(
-                .note, .notRun, line: $0,
+                omitting: .block, .notRun, line: $0,
                 "not run: an HTML `<pre>`; put it in a fence if it contains commands")
         }
         findings += outline.problems.map { Finding(.refused, .markdown, line: $0.line ?? 1, $0.message) }
         findings += StrayCommands(outline: outline, rules: rules).findings(besides: findings)
+        findings += excludedCommands() + stepsWithoutCommands()
         findings = (findings + rules.findings).inOrder
     }
 
@@ -63,12 +67,57 @@ struct StepPlan: Sendable {
         findings.append(Finding(weight, kind, line: line, message, suggest: suggestion))
     }
 
+    private mutating func omit(
+        _ omission: Finding.Omission?, _ kind: Finding.Kind, _ line: Int, _ message: String,
+        suggest suggestion: Finding.Suggestion? = nil
+    ) {
+        findings.append(Finding(omitting: omission, kind, line: line, message, suggest: suggestion))
+    }
+
+    // MARK: Titles
+
+    /// Adds the ways whose words have not shown already that they are alternatives.
+    private mutating func noteParallelWays() {
+        let asked = findings.filter { !$0.isNote && [.alternative, .doNotRun].contains($0.kind) }.inOrder
+        findings += ParallelWays(among: entries, siblings: siblings, in: outline, rules: rules).findings
+            .filter {
+                let firstBlock = entries.on($0.line...Int.max, by: \.step.position).first?.line ?? $0.line
+                return asked.on($0.line...max($0.line, firstBlock), by: \.line).isEmpty
+            }
+    }
+
+    /// A note for each numbered title under which nothing is played, and nothing is noted either.
+    private func stepsWithoutCommands() -> [Finding] {
+        let noted = findings.filter { $0.omission != nil }.inOrder
+        func isPlayed(_ step: Label) -> Bool { !entries.on(step.lines, by: \.step.position).isEmpty }
+        return siblings.flatMap(\.sequences).filter { $0.contains(where: isPlayed) }.joined().filter {
+            !isPlayed($0) && noted.on($0.lines, by: \.line).isEmpty && !rules.rule(at: $0.line).decides
+        }.map {
+            Finding(
+                omitting: .step, .proseStep, line: $0.line, Self.withoutCommand($0.title),
+                suggest: .rule(.heading, line: $0.line, Self.manual))
+        }
+    }
+
+    private static let manual = "manual: {minutes: 5}"
+    private static let excluded = "not run: the settings say `run: never`"
+
+    private static func withoutCommand(_ text: String) -> String {
+        "not played: \(text.quoted) has no command; if a person does it, set `manual`"
+    }
+
     // MARK: Blocks
+
+    private func excludedCommands() -> [Finding] {
+        rules.placed.filter { $0.subject == .command && $0.rule.run == .never }.map {
+            Finding(omitting: .excluded, .notRun, line: $0.lines.lowerBound, Self.excluded)
+        }
+    }
 
     private mutating func plan(_ block: CodeBlock) {
         let rule = rules.rule(at: block.line)
         guard rule.run != .never else {
-            return report(.note, .notRun, block.line, "not run: the settings say `run: never`")
+            return omit(.excluded, .notRun, block.line, Self.excluded)
         }
         // `run: always` for a heading or a paragraph settles its warning, and does not make commands of its output.
         let isChosen = rules.placed.on(block.line...block.line, by: \.lines.lowerBound)
@@ -85,8 +134,8 @@ struct StepPlan: Sendable {
 
         if isReadWidely {
             for offset in reading.doubtful {
-                report(
-                    .note, .notRun, block.firstLine + offset,
+                omit(
+                    .step, .notRun, block.firstLine + offset,
                     "not run: \(block.lines[offset].quoted) is treated as output or a comment; if it "
                         + "is typed, give it a prompt like the others")
             }
@@ -120,15 +169,25 @@ struct StepPlan: Sendable {
                 "not run: \(first) reads like a command, but only plain ```sh, ```bash and ```shell fences run; "
                     + "set `reading: wide`, or set `run: never`", suggest: .setting("reading", "wide"))
         case .unclear:
-            report(
-                isWide ? .refused : .note, .undecided, block.line,
-                "not run: \(first) may be a command or may be output; set `run: always` or `run: never`",
-                suggest: .rule(.block, line: block.line, "run: never"))
+            let message =
+                "not run: \(first) may be a command or may be output; set `run: always` or `run: never`"
+            let never = Finding.Suggestion.rule(.block, line: block.line, "run: never")
+            if isWide {
+                report(.refused, .undecided, block.line, message, suggest: never)
+            } else {
+                omit(.block, .undecided, block.line, message, suggest: never)
+            }
         case .output:
             report(
                 .note, .notRun, block.line,
                 "not run: \(first) is treated as output; if it is typed, set `run: always`")
-        case .data: report(.note, .notRun, block.line, "not run: a block of \(block.language)")
+        case .data:
+            // Any other is there to be applied, saved or typed somewhere.
+            let isOnlyShown =
+                ["mermaid", "log", "output"].contains(block.language) || manualLines[block.line] != nil
+                || block.item.role == .human
+                || rules.wording.cues(in: String(block.leadIn.suffix(80))).has(.output)
+            omit(isOnlyShown ? nil : .block, .notRun, block.line, "not run: a block of \(block.language)")
         }
     }
 
@@ -153,26 +212,47 @@ struct StepPlan: Sendable {
     private mutating func question(_ block: CodeBlock, script: ShellScript, lines: [String], rule: StepRule) {
         if script.statements.isEmpty {
             let hasPrompts = lines.contains { Prompt(root: $0) != nil }
+            let weight: Finding.Weight =
+                hasPrompts || !isWide ? .undrillable : rule.decides ? .note : .question
             report(
-                hasPrompts || !isWide ? .undrillable : .note, .doesNothing, block.firstLine,
+                weight, .doesNothing, block.firstLine,
                 "the block has only comments, so nothing would be done; "
                     + (hasPrompts
                         ? "if `#` is root's prompt, set `on: MACHINE`" : "set `run: never`, or `manual`"),
                 suggest: .rule(.block, line: block.line, hasPrompts ? "on: MACHINE" : "run: never"))
         }
         guard !rule.decides, Mark(block.item.item) == nil else { return }
+        if let finding = FileContents(outline: outline).finding(for: block, typedAs: script) {
+            findings.append(finding)
+        }
+        noteLoneComments(of: block, script: script, lines: lines)
         if let info = block.info, rules.wording.cues(in: info).isCertain(.warning) {
             report(
-                doubt, .doNotRun, block.line,
+                rule.weight(ofDoubt: doubt), .doNotRun, block.line,
                 "its fence excludes this block; set `run: never` or `run: always`",
                 suggest: .rule(.block, line: block.line, "run: never"))
         }
         if isWide, lines.prefix(3).contains(where: { $0.hasPrefix("#!") }) {
             report(
-                doubt, .undecided, block.line,
+                rule.weight(ofDoubt: doubt), .undecided, block.line,
                 "with its `#!` line, this may be the text of a file and not what is typed; "
                     + "set `run: always` or `run: never`",
                 suggest: .rule(.block, line: block.line, "run: never"))
+        }
+    }
+
+    /// Notes the comments between the commands of a block that have no command of their own.
+    private mutating func noteLoneComments(of block: CodeBlock, script: ShellScript, lines: [String]) {
+        guard let start = script.statements.first?.lines.upperBound else { return }
+        let comments = Set(script.comments.map { script.line(at: $0.lowerBound) })
+        for paragraph in lines.indices.split(whereSeparator: { lines[$0].trimmed.isEmpty }) {
+            guard let first = paragraph.first, first > start,
+                paragraph.allSatisfy({ comments.contains($0) && lines[$0].trimmed.hasPrefix("#") }),
+                lines[first].contains(where: \.isLetter), !rules.wording.cues(in: lines[first]).has(.output)
+            else { continue }
+            omit(
+                .instruction, .proseStep, block.firstLine + first,
+                "not played: the comment \(lines[first].quoted) has no command")
         }
     }
 
@@ -208,21 +288,32 @@ struct StepPlan: Sendable {
                     lastLine: prose.line)
                 add(Self.item(prose.text, line: prose.line), rule: rule, at: prose.line, block: block)
             }
+        } else if isDescription(prose) {
+            return
         } else if let command = commands.first ?? typed.first(where: { isAnnounced($0, in: prose) }),
             !(prose.isMarked && hasBlock)
         {
-            report(
-                .note, .inlineCommand, prose.line,
+            let isMention = hasBlock || rule.manual != nil || rules.wording.cues(in: prose.text).has(.warning)
+            omit(
+                isMention ? nil : prose.isNumbered ? .step : .instruction, .inlineCommand, prose.line,
                 "not played: the inline command \(command.quoted)"
                     + (hasBlock
                         ? "; put it in a block if it is a step" : "; if it is a step, set `run: always`"),
                 suggest: hasBlock ? nil : .rule(.prose, line: prose.line, "run: always"))
         } else if !prose.isMarked, !prose.isReference, rule.manual == nil, isStep(prose, hasBlock: hasBlock) {
-            report(
-                .note, .proseStep, prose.line,
-                "not played: \(prose.text.quoted) has no command; if a person does it, set `manual`",
-                suggest: .rule(.prose, line: prose.line, "manual: {minutes: 5}"))
+            omit(
+                prose.isNumbered ? .step : .instruction, .proseStep, prose.line,
+                Self.withoutCommand(prose.text),
+                suggest: .rule(.prose, line: prose.line, Self.manual))
         }
+    }
+
+    /// Whether it is an item of a list that says what a command does.
+    private func isDescription(_ prose: Prose) -> Bool {
+        guard let above = prose.introduction, rules.wording.cues(in: above).has(.description) else {
+            return false
+        }
+        return !rules.wording.cues(in: prose.text).has(.byHand)
     }
 
     /// Whether it tells a person to do something that no block does.

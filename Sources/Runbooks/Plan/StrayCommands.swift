@@ -12,7 +12,7 @@ struct StrayCommands {
                 let command = command(in: String(outline.source.line(line).prefix(300)))
             else { return nil }
             return Finding(
-                .note, .notRun, line: line,
+                omitting: .instruction, .notRun, line: line,
                 "not run: \(command.quoted) is part of the text; put it in a fence if it is a step")
         }
     }

@@ -91,8 +91,9 @@ struct BlockReading {
             guard let prompt = Prompt(written[index]) ?? (isRoot ? Prompt(root: written[index]) : nil) else {
                 if takesQueries, Program.query(after: written[index]) != nil {
                     lines[index] = written[index]
-                } else if Vocabulary.isCommand(written[index]) && !Vocabulary.isAssignment(written[index])
-                    || Prompt(root: written[index]) != nil
+                } else if !takesQueries,
+                    Vocabulary.isCommand(written[index]) && !Vocabulary.isAssignment(written[index])
+                        || Prompt(root: written[index]) != nil
                 {
                     doubtful.append(index)
                 }

@@ -53,6 +53,8 @@ struct Prose: Sendable {
     let isMarked: Bool
     let isBold: Bool
     let isTable: Bool
+    /// For an item of a list, the paragraph or heading right above that list.
+    let introduction: String?
 
     var line: Int { lines.lowerBound }
 }

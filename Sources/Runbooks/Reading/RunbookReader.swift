@@ -44,6 +44,8 @@ struct RunbookReader {
     /// The marked items around the node being visited, innermost last.
     private var openItems: [Int] = []
     private var nearest: Paragraph?
+    /// The text right above each list, by the list's node.
+    private var introductions: [Int: String] = [:]
 
     init(lines: [String], name: String) {
         let text = lines.map { $0 + "\n" }.joined()
@@ -172,6 +174,14 @@ struct RunbookReader {
         if code.isEmpty, !beginsItem, Vocabulary.isCommand(Prompt(String(start))?.typed ?? String(start)) {
             code = [start.trimmed]
         }
+        let list = beginsItem ? parent.parent : nil
+        if list == index - 2 {
+            let (heading, above) = (headings.last, prose.last)
+            let line = max(heading?.line ?? 0, above?.line ?? 0)
+            if line > blocks.last?.line ?? 0 {
+                introductions[index - 2] = line == heading?.line ? heading?.title : above?.text
+            }
+        }
         prose.append(
             Prose(
                 text: text, lines: node.line...max(node.line, beginsItem ? next - 1 : 0), code: code,
@@ -181,7 +191,7 @@ struct RunbookReader {
                 isBold: node.parent == 0 && index + 1 < node.end && document.nodes[index + 1].kind == .strong
                     && text.hasPrefix(document.text(of: index + 1))
                     && text.count <= document.text(of: index + 1).count + 1,
-                isTable: node.kind == .table))
+                isTable: node.kind == .table, introduction: list.flatMap { introductions[$0] }))
     }
 
     /// Extends each paragraph over the blocks that follow it.

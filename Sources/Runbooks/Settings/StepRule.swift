@@ -41,7 +41,10 @@ struct StepRule: Sendable, Hashable {
     var accept: Set<Finding.Kind> = []
 
     /// Whether the author has said if this part is played, so that nothing has to be guessed from its words.
-    var decides: Bool { run != nil || cases != nil || manual != nil || on != nil }
+    var decides: Bool { run != nil || cases != nil || manual != nil }
+
+    /// What a doubt about playing this part weighs; before `schema: 4`, `on` answered it too.
+    func weight(ofDoubt usual: Finding.Weight) -> Finding.Weight { on == nil ? usual : .question }
 
     /// This rule, with whatever a rule about a smaller part says otherwise.
     func overridden(by inner: StepRule) -> StepRule {

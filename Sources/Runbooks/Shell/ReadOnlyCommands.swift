@@ -30,7 +30,7 @@ package enum ReadOnlyCommands {
             && script.commands.flatMap(Call.all).allSatisfy { $0.isWrapper || reads($0) }
     }
 
-    private static func reads(_ call: Call) -> Bool {
+    static func reads(_ call: Call) -> Bool {
         if let verbs = verbs[call.name] { return call.ownArguments.contains(where: verbs.contains) }
         let (letters, words) = changing[call.name] ?? ("", [])
         return programs.contains(call.name)

@@ -134,7 +134,7 @@ struct ShellScanner {
 
     private mutating func scanRedirection(_ list: inout List, closer: UInt8?) {
         let isHereDocument = next(is: "<<") && !next(is: "<<<")
-        let (isInput, isCopy) = (next(is: "<"), next(is: ">&"))
+        let (isInput, isCopy, isText) = (next(is: "<"), next(is: ">&"), next(is: "<<"))
         if isInput { list.command.hasInput = true }
         skip(1)
         skip { $0.isOne(of: "<>&|") }
@@ -142,6 +142,7 @@ struct ShellScanner {
         skip(while: \.isBlank)
         let target = scanWord(until: closer)
         if isHereDocument { hereDocuments.append(target.text) }
+        if !isText, !isCopy { list.command.redirections.append(target) }
         if !isInput, !isCopy, target.text != "/dev/null" { writesFile = true }
         list.command.range = (list.start ?? index)..<index
     }

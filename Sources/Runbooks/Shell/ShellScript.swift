@@ -17,6 +17,8 @@ struct ShellScript {
     struct Command {
         var assignments: [Word] = []
         var words: [Word] = []
+        /// The files that it reads with `<` or writes with `>`.
+        var redirections: [Word] = []
         /// Its offsets, with its redirections.
         var range = 0..<0
         /// Whether a pipe or a redirection feeds it, or may feed the loop around it.

@@ -20,7 +20,11 @@ enum Cue: String, Sendable, CaseIterable {
     case variant
     /// The same, where the label calls itself a way: "Quick method:".
     case option
+    /// A title that names one of several whole recoveries: "Partial restore".
+    case way
     case condition
+    /// The list after it says what a command does: "The script will:".
+    case description
     /// A person is to do something.
     case instruction
     /// A person is to do something that no command does, so a block below it is another step.
@@ -49,6 +53,8 @@ struct Language: Sendable, Hashable {
     /// Words that may precede a sentence without changing it.
     let fillers: Set<String>
     let machines: Set<String>
+    /// Words that make the number after them that of a step.
+    let steps: Set<String>
     /// Beginnings of words that ask to be replaced, in lower case.
     let placeholders: [String]
     /// The phrases by their first word.
@@ -64,7 +70,7 @@ struct Language: Sendable, Hashable {
 
     init(_ entry: YAMLMapping.Entry) throws(YAMLError) {
         let fields = try entry.value.mapping(
-            keys: ["common", "fillers", "machines", "placeholders"] + Cue.allCases.map(\.rawValue))
+            keys: ["common", "fillers", "machines", "steps", "placeholders"] + Cue.allCases.map(\.rawValue))
         func words(_ key: String) throws(YAMLError) -> [String] {
             try fields[key]?.string().lowercased().split(whereSeparator: \.isWhitespace).map(String.init)
                 ?? []
@@ -72,6 +78,7 @@ struct Language: Sendable, Hashable {
         common = Self.withPlainSpellings(try words("common"))
         fillers = Self.withPlainSpellings(try words("fillers"))
         machines = Self.withPlainSpellings(try words("machines"))
+        steps = Self.withPlainSpellings(try words("steps"))
         placeholders = try words("placeholders")
         for cue in Cue.allCases {
             for line in try fields[cue.rawValue]?.string().lines ?? [] {

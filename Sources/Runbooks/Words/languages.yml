@@ -12,6 +12,7 @@ english:
   machines: >-
     node nodes host hosts server servers machine machines master masters worker workers control controlplane vm vms vps nas
     pi pis laptop workstation pod pods container containers bastion box router hypervisor primary replica standby console
+  steps: step phase stage part task
   place: |
     ^ on|from ? ? ? MACHINE ? $ !
     ^ on|from ? ? ? MACHINE , run|type|execute !
@@ -89,11 +90,20 @@ english:
     ^ debian|ubuntu|rhel|centos|fedora|alpine|arch|macos|linux|windows ? ? $
   option: |
     ^ ? ? ? option|method|variant|approach|way $
+  way: |
+    ^ quick|fast|automatic|automated|manual|full|complete|partial|selective ? recovery|restore|restoration
   condition: |
     ^ if
+  description: |
+    ^ it|this will ? ? ? $
+    ^ the|this ? ? will ? ? ? $
+    ^ the|this ? ? does|performs the|these ? ? $
+    ^ the|this ? script|playbook|command $
+    ^ what ? ? ? does $
   instruction: |
     ^ ask|call|click|connect|disconnect|enter|flash|insert|log|navigate|open|phone|plug|power|press|put WORD
     ^ reboot|reinstall|repeat|replace|restart|ring|run|swap|switch|turn|type|unplug|unseal|wait WORD
+    ^ apply|copy|create|delete|edit|remove|restore|select|start|stop|upload the|a|an|all|each|it|this|these|your
   byHand: |
     ^|, plug|unplug|press|click|phone|ring|manually|physically WORD
     ^|, restart|reboot|reset|replace|power|switch|turn * router|modem|switch|cable|card
@@ -119,6 +129,7 @@ french:
   machines: >-
     serveur serveurs nœud nœuds noeud noeuds machine machines hôte hôtes maître master worker workers vm vps nas pi poste
     portable pod pods conteneur conteneurs container bastion routeur hyperviseur console
+  steps: étape phase partie
   place: |
     ^ sur|depuis ? ? ? MACHINE ? $ !
     ^|( sur|depuis|dans|côté ? ? ? MACHINE
@@ -177,8 +188,13 @@ french:
     ^ si vous utilisez|avez|êtes
   option: |
     ^ ? option|méthode|variante ? ? $
+  way: |
+    ^ restauration|récupération rapide|automatique|manuelle|complète|partielle
   condition: |
     ^ si
+  description: |
+    ^ le|ce|cela|il ? va ? ? $
+    ^ ce que fait
   instruction: |
     ^ appelez|appuyez|attendez|allumez|branchez|cliquez|connectez|débranchez|demandez|éteignez|insérez|lancez WORD
     ^ ouvrez|prévenez|rebranchez|redémarrez|réinstallez|relancez|remplacez|répétez|saisissez|tapez|exécutez WORD

@@ -106,6 +106,9 @@ struct Validate: AsyncParsableCommand {
                 .judgement()
             found += judgement.obstacles.map(\.description)
             gaps += judgement.tolerated.map { "note: \($0)".withoutControls } + judgement.notChecked
+            gaps += judgement.sections.filter { !$0.drills.isEmpty && $0.isPartial }.map {
+                "\($0.file):\($0.line): this section is drillable only in part; `drillctl runbook check` says why"
+            }
         }
         return (problems + found, gaps, unread)
     }

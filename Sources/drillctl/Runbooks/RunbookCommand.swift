@@ -68,7 +68,8 @@ struct RunbookCommand: ParsableCommand {
                 let startsAnyway = judgement.obstacles.isEmpty && !judgement.tolerated.isEmpty
                 let schema =
                     startsAnyway
-                    ? ["under `schema: 1` the drills still start, with these findings as notes"] : []
+                    ? ["under this profile's `schema` the drills still start, with these findings as notes"]
+                    : []
                 show(
                     RunbookReport.text(answer.sections)
                         + (answer.asides + schema + notChecked).map { "\($0)\n" }.joined())

@@ -1,0 +1,74 @@
+/// Asks about titles and labelled blocks that stand side by side and seem to be ways to do the same thing.
+///
+/// The numbered steps of one procedure are never such ways, and `run`, `cases` or `manual` answers the question.
+struct ParallelWays {
+    private struct Way {
+        let title: String
+        let line: Int
+        let subject: StepRule.Subject
+        let changes: Set<Change>
+        /// Whether its title calls it a whole recovery.
+        let isWhole: Bool
+
+        /// Whether both load a backup into the same place, or most of what the shorter one does is the same.
+        func repeats(_ other: Way) -> Bool {
+            let shared = changes.intersection(other.changes)
+            return isWhole && other.isWhole || shared.contains(where: \.restores)
+                || shared.count * 2 > min(changes.count, other.changes.count)
+        }
+    }
+
+    /// Ways are close to each other, and a file may have thousands of headings.
+    private static let reach = 8
+
+    private(set) var findings: [Finding] = []
+    private let entries: [StepPlan.Entry]
+    private let rules: RuleBook
+
+    init(among entries: [StepPlan.Entry], siblings: [Siblings], in outline: Outline, rules: RuleBook) {
+        self.entries = entries.filter { $0.step.block != nil && !$0.rule.decides }
+        self.rules = rules
+        for group in siblings {
+            let steps = Set(group.sequences.joined().map(\.line))
+            compare(
+                group.labels.filter { !steps.contains($0.line) && !$0.isLaterTab }.compactMap {
+                    way($0.title, on: $0.lines, as: .heading)
+                })
+        }
+        // A few words with a colon label a block, as a bold line does.
+        let (headings, titles) = (outline.headings, Set(outline.labels.map(\.line)))
+        let leadIns = outline.prose.filter {
+            $0.text.hasSuffix(":") && $0.text.count < 50 && !$0.isNumbered && !$0.isMarked
+                && !titles.contains($0.line)
+        }
+        let underOneHeading = Dictionary(grouping: leadIns) { prose in
+            headings.partitionPoint { $0.line > prose.line }
+        }
+        for group in underOneHeading.values where group.count > 1 {
+            compare(group.compactMap { way($0.text, on: $0.lines, as: .prose) })
+        }
+    }
+
+    private func way(_ title: String, on lines: ClosedRange<Int>, as subject: StepRule.Subject) -> Way? {
+        let changes = entries.on(lines, by: \.step.position).flatMap { entry in
+            let place = [entry.rule.on] + Set(entry.prompts.values.compactMap(\.host)).sorted()
+            return Change.all(in: entry.step.block?.script ?? "", typedAt: place.compactMap(\.self))
+        }
+        guard !changes.isEmpty else { return nil }
+        return Way(
+            title: title, line: lines.lowerBound, subject: subject, changes: Set(changes),
+            isWhole: rules.wording.cues(in: title).has(.way))
+    }
+
+    private mutating func compare(_ ways: [Way]) {
+        for (index, way) in ways.enumerated() {
+            guard let first = ways[..<index].suffix(Self.reach).first(where: way.repeats) else { continue }
+            findings.append(
+                Finding(
+                    .question, .alternative, line: way.line,
+                    "\(way.title.quoted) seems to be another way than \(first.title.quoted) at line \(first.line), "
+                        + "and would run after it; give each its `cases`, or set `run: never` or `run: always`",
+                    suggest: .rule(way.subject, line: way.line, "cases: [CASE]")))
+        }
+    }
+}
