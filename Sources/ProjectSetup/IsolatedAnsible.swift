@@ -12,6 +12,11 @@ struct IsolatedAnsible {
     private let root: OperatorRoot
     /// The one that a sandbox's Ansible runs with.
     private static let python = "/usr/bin/python3"
+    /// An inventory that cannot be read is an error, and a sample such as `hosts.yml.example` is YAML too.
+    private static let settings = [
+        "ANSIBLE_INVENTORY_UNPARSED_FAILED": "yes",
+        "ANSIBLE_INVENTORY_PLUGIN_EXTS": ".yml,.yaml,.json,.example,.sample,.template,.dist",
+    ]
 
     /// Runs `body` with such an Ansible; `copy` fills the folder that it is given with the repository's files.
     ///
@@ -35,8 +40,7 @@ struct IsolatedAnsible {
         let namespace = try await Namespace.open(
             NamespaceLayout(id: "reading", statusFolder: "\(folder)/status"))
         let root = OperatorRoot(
-            home: "\(folder)/home", mounts: mounts,
-            environment: environment.merging(["ANSIBLE_INVENTORY_UNPARSED_FAILED": "yes"]) { $1 })
+            home: "\(folder)/home", mounts: mounts, environment: environment.merging(settings) { $1 })
         do {
             let value = try await body(IsolatedAnsible(namespace: namespace, root: root))
             await namespace.close()
@@ -61,6 +65,8 @@ struct IsolatedAnsible {
             whereSeparator: \.isWhitespace
         )
         .joined(separator: " ")
+        // Ansible says this of every inventory in YAML that names no plugin.
+        .replacing(/\[WARNING\]: [^\[]*no root 'plugin' key[^\[]*/, with: "")
         // Python ends with the reason. Ansible begins with warnings, and for an inventory they hold the reason.
         guard command[0] != Self.python else {
             throw DrillError(failure, lastSeen: String(words.suffix(300)))
@@ -74,7 +80,7 @@ struct IsolatedAnsible {
     func inventory(_ path: String) async throws -> String {
         try await output(
             of: ["ansible-inventory", "--inventory", path, "--list", "--yaml", "--export"],
-            or: "Ansible cannot read \(path) without a network and without your home folder")
+            or: "Ansible cannot read \(path)")
     }
 
     /// What playbooks would do on a release of Debian; `arguments` are those of `ansible-playbook`.

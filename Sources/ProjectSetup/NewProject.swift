@@ -23,6 +23,8 @@ package struct NewProject: Sendable {
     /// The current folder, relative to the repository.
     private let place: String
     var folder: String { "drills/\(name)" }
+    /// How many Markdown files are parsed in the search for the runbook.
+    private static let mostPages = 50
 
     /// Prepares a profile of a name in the repository around a folder.
     package init(named name: String, around place: String) throws {
@@ -57,17 +59,17 @@ package struct NewProject: Sendable {
         let lab = try await AnsibleLab(
             in: tree, from: place, inventory: inventory.map(relative), playbooks: playbooks.map(relative))
         try Task.checkCancellation()
-        let runbooks = try runbooks(named: runbook, among: lab.project.runbooks)
+        let (runbooks, skipped) = try runbooks(named: runbook, among: lab.runbooks)
         let found = runbooks.first
         let page = found?.path ?? "\(folder)/RECOVERY.md"
-        let titles = found?.titles ?? [ProjectDraft.emptySection]
-        let draft = ProjectDraft(name: name, lab: lab, runbook: page, sections: titles)
+        let headings = found?.procedures.map { $0.sections.map(\.title) } ?? [[ProjectDraft.emptySection]]
+        let draft = ProjectDraft(name: name, lab: lab, runbook: page, procedures: headings)
         let hosts = lab.inventory.production.hosts
         let copy = try lab.inventory.rewritten(
             machines: hosts.map(\.machine), users: lab.users, networks: draft.networks,
             spares: SpareAddresses.of(
                 draft.networks, besides: hosts.compactMap(\.address), machines: hosts.count))
-        var result = Result(choices: lab.choices, notes: lab.notes + copy.notes)
+        var result = Result(choices: lab.choices, notes: (lab.notes + copy.notes + skipped).distinct)
         var files = [
             ("\(folder)/profile.yml", draft.manifest), (draft.inventoryFile, copy.text),
             ("\(folder)/parity.yml", draft.parity),
@@ -81,14 +83,15 @@ package struct NewProject: Sendable {
             result.notes.append(
                 "\(draft.preparationFile) prepares Debian for your plays; it runs before them")
         }
-        if found == nil {
-            files.append((page, ProjectDraft.emptyRunbook))
-            result.notes.append("no runbook was found; write yours in \(page), or name it with --runbook")
-        } else {
+        if let found {
             result.choices.append("runbook: \(page)")
             if runbooks.count > 1 {
                 result.choices.append("  or, with --runbook: \(runbooks[1...].map(\.path).inWords)")
             }
+            result.choices += found.explanation
+        } else {
+            files.append((page, ProjectDraft.emptyRunbook))
+            result.notes.append("no runbook was found; write yours in \(page), or name it with --runbook")
         }
         result.notes.append(
             "after `drillctl up`, run `drillctl init` again: it fills in probes, stores and drills")
@@ -156,18 +159,36 @@ package struct NewProject: Sendable {
     }
 
     /// The runbook that the user has named, or else the pages that may be one, the likeliest first.
-    private func runbooks(named: String?, among pages: [String]) throws -> [RunbookChoice] {
+    private func runbooks(named: String?, among pages: [String]) throws -> (
+        found: [RunbookChoice], skipped: [String]
+    ) {
         if let path = try named.map(relative) {
             guard let choice = try RunbookChoice(path, in: tree.folder) else {
                 throw DrillError("\(path) has no section with a command")
             }
             // One in the profile's folder is an earlier draft's, and is written again.
-            return path.isInside(folder) ? [] : [choice]
+            return (path.isInside(folder) ? [] : [choice], [])
         }
-        let all = pages.filter { !$0.isInside(folder) }.prefix(50).compactMap {
-            try? RunbookChoice($0, in: tree.folder)
+        let pages = pages.filter { !$0.isInside(folder) }
+        var (all, skipped, withoutSteps): ([RunbookChoice], [String], [String]) = ([], [], [])
+        for page in pages.prefix(Self.mostPages) {
+            do throws(RunbookError) {
+                let choice = try RunbookChoice(page, in: tree.folder)
+                if let choice { all.append(choice) } else { withoutSteps.append(page) }
+            } catch {
+                skipped += error.problems.map {
+                    "\($0)".replacing(tree.folder + "/", with: "") + "; \(page) was skipped"
+                }
+            }
         }
-        return all.filter(\.isNamedSo) + all.filter { !$0.isNamedSo && $0.isTitledSo }
+        if !withoutSteps.isEmpty {
+            skipped.append("these pages have no block of commands: \(withoutSteps.inWords)")
+        }
+        if pages.count > Self.mostPages {
+            skipped.append("these pages were not read: \(Array(pages[Self.mostPages...]).inWords)")
+        }
+        let byName = all.filter { RunbookChoice.isAboutRecovery($0.path) }
+        return (byName + all.filter { $0.isTitledSo && !RunbookChoice.isAboutRecovery($0.path) }, skipped)
     }
 
     private func relative(_ path: String) throws -> String {

@@ -7,8 +7,8 @@ struct ProjectDraft {
     let name: String
     let lab: AnsibleLab
     let runbook: String
-    /// The titles of the runbook's sections; the first gets a drill, and the others a waiver.
-    let sections: [String]
+    /// The headings of each procedure of the runbook; the first gets a drill, and the others a waiver.
+    let procedures: [[String]]
 
     var folder: String { "drills/\(name)" }
     var inventoryFile: String { "\(folder)/inventory.yml" }
@@ -19,6 +19,8 @@ struct ProjectDraft {
     var networks: [String] { hosts.compactMap(\.address) + lab.neighbours }
 
     private var hosts: [ProductionInventory.Host] { lab.inventory.production.hosts }
+    /// The procedures' titles in the map.
+    private var sections: [String] { procedures.map { $0[0] } }
     private var needsVMs: Bool { lab.installs.longhorn }
     private var hasCluster: Bool { lab.installs.k3s || lab.installs.longhorn }
 
@@ -65,7 +67,7 @@ struct ProjectDraft {
         return """
             # yaml-language-server: $schema=profile.schema.json
             # A sandbox of this repository's lab. `drillctl validate` lists each TODO that is left, and any mistake.
-            schema: 3
+            schema: 4
             root: ../..  # Paths start at the top of the repository. A sandbox sees all of it that git does not ignore.
 
             \(production)
@@ -85,7 +87,7 @@ struct ProjectDraft {
 
             runbook:
               path: \(Self.quoted(runbook))
-              reading: wide  # Whatever a person would type is a step, and not only fences marked `sh`.
+              reading: wide  # Whatever a person would type is a step, and not only fences marked `sh`.\(sequences)
 
             # The lab is healthy when all of these exit with 0. They run on the operator's side, or with `on:` on a machine.
             probes:
@@ -98,6 +100,15 @@ struct ProjectDraft {
             drills:
             \(Self.openDrill(drill, on: first))
             """
+    }
+
+    private var sequences: String {
+        let entries = procedures.filter { $0.count > 1 }.map {
+            "\n    \(Self.quoted($0[0])): \(Self.list($0))"
+        }
+        guard !entries.isEmpty else { return "" }
+        return "\n  sections:  # Numbered headings are one procedure. The key is its title in the map."
+            + entries.joined()
     }
 
     private var preparationSteps: String {

@@ -33,7 +33,7 @@ struct PlayCheckTests {
             problems.first == "site.yml:3: a container cannot set vm.swappiness; run on VMs with "
                 + "`needs: [own-kernel]`, or add sysctl to `ansible.leaveOut`")
 
-        try repository.editManifest("schema: 3", to: "schema: 1")
+        try repository.editManifest("schema: 4", to: "schema: 1")
         let older = try await repository.check()
         #expect(older.problems == [] && older.notes == problems)
     }

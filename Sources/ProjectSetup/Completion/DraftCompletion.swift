@@ -93,7 +93,9 @@ struct DraftCompletion {
             HostFiles.text(project.recoveryMap)?.has(MapDraft.waiver(name, $0.section, until: $0.until))
                 == true
         }
-        let open = ([row.section] + waivers.map(\.section)).compactMap { try? runbook.section(titled: $0) }
+        let open = ([row.section] + waivers.map(\.section)).compactMap {
+            try? runbook.section(titled: $0, drill: $0, case: nil)
+        }
         let first = try await FirstDrills(
             for: tried, sections: isNew ? nil : open.filter { !$0.steps.isEmpty })
         let drills = first.drills.filter {

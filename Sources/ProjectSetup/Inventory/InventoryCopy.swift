@@ -2,6 +2,7 @@ import DrillComponents
 import DrillManifest
 import Foundation
 import Runbooks
+import StrictYAML
 
 /// Production's inventory, read in isolation, and the file that a sandbox gets in its place.
 struct InventoryCopy {
@@ -11,6 +12,8 @@ struct InventoryCopy {
     let files: [String]
     /// The repository's files that Ansible Vault or SOPS has encrypted.
     let encrypted: [String]
+    /// What is wrong with the text of its files, although Ansible has read them.
+    let mistakes: [String]
     private let tree: WorkingTree
 
     /// Has Ansible read it.
@@ -19,18 +22,23 @@ struct InventoryCopy {
     init(of path: String, configuration: String?, in tree: WorkingTree) async throws {
         let files = InventorySource(path, in: tree.folder).files(in: tree)
         let settings = AnsibleConfiguration(configuration, in: tree.folder)
+        let texts = AnsibleFiles(of: tree)
         let yaml = try await IsolatedAnsible.with(environment: settings.environment(lab: AnsibleSetup.lab)) {
             try tree.withoutUnrelatedFolders(besides: files).copy(
                 to: $0, and: files + [configuration].compactMap(\.self))
-        } _: {
-            try await $0.inventory(path)
+        } _: { ansible in
+            do { return try await ansible.inventory(path) } catch let error as DrillError {
+                throw texts.cause(of: error, among: files, configuration: configuration)
+            }
         }
         (self.path, self.files, self.tree) = (path, files, tree)
         encrypted =
             ((files + tree.paths).filter(tree.isEncrypted) + files.filter { $0.contains(".sops.") }).distinct
         production = try ProductionInventory(yaml: yaml, defaultUser: settings["remote_user"])
-        guard !production.hosts.isEmpty else {
-            throw DrillError("\(path) has no host that is reached by SSH")
+        mistakes = texts.mistakes(in: files)
+        // With a no-break space, a host's variables become a part of its name.
+        guard !production.hosts.isEmpty, !production.machineOfHost.keys.contains(where: \.hasOddSpace) else {
+            throw DrillError(mistakes.first ?? "\(path) has no host that is reached by SSH")
         }
     }
 
@@ -48,6 +56,7 @@ struct InventoryCopy {
         var notes = encrypted.map {
             "\($0) is encrypted, so a sandbox has none of its variables; `vars` gives them stand-ins"
         }
+        notes += mistakes
         if tree.paths(following: path).isEmpty {
             notes.append(
                 "git ignores \(path): check the copy of its variables for secrets before you commit it")

@@ -16,6 +16,11 @@ extension PlayCheck {
         }
         if manifest.version.refusesWhatMustFail { problems += failures } else { notes += failures }
 
+        if let family = OtherFamily(in: tasks) {
+            let isMistake = family.mustFail && manifest.version.refusesOtherFamilies
+            if isMistake { problems.append(family.objection) } else { notes.append(family.objection) }
+        }
+
         // These are only notes, because a role, a package or a mirror may bring what seems to be missing.
         guard manifest.files.tree != nil else { return }
         notes += playbooks.flatMap(\.missingVariables).map {

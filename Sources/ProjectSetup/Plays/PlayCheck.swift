@@ -19,6 +19,9 @@ package struct PlayCheck {
     let manifest: ProfileManifest
     /// Whether the first run has yet to install the manifest's Ansible, and its roles and collections.
     private let lacks: (packages: Bool, requirements: Bool)
+    private var texts: AnsibleFiles {
+        AnsibleFiles(folder: manifest.files.folder, paths: manifest.files.tree?.paths ?? [])
+    }
 
     /// Checks them, with what is in the cache of the manifest's Ansible, and else with the host's.
     package init(of profile: ManifestProfile, cache: Cache) async throws {
@@ -37,16 +40,23 @@ package struct PlayCheck {
             try files.tree?.copy(to: target)
                 ?? FileManager.default.copyItem(atPath: files.folder, toPath: target)
         } _: { isolated in
+            var broken: [String] = []
             for inventory in profile.inventories {
                 do {
                     problems += try Self.problems(
                         of: inventory, in: await isolated.inventory(inventory), profile)
                 } catch let error as DrillError {
-                    problems.append("\(error)")
+                    let files = [inventory] + texts.variables(beside: inventory)
+                    let configuration = manifest.ansible.configuration ?? "ansible.cfg"
+                    problems.append("\(texts.cause(of: error, among: files, configuration: configuration))")
+                    broken.append(inventory)
                 }
             }
             var playbooks: [PlayReading.Playbook] = []
-            let finished = profile.playbookArguments.filter { $0.last?.hasPrefix("TODO:") == false }
+            let finished = profile.playbookArguments.filter { arguments in
+                arguments.last?.hasPrefix("TODO:") == false
+                    && !arguments.contains { word in broken.contains(where: word.hasSuffix) }
+            }
             for arguments in finished { playbooks += try await read(arguments, with: isolated) }
             let areAll =
                 playbooks.count == profile.playbookArguments.count
@@ -61,7 +71,11 @@ package struct PlayCheck {
         -> [PlayReading.Playbook]
     {
         let path = arguments.last ?? ""
-        var (isBroken, isReadToItsEnd) = (false, false)
+        let values = arguments.compactMap { $0.wholeMatch(of: /--extra-vars=@(.+)/) }
+        let wrongValues = values.compactMap { texts.mistake(inValues: String($0.1)) }
+        problems += wrongValues
+        guard wrongValues.isEmpty else { return [] }
+        var (refusal, isReadToItsEnd): (DrillError?, Bool) = (nil, false)
         do {
             _ = try await ansible.output(
                 of: ["ansible-playbook", "--syntax-check"] + arguments, or: "Ansible cannot read \(path)")
@@ -71,27 +85,36 @@ package struct PlayCheck {
                 unread.append(
                     "\(path) was read only in part: it needs \(missing), which the first run may install")
             } else {
-                problems.append("\(error)")
-                isBroken = true
+                refusal = error
             }
         }
+        var (playbooks, failure): ([PlayReading.Playbook], DrillError?) = ([], nil)
         do {
-            let playbooks = try await ansible.plays(arguments, on: manifest.image.debian).playbooks
-            // Of a broken playbook, Ansible has named the obstacle already.
-            for obstacle in playbooks.flatMap(\.obstacles) where !noteIfIgnored(obstacle) && !isBroken {
-                note(obstacle)
-            }
-            // Ansible's own check does not look into the files of `include_tasks`.
-            if isReadToItsEnd,
-                let task = playbooks.flatMap(\.tasks).first(where: { $0.runs && !$0.isInstalled })
-            {
-                unread.append("\(task.place): the module \(task.module) is misspelled, or not installed yet")
-            }
-            return playbooks
+            playbooks = try await ansible.plays(arguments, on: manifest.image.debian).playbooks
         } catch let error as DrillError {
-            if !isBroken { unread.append("\(path): \(error)") }
-            return []
+            failure = error
         }
+        let mistakes = texts.mistakes(in: [path] + playbooks.flatMap(\.files) + texts.variables(beside: path))
+        if refusal == nil, failure == nil {
+            let broken = playbooks.flatMap(\.obstacles).filter { $0.kind == .broken }.map { $0.file + ":" }
+            notes += mistakes.filter { !broken.contains(where: $0.hasPrefix) }
+        } else if !mistakes.isEmpty {
+            problems += mistakes
+        } else if let refusal {
+            problems.append("\(refusal)")
+        } else if let failure {
+            unread.append("\(path): \(failure)")
+        }
+        // Of a broken playbook, the obstacle is named already.
+        for obstacle in playbooks.flatMap(\.obstacles) where !noteIfIgnored(obstacle) && refusal == nil {
+            note(obstacle)
+        }
+        // Ansible's own check does not look into the files of `include_tasks`.
+        if isReadToItsEnd, let task = playbooks.flatMap(\.tasks).first(where: { $0.runs && !$0.isInstalled })
+        {
+            unread.append("\(task.place): the module \(task.module) is misspelled, or not installed yet")
+        }
+        return playbooks
     }
 
     /// The module or role that an error of Ansible misses, if it may be among what is not installed yet.
@@ -126,7 +149,8 @@ package struct PlayCheck {
     private mutating func note(_ obstacle: PlayReading.Obstacle) {
         let (place, name) = (obstacle.place, obstacle.name)
         if obstacle.kind == .broken {
-            problems.append("\(place): this is not valid YAML: \(name)")
+            problems.append(
+                texts.mistakes(in: [obstacle.file]).first ?? "\(place): this is not valid YAML: \(name)")
         } else if obstacle.kind == .source || isWrittenByAStep(name) {
             return
         } else if obstacle.candidates.isEmpty {
@@ -167,6 +191,7 @@ package struct PlayCheck {
             else { continue }
             problems.append("\(list.error("name the playbooks that build the lab, in their order"))")
         }
+        problems += texts.mistakes(in: [manifest.ansible.requirements].compactMap(\.self))
         guard let tree = manifest.files.tree else { return }
         for link in tree.paths where tree.isLink(link) && tree.paths(following: link).isEmpty {
             notes.append(

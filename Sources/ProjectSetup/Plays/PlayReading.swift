@@ -11,6 +11,8 @@ struct PlayReading: Decodable {
         let path: String
         let plays: [Play]
         let imports: [String]
+        /// The YAML files that it reads, itself included.
+        let files: [String]
         /// The users as whom its plays log in.
         let users: [String]
         let tasks: [PlayTask]

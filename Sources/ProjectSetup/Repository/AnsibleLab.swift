@@ -7,8 +7,10 @@ import Runbooks
 struct AnsibleLab {
     let inventory: InventoryCopy
     /// Whether that is only a sample, which nobody has confirmed.
-    private(set) var isSample = false
+    let isSample: Bool
     let project: RepositoryContents.Project
+    /// The pages that may be its runbook, the likeliest first.
+    let runbooks: [String]
     /// The project's `ansible.cfg`, unless git ignores it.
     let configuration: String?
     private(set) var playbooks: PlaybookChoice
@@ -37,23 +39,26 @@ struct AnsibleLab {
         async throws
     {
         let contents = try RepositoryContents(of: tree, from: place)
-        let taken = try await Self.firstReadable(
-            named.map { [$0] } ?? contents.inventories.map(\.path), contents, tree)
-        (inventory, notes) = (taken.inventory, taken.failures.map { "\($0.what), so it was skipped" })
+        let taken = try await InventoryChoice(named: named, among: contents, in: tree)
+        (inventory, isSample, choices, notes) = (taken.inventory, taken.isSample, taken.choices, taken.notes)
         project = contents.project(of: inventory.path)
+        runbooks = contents.runbooks(of: project)
         configuration = project.configuration.flatMap { tree.paths.contains($0) ? $0 : nil }
         playbooks = given.isEmpty ? PlaybookChoice(unread: project.playbooks) : PlaybookChoice(named: given)
         if let ignored = project.configuration, configuration == nil {
             notes.append(
                 "git ignores \(ignored), so no sandbox gets it: commit it if the plays need its settings")
         }
-        explainInventory(among: contents.inventories, isNamed: named != nil)
 
         var logins = inventory.production.users
+        let (texts, pages) = (AnsibleFiles(of: tree), given.isEmpty ? project.playbooks : given)
+        let mistakes = texts.mistakes(
+            in: pages + pages.flatMap(texts.variables) + project.requirements.prefix(1))
+        notes += mistakes
         do {
             logins += try await readPlays(given, contents, tree)
         } catch let error as DrillError {
-            notes.append("\(error)")
+            notes.append(mistakes.isEmpty ? "\(error)" : error.what)
         }
         try Task.checkCancellation()
         users = logins.filter(ProductionInventory.isUserName).distinct
@@ -64,36 +69,6 @@ struct AnsibleLab {
         neighbours = inventory.production.neighbours(
             in: (files + inventory.files).distinct.map(contents.text))
         explainPlays()
-    }
-
-    private static func firstReadable(_ paths: [String], _ contents: RepositoryContents, _ tree: WorkingTree)
-        async throws
-        -> (inventory: InventoryCopy, failures: [DrillError])
-    {
-        var failures: [DrillError] = []
-        var local: InventoryCopy?
-        for path in paths.prefix(5) {
-            do {
-                let configuration = contents.project(of: path).configuration
-                let inventory = try await InventoryCopy(of: path, configuration: configuration, in: tree)
-                guard inventory.production.isLocal else { return (inventory, failures) }
-                local = local ?? inventory
-            } catch let error as DrillError {
-                failures.append(error)
-            }
-        }
-        if let local { return (local, failures) }
-        guard let first = failures.first else {
-            throw DrillError(
-                "no Ansible inventory was found in \(tree.folder)", next: "name it with --inventory")
-        }
-        let others = contents.inventories.filter { $0.path != paths[0] }.map(\.label)
-        throw DrillError(
-            first.what, lastSeen: first.lastSeen,
-            next: "name another one with "
-                + "--inventory\(others.isEmpty ? "" : " (found: \(others.inWords))"); for a dynamic "
-                + "inventory, save what `ansible-inventory --list --yaml` prints, and name that file"
-        )
     }
 
     /// Chooses the playbooks and what follows from their tasks; returns the users as whom they log in.
@@ -118,6 +93,7 @@ struct AnsibleLab {
             return system.release == usual ? first : try await ansible.plays(arguments, on: system.release)
         }
         let chosen = reading.playbooks.filter { playbooks.chosen.contains($0.path) }
+        notes += AnsibleFiles(of: tree).mistakes(in: chosen.flatMap(\.files))
         tasks = chosen.flatMap(\.tasks)
         images = chosen.flatMap(\.images)
         secrets = secrets(among: chosen.flatMap(\.missingVariables), contents, tree)
@@ -157,16 +133,6 @@ struct AnsibleLab {
         .map(\.name).distinct
     }
 
-    private mutating func explainInventory(among candidates: [InventoryCandidate], isNamed: Bool) {
-        guard !isNamed, let own = candidates.first(where: { $0.path == inventory.path }) else {
-            return choices.append("inventory: \(inventory.path) (--inventory)")
-        }
-        isSample = own.kind == .sample
-        choices.append("inventory: \(own.label)\(own.namedBy.map { " (named by \($0))" } ?? "")")
-        let others = candidates.filter { $0 != own && $0.distance <= own.distance }.map(\.label)
-        if !others.isEmpty { choices.append("  or, with --inventory: \(others.inWords)") }
-    }
-
     private mutating func explainPlays() {
         let chosen = playbooks.chosen.joined(separator: ", ")
         choices.append("playbooks: \(chosen.isEmpty ? "TODO" : "\(chosen) (\(playbooks.reason))")")
@@ -183,6 +149,7 @@ struct AnsibleLab {
         }
         let standIn = system.derivative.map { ", as a stand-in for \($0.name) (\(system.sign))" }
         choices.append("system: Debian \(system.release)\(standIn ?? "")")
+        if let family = OtherFamily(in: tasks) { choices.append("  but \(family.objection)") }
         if inventory.production.isLocal {
             choices.append("machines: `server` stands for the computer that the plays run on")
         }

@@ -24,14 +24,23 @@ struct InventoryCandidate: Comparable {
 
     /// The inventories that an `ansible.cfg` names, if they are in the repository.
     static func named(by configuration: String, in tree: WorkingTree, from place: String) -> [Self] {
+        entries(of: configuration, in: tree).compactMap(\.path).map {
+            Self($0, namedBy: configuration, from: place)
+        }
+    }
+
+    /// Each inventory as an `ansible.cfg` spells it, with its path if the repository has it.
+    static func entries(of configuration: String, in tree: WorkingTree) -> [(written: String, path: String?)]
+    {
         let settings = AnsibleConfiguration(configuration, in: tree.folder)
-        return ((settings["inventory"] ?? settings["hostfile"])?.split(separator: ",") ?? [])
-            .map { $0.trimmingCharacters(in: CharacterSet(charactersIn: " \"'")) }.filter {
-                !$0.hasPrefix("/")
-            }
-            .compactMap { WorkingTree.resolve("\(configuration.parent)/\($0)", in: tree.folder) }
-            .filter { !$0.isEmpty && FileManager.default.fileExists(atPath: "\(tree.folder)/\($0)") }
-            .map { Self($0, namedBy: configuration, from: place) }
+        return ((settings["inventory"] ?? settings["hostfile"])?.split(separator: ",") ?? []).map { entry in
+            let written = entry.trimmingCharacters(in: CharacterSet(charactersIn: " \"'"))
+            guard !written.hasPrefix("/"),
+                let path = WorkingTree.resolve("\(configuration.parent)/\(written)", in: tree.folder),
+                !path.isEmpty, FileManager.default.fileExists(atPath: "\(tree.folder)/\(path)")
+            else { return (written, nil) }
+            return (written, path)
+        }
     }
 
     private init(_ path: String, namedBy: String?, isDynamic: Bool = false, from place: String) {
@@ -49,28 +58,43 @@ struct InventoryCandidate: Comparable {
                 || read(path).has(anyOf: ["ansible_", "all:", ":children]", ":vars]"])
         else { return nil }
         let name = path.fileName
-        let hasItsName =
-            name.contains(/(^|[._-])(hosts|inventory)($|[._-])/) || "/\(path)".contains(/\/inventor(y|ies)\//)
-        let hasItsEnding = name.wholeMatch(of: /[^.]+(\.(ini|ya?ml))?/) != nil
+        let hasItsName = Self.isUsual(name) || "/\(path)".contains(/\/inventor(y|ies)\//)
+        let hasItsEnding = name.wholeMatch(of: /[^.]+(\.(ini|ya?ml|json))?/) != nil
         guard hasItsName || hasItsEnding, !name.hasPrefix("."),
             !name.contains(/\.(md|j2|cfg|bak|retry|tf|tpl|tftpl)$|~$/)
         else { return nil }
         let text = read(path)
-        let isYAML = name.contains(/\.ya?ml/)
-        let hasHosts = isYAML ? text.contains("hosts:") : !text.hasPrefix("#!") && !text.isEmpty
+        let isYAML = name.contains(/\.(ya?ml|json)/)
+        let hasHosts =
+            isYAML
+            ? text.has(anyOf: ["hosts:", "\"hosts\"", "ansible_host"])
+            : !text.hasPrefix("#!") && !text.isEmpty
         let isDynamic = hasItsName && (text.hasPrefix("#!") || "\n\(text)".contains("\nplugin:"))
         let marks =
             isYAML
-            ? ["\nall:", " ansible_host:"]
-            : [" ansible_host=", " ansible_ssh_host=", "\nansible_user=", ":children]", ":vars]"]
+            ? ["\nall:", " ansible_host:", "\"ansible_host\""]
+            : [
+                " ansible_host=", "\tansible_host=", " ansible_ssh_host=", "\nansible_user=", ":children]",
+                ":vars]",
+            ]
         guard isDynamic || (hasHosts && (hasItsName || marks.contains(where: "\n\(text)".contains))) else {
             return nil
         }
         self.init(path, namedBy: nil, isDynamic: isDynamic, from: place)
     }
 
-    /// The path, with what speaks against it.
-    var label: String { path + (kind == .sample ? " (a sample)" : kind == .dynamic ? " (dynamic)" : "") }
+    /// Whether inventories often have such a name.
+    static func isUsual(_ name: String) -> Bool { name.contains(/(^|[._-])(hosts|inventory)($|[._-])/) }
+
+    /// The path, with what speaks for it and against it.
+    func label(objection: String? = nil) -> String {
+        let remarks = [
+            kind == .sample ? "a sample" : kind == .dynamic ? "dynamic" : nil,
+            namedBy.map { "named by \($0)" },
+            objection,
+        ].compactMap(\.self)
+        return remarks.isEmpty ? path : "\(path) (\(remarks.joined(separator: "; ")))"
+    }
 
     static func < (one: Self, other: Self) -> Bool { one.rank < other.rank }
 

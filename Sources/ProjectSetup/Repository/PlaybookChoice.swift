@@ -50,6 +50,9 @@ struct PlaybookChoice {
 
     private static func objection(to playbook: PlayReading.Playbook) -> String? {
         if makesServers(playbook) { return "seems to create the servers" }
+        // Nothing is known about one that cannot be read, so only its name can speak against it.
+        let isBroken = playbook.plays.isEmpty && playbook.obstacles.contains { $0.kind == .broken }
+        if isBroken { return mainRank(playbook.path) == nil ? "cannot be read" : nil }
         if !playbook.plays.contains(where: \.hasHosts) { return "matches no host" }
         if !playbook.plays.contains(where: \.isRemote) { return "runs on localhost only" }
         return isChore(playbook.path) ? "seems to be maintenance" : nil

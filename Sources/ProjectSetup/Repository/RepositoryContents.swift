@@ -1,6 +1,7 @@
 import DrillManifest
 import Foundation
 import Runbooks
+import StrictYAML
 
 /// What a repository holds, seen from one of its folders, as far as names and texts tell; nothing in it is run.
 struct RepositoryContents {
@@ -12,16 +13,16 @@ struct RepositoryContents {
         let playbooks: [String]
         let configuration: String?
         let requirements: [String]
-        let runbooks: [String]
     }
 
     /// The likeliest first, whether git ignores them or not.
     private(set) var inventories: [InventoryCandidate] = []
 
+    let configurations: [String]
+
     private let tree: WorkingTree
     private let place: String
     private let paths: [String]
-    private let configurations: [String]
     private var playbooks: [String] = []
 
     /// Folders whose files belong to something else than the lab itself.
@@ -68,36 +69,55 @@ struct RepositoryContents {
         let start = inventory.isInside(place) ? (namedBy ?? inventory).parent : place
         let folder = start.upwards.first { folder in playbooks.contains { $0.isInside(folder) } } ?? start
         let own = playbooks.filter { $0.isInside(folder) }
-        /// The project's own, then those in the folders around it and in their usual subfolders.
-        func nearest(_ files: [String]) -> [String] {
-            let above = folder.upwards.dropFirst().flatMap { around in
-                files.filter { file in
-                    let isUsual = ["roles", "collections", "docs", "doc"].contains(file.parent.fileName)
-                    return file.parent == around || (isUsual && file.parent.parent == around)
-                }
-            }
-            return (files.filter { $0.isInside(folder) } + above).distinct
-        }
-        let otherProjects = Set(playbooks.map(\.parent)).subtracting(folder.upwards)
-        let pages = paths.filter { $0.lowercased().hasSuffix(".md") && $0 != "RECOVERY_MAP.md" }
-        let runbooks = [["recover", "disaster"], ["runbook", "restore"], ["backup", "readme"]]
-            .flatMap { words in pages.filter { $0.lowercased().has(anyOf: words) } }.filter {
-                text($0).has("```")
-            }
         return Project(
-            folder: folder, playbooks: own, configuration: namedBy ?? nearest(configurations).first,
-            requirements: nearest(paths.filter(Self.isRequirements)),
-            runbooks: (nearest(runbooks) + runbooks.filter { !otherProjects.contains(where: $0.isInside) })
-                .distinct)
+            folder: folder, playbooks: own,
+            configuration: namedBy ?? nearest(configurations, to: folder).first,
+            requirements: nearest(paths.filter(Self.isRequirements), to: folder))
     }
 
-    /// A file's text; empty for one that is no text, or too large to have been written by hand.
+    /// The Markdown files that are about recovery by their name or by a heading, the likeliest first.
+    func runbooks(of project: Project) -> [String] {
+        let otherProjects = Set(playbooks.map(\.parent)).subtracting(project.folder.upwards)
+        let ofRoles = tree.paths.filter {
+            $0.isInside(project.folder) && "/\($0)".has("/roles/") && !tree.isLink($0)
+        }
+        let pages = (paths + ofRoles).filter { path in
+            [".md", ".markdown"].contains(where: path.lowercased().hasSuffix)
+                && path.fileName != "RECOVERY_MAP.md"
+                && RunbookChoice.mayBeOne(path, text: text(path))
+        }
+        let ranked = [["recover", "disaster"], ["runbook", "restore"], ["backup", "readme"], [""]].flatMap {
+            words in
+            pages.filter { !ofRoles.contains($0) && $0.lowercased().has(anyOf: words) }
+        }
+        let elsewhere = ranked.filter { !otherProjects.contains(where: $0.isInside) }
+        return (nearest(ranked, to: project.folder) + elsewhere + pages.filter(ofRoles.contains)).distinct
+    }
+
+    /// The files that have the name of an inventory, whatever is in them.
+    var namedLikeInventories: [String] {
+        paths.filter { InventoryCandidate.isUsual($0.fileName) && !playbooks.contains($0) }
+    }
+
+    /// The files in a folder, then those in the folders around it and in their usual subfolders.
+    private func nearest(_ files: [String], to folder: String) -> [String] {
+        let above = folder.upwards.dropFirst().flatMap { around in
+            files.filter { file in
+                let isUsual = ["roles", "collections", "docs", "doc"].contains(file.parent.fileName)
+                return file.parent == around || (isUsual && file.parent.parent == around)
+            }
+        }
+        return (files.filter { $0.isInside(folder) } + above).distinct
+    }
+
+    /// A file's text as its author sees it; empty for one that is no text, or too large to have been written by hand.
     func text(_ path: String) -> String {
         let file = "\(tree.folder)/\(path)"
+        let limit = path.fileName.has(anyOf: ["hosts", "inventor", ".md"]) ? 8 << 20 : 256 << 10
         var status = stat()
-        guard lstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_size <= 256 << 10
+        guard lstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_size <= limit
         else { return "" }
-        return (try? String(contentsOfFile: file, encoding: .utf8)) ?? ""
+        return (try? TextFile(file).apparentText) ?? ""
     }
 
     private static func isRequirements(_ path: String) -> Bool {
@@ -105,12 +125,15 @@ struct RepositoryContents {
     }
 
     private static func isPlaybook(_ text: String) -> Bool {
-        guard text.has(anyOf: ["hosts:", "import_playbook:"]) else { return false }
+        guard text.has(anyOf: ["hosts:", "import_playbook:", "\"hosts\""]) else { return false }
+        if text.hasPrefix("[") { return text.has(anyOf: ["\"tasks\"", "\"roles\""]) }
+        // A playbook is a list. One with a title or a tab is broken, but is still to be named.
         let lines = text.split(whereSeparator: \.isNewline)
-        return !lines.contains { $0.first?.isLetter == true }
+        return !lines.contains { $0.first?.isLetter == true && $0.contains(":") }
             && lines.contains {
                 ($0.contains("hosts:") || $0.contains("import_playbook:"))
-                    && $0.prefixMatch(of: /[ ]{0,2}[- ] (hosts|(ansible\.builtin\.)?import_playbook):/) != nil
+                    && $0.prefixMatch(
+                        of: /([ ]{0,2}[- ] |-\s+|\t)(hosts|(ansible\.builtin\.)?import_playbook):/) != nil
             }
     }
 }

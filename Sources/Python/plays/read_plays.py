@@ -340,6 +340,7 @@ class Reader:
     variables: Any
     plays: list[dict[str, Any]] = field(default_factory=list)
     imports: set[str] = field(default_factory=set)
+    files: set[Path] = field(default_factory=set)
     users: set[str] = field(default_factory=set)
     tasks: dict[tuple[str, int], dict[str, Any]] = field(default_factory=dict)
     obstacles: list[dict[str, Any]] = field(default_factory=list)
@@ -371,13 +372,16 @@ class Reader:
             self.obstacles.append(obstacle)
 
     def load(self, path: Path | None) -> Any:
+        if not path:
+            return None
+        self.files.add(path)
         try:
-            return load(path) if path else None
+            return load(path)
         except yaml.MarkedYAMLError as error:
             line = error.problem_mark.line + 1 if error.problem_mark else 1
-            self.note({"file": shown(path or TOP), "line": line}, "broken", error.problem, [])
+            self.note({"file": shown(path), "line": line}, "broken", error.problem, [])
         except (yaml.YAMLError, OSError, ValueError) as error:
-            self.note({"file": shown(path or TOP), "line": 1}, "broken", error, [])
+            self.note({"file": shown(path), "line": 1}, "broken", error, [])
         return None
 
     def entries(self, path: Path | None) -> list[Located]:
@@ -624,6 +628,7 @@ def main() -> None:
                 "path": path,
                 "plays": reader.plays,
                 "imports": sorted(reader.imports),
+                "files": sorted(map(shown, reader.files)),
                 "users": sorted(reader.users),
                 "tasks": list(reader.tasks.values()),
                 "obstacles": reader.obstacles,
@@ -636,4 +641,7 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    try:
+        main()
+    except Exception as error:  # A file can have a value of any type at any place, and Ansible may refuse one too.
+        sys.exit(" ".join(str(error).split())[:300] or type(error).__name__)

@@ -1,0 +1,63 @@
+import DrillManifest
+import Runbooks
+import StrictYAML
+
+/// Finds what is wrong with the text of the files that Ansible reads.
+///
+/// Ansible blames the inventory or the playbook for a mistake in any of them, and takes a no-break space for a letter.
+struct AnsibleFiles {
+    let folder: String
+    /// All files below the folder, as far as they are known.
+    var paths: [String] = []
+
+    /// The first mistake of each of some files, with its line.
+    func mistakes(in files: [String]) -> [String] {
+        files.distinct.compactMap { path in
+            guard let file = read(path), !file.apparentText.hasPrefix("#!") else { return nil }
+            let hasNoEnding = !path.fileName.has(".")
+            let isYAML =
+                path.fileName.contains(/\.(ya?ml|json)(\.|$)/) || hasNoEnding && Self.isVariables(path)
+            let isINI = !Self.isVariables(path)
+            return (isYAML ? file.yamlMistake : isINI ? file.iniMistake : nil)?.description
+        }
+    }
+
+    /// The same for a file under `vars`, which must also be a mapping.
+    func mistake(inValues path: String) -> String? {
+        guard let file = read(path), !file.apparentText.hasPrefix("$ANSIBLE_VAULT;") else { return nil }
+        if let mistake = file.yamlMistake { return mistake.description }
+        guard let values = try? YAMLNode(parsing: file.text(), file: path), !values.isMapping else {
+            return nil
+        }
+        let fix = "write a line `NAME: VALUE` for each, or take the file out of `vars`"
+        return values.error("this file has no variables; \(fix)").description
+    }
+
+    /// The files of `group_vars` and `host_vars` that Ansible reads for a playbook or an inventory.
+    func variables(beside path: String) -> [String] {
+        let prefix = path.parent.isEmpty ? "" : path.parent + "/"
+        return paths.filter { $0.isInside(prefix + "group_vars") || $0.isInside(prefix + "host_vars") }
+    }
+
+    /// An error of `ansible-inventory`, with the file that has caused it in the place of the inventory.
+    func cause(of error: DrillError, among files: [String], configuration: String?) -> DrillError {
+        if let configuration, error.lastSeen?.contains(/config(uration)? file|configparser/) == true {
+            return mistakes(in: [configuration]).first.map { DrillError($0) }
+                ?? DrillError("Ansible cannot read \(configuration)", lastSeen: error.lastSeen)
+        }
+        return mistakes(in: files + [configuration].compactMap(\.self)).first.map { DrillError($0) } ?? error
+    }
+
+    private func read(_ path: String) -> TextFile? {
+        guard !path.hasPrefix("/"), let real = WorkingTree.resolve(path, in: folder) else { return nil }
+        return try? TextFile("\(folder)/\(real)", name: path)
+    }
+
+    private static func isVariables(_ path: String) -> Bool {
+        "/\(path)".has(anyOf: ["/group_vars/", "/host_vars/"])
+    }
+}
+
+extension AnsibleFiles {
+    init(of tree: WorkingTree) { self.init(folder: tree.folder, paths: tree.paths) }
+}
