@@ -12,13 +12,16 @@ package import Runbooks
 struct ProgramList {
     private static let (operatorMark, machineMark, fileMark) = ("operator ", "machine ", "file ")
 
+    /// How its file's name begins; it has no secret, and is too long to be searched after every step.
+    static let prefix = ".programs-"
+
     /// The file's name, which tells this profile's list from those of other images, tools and provisioners.
     private let name: String
 
     init(of manifest: ProfileManifest) {
         var key = CacheKey()
         key.add("settings", string: manifest.provisioningKeys)
-        name = ".programs-\(key.digest.prefix(16))"
+        name = Self.prefix + key.digest.prefix(16)
     }
 
     func record(in testbed: Testbed) async throws {
