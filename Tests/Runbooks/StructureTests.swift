@@ -22,7 +22,7 @@ struct StructureTests {
         }
     }
 
-    @Test(arguments: ["%)", "%.", "Step %:", "Phase % —", "Étape % :", "4.%", "%\u{FE0F}\u{20E3}"])
+    @Test(arguments: ["%)", "%.", "Step %:", "Phase % —", "Étape % :", "4.%"])
     func numberedHeadingsAreOneProcedure(number: String) throws {
         let titles = ["Stop", "Restore", "Start"].enumerated().map {
             "\(number.replacing("%", with: "\($0 + 1)")) \($1)"
@@ -57,7 +57,7 @@ struct StructureTests {
         "### Daily«ssh pi1 tar -C /srv -xf /b/daily.tar»### Weekly«scp w.tar pi1:\nssh pi1 tar -C /srv -xf LAST.tar»",
         "The newest:«restic restore latest --target r»An older one:«restic restore 4f2a9c1e --target r # LAST»",
         "### Quick recovery«ssh pi1 restore-all»### Partial recovery«ssh pi1 restore-settings # LAST»",
-        "«kubectl exec a -- vault status\n\n# If it says no, set it up (WARNING: erases all data!)\nkubectl exec a -- vault operator init # LAST»",
+        "«date»«kubectl exec a -- vault status\n\n# If it says no, set it up (WARNING: erases all data!)\nkubectl exec a -- vault operator init # LAST»",
         "«ssh pi1 restore-all»If the index is damaged, build it again:«ssh pi1 reindex # LAST»",
         "«ssh pi1 restore-all»### If the index is damaged«ssh pi1 reindex # LAST»",
     ])

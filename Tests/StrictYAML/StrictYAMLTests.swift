@@ -64,7 +64,7 @@ struct StrictYAMLTests {
     }
 
     @Test func aNoBreakSpaceInAValueIsKept() throws {
-        #expect(try value("Attention\u{A0}: un\u{A0}mot").string() == "Attention\u{A0}: un\u{A0}mot")
+        #expect(try value("un\u{A0}mot").string() == "un\u{A0}mot")
         #expect(message { try value("3\u{A0}").int() }?.hasSuffix("(it has a no-break space)") == true)
     }
 

@@ -6,12 +6,15 @@ struct ParallelWays {
         let title: String
         let line: Int
         let subject: StepRule.Subject
+        let scripts: [String]
         let changes: Set<Change>
         /// Whether its title calls it a whole recovery.
         let isWhole: Bool
 
         /// Whether both load a backup into the same place, or most of what the shorter one does is the same.
         func repeats(_ other: Way) -> Bool {
+            // The very same commands are a step that is done twice.
+            guard scripts != other.scripts else { return false }
             let shared = changes.intersection(other.changes)
             return isWhole && other.isWhole || shared.contains(where: \.restores)
                 || shared.count * 2 > min(changes.count, other.changes.count)
@@ -50,13 +53,15 @@ struct ParallelWays {
     }
 
     private func way(_ title: String, on lines: ClosedRange<Int>, as subject: StepRule.Subject) -> Way? {
-        let changes = entries.on(lines, by: \.step.position).flatMap { entry in
+        let own = entries.on(lines, by: \.step.position)
+        let changes = own.flatMap { entry in
             let place = [entry.rule.on] + Set(entry.prompts.values.compactMap(\.host)).sorted()
             return Change.all(in: entry.step.block?.script ?? "", typedAt: place.compactMap(\.self))
         }
         guard !changes.isEmpty else { return nil }
         return Way(
-            title: title, line: lines.lowerBound, subject: subject, changes: Set(changes),
+            title: title, line: lines.lowerBound, subject: subject,
+            scripts: own.compactMap(\.step.block?.script), changes: Set(changes),
             isWhole: rules.wording.cues(in: title).has(.way))
     }
 

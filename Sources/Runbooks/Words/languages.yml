@@ -103,7 +103,7 @@ english:
   instruction: |
     ^ ask|call|click|connect|disconnect|enter|flash|insert|log|navigate|open|phone|plug|power|press|put WORD
     ^ reboot|reinstall|repeat|replace|restart|ring|run|swap|switch|turn|type|unplug|unseal|wait WORD
-    ^ apply|copy|create|delete|edit|remove|restore|select|start|stop|upload the|a|an|all|each|it|this|these|your
+    ^ apply|copy|create|delete|edit|remove|restore|select|start|stop|upload the|a|an|all|each|this|these|your
   byHand: |
     ^|, plug|unplug|press|click|phone|ring|manually|physically WORD
     ^|, restart|reboot|reset|replace|power|switch|turn * router|modem|switch|cable|card
