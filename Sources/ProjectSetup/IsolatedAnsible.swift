@@ -12,11 +12,6 @@ struct IsolatedAnsible {
     private let root: OperatorRoot
     /// The one that a sandbox's Ansible runs with.
     private static let python = "/usr/bin/python3"
-    /// An inventory that cannot be read is an error, and a sample such as `hosts.yml.example` is YAML too.
-    private static let settings = [
-        "ANSIBLE_INVENTORY_UNPARSED_FAILED": "yes",
-        "ANSIBLE_INVENTORY_PLUGIN_EXTS": ".yml,.yaml,.json,.example,.sample,.template,.dist",
-    ]
 
     /// Runs `body` with such an Ansible; `copy` fills the folder that it is given with the repository's files.
     ///
@@ -40,7 +35,8 @@ struct IsolatedAnsible {
         let namespace = try await Namespace.open(
             NamespaceLayout(id: "reading", statusFolder: "\(folder)/status"))
         let root = OperatorRoot(
-            home: "\(folder)/home", mounts: mounts, environment: environment.merging(settings) { $1 })
+            home: "\(folder)/home", mounts: mounts,
+            environment: environment.merging(["ANSIBLE_INVENTORY_UNPARSED_FAILED": "yes"]) { $1 })
         do {
             let value = try await body(IsolatedAnsible(namespace: namespace, root: root))
             await namespace.close()

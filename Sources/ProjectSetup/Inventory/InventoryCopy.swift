@@ -23,7 +23,7 @@ struct InventoryCopy {
         let files = InventorySource(path, in: tree.folder).files(in: tree)
         let settings = AnsibleConfiguration(configuration, in: tree.folder)
         let texts = AnsibleFiles(of: tree)
-        let yaml = try await IsolatedAnsible.with(environment: settings.environment(lab: AnsibleSetup.lab)) {
+        let yaml = try await IsolatedAnsible.with(environment: Self.environment(for: path, settings)) {
             try tree.withoutUnrelatedFolders(besides: files).copy(
                 to: $0, and: files + [configuration].compactMap(\.self))
         } _: { ansible in
@@ -40,6 +40,15 @@ struct InventoryCopy {
         guard !production.hosts.isEmpty, !production.machineOfHost.keys.contains(where: \.hasOddSpace) else {
             throw DrillError(mistakes.first ?? "\(path) has no host that is reached by SSH")
         }
+    }
+
+    /// The variables with which Ansible reads an inventory, also a sample such as `hosts.yml.example`.
+    static func environment(for path: String, _ settings: AnsibleConfiguration) -> [String: String] {
+        var values = settings.environment(lab: AnsibleSetup.lab)
+        if let ending = path.fileName.firstMatch(of: /\.(?:ya?ml|json).*(\.\w+)$/)?.1 {
+            values["ANSIBLE_INVENTORY_PLUGIN_EXTS"] = String(ending)
+        }
+        return values
     }
 
     /// The sandbox's file, and what the user has to know about it.

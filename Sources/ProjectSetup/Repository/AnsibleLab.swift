@@ -80,7 +80,7 @@ struct AnsibleLab {
         let settings = AnsibleConfiguration(project.configuration, in: tree.folder)
         let arguments = ["--inventory", inventory.path] + (given.isEmpty ? project.playbooks : given)
         let reading = try await IsolatedAnsible.with(
-            collections: collections, environment: settings.environment(lab: AnsibleSetup.lab)
+            collections: collections, environment: InventoryCopy.environment(for: inventory.path, settings)
         ) { [inventory] in
             try tree.withoutUnrelatedFolders(besides: arguments).copy(to: $0, and: inventory.files)
         } _: { ansible in
