@@ -39,13 +39,13 @@ extension Testbed {
         return survey
     }
 
-    /// The traces of the first survey's files, from each machine that answers at once; a fault may have broken any.
+    /// The traces of the first survey's files, from each machine that answers; a fault may have broken any.
     func traces(after first: LabSurvey) async -> LabSurvey {
         await withTaskGroup(of: LabSurvey?.self) { group in
             for machine in (try? await sandbox.runningMachines()) ?? [] {
                 group.addTask {
-                    let request = SurveyRequest([.traces], in: machine, seconds: 5 * slowdown, after: first)
-                    guard let found = try? await ask(request, within: .seconds(5)), found.unread.isEmpty
+                    let request = SurveyRequest([.traces], in: machine, seconds: 20 * slowdown, after: first)
+                    guard let found = try? await ask(request, within: .seconds(20)), found.unread.isEmpty
                     else {
                         return nil
                     }

@@ -22,7 +22,7 @@ struct GitOpsDraft {
             [
                 "# yaml-language-server: $schema=profile.schema.json",
                 "# A one-node cluster whose Argo CD deploys your working tree. Start it with `drillctl watch`.",
-                "schema: 3", "root: ../..", "base: \(BuiltInBase.oneNode)",
+                "schema: 4", "root: ../..", "base: \(BuiltInBase.oneNode)",
             ],
             Self.mapping("gitops", gitOps),
             ["# What no sandbox may reach, whatever `downloads` lists."]
