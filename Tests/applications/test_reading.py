@@ -1,34 +1,7 @@
 """What `init` finds in repositories of many shapes."""
 
-import json
-
 import pytest
-from gitops.reading.__main__ import read_repository
-
-URL = "git@github.com:someone/lab.git"
-
-
-def item(kind, name, version="argoproj.io/v1alpha1", **spec):
-    return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, "spec": spec}
-
-
-def application(name, **source):
-    return item("Application", name, source={"repoURL": URL} | source, destination={"namespace": name})
-
-
-def workload(name, kind="Deployment", **container):
-    return item(kind, name, "apps/v1", template={"spec": {"containers": [{"image": "redis"} | container]}})
-
-
-@pytest.fixture
-def read(tmp_path):
-    def of(files):
-        for name, items in files.items():
-            (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-            (tmp_path / name).write_text("\n---\n".join(map(json.dumps, items)))
-        return read_repository(tmp_path, {".": ["https://github.com/someone/lab"]}, "folder")
-
-    return of
+from repository import URL, application, item, workload
 
 
 def test_an_app_of_apps_is_the_only_root(read):
@@ -55,7 +28,7 @@ def test_an_application_set_in_helm_values(read):
     found = read(
         {
             "argocd/values.yaml": [{"applicationsets": {"all": {"generators": generators, "template": template}}}],
-            "apps/edge/all.yaml": [workload("cloudflared")],
+            "apps/edge/all.yaml": [workload("edge", image="cloudflare/cloudflared")],
             "apps/wiki/all.yaml": [workload("wiki"), workload("wiki-backup", "CronJob")],
         }
     )
@@ -80,3 +53,58 @@ def test_an_operator_that_is_installed_gets_no_stand_in(read, has_operator):
     assert found["inVault"] == {"kv/web": ["token"]}
     assert found["secrets"] == ({} if has_operator else {"web/a": ["token"]})
     assert found["kinds"] == ([] if has_operator else ["secrets.hashicorp.com/v1beta1/VaultStaticSecret"])
+
+
+def test_an_application_is_judged_by_what_it_runs_and_not_by_its_name(read):
+    runs = {"db-backup": "postgres:15", "acme-shop": "busybox", "minio-for-longhorn": "minio/minio"}
+    runs |= {"home": "ghcr.io/wg-easy/wg-easy:14"}
+    files = {f"{name}/all.yaml": [workload(name, image=image)] for name, image in runs.items()}
+    found = read(files | {"all.yaml": [application(name, path=name) for name in runs]})
+    assert (found["skip"], found["doubtful"]) == ({"home": "it opens a tunnel"}, {})
+
+
+def test_an_app_with_a_tunnel_beside_it_is_named_and_argo_cd_is_skipped_with_its_redis(read):
+    found = read(
+        {
+            "all.yaml": [application("notes", path="notes"), application("argocd", path="argocd")],
+            "notes/all.yaml": [workload("notes"), workload("side", image="cloudflare/cloudflared:2025.1.0")],
+            "argocd/all.yaml": [workload("cache"), workload("server", image="quay.io/argoproj/argocd")],
+        }
+    )
+    assert found["doubtful"] == {"notes runs cloudflare/cloudflared": "it opens a tunnel"}
+    assert found["skip"] == {"argocd": "the base has Argo CD"}
+
+
+def test_a_generic_chart_is_judged_by_the_image_in_its_values(read):
+    helm = {"values": "image: {repository: qmcgaw/gluetun}"}
+    found = read({"a.yaml": [application("a", repoURL="https://charts.test", chart="app-template", helm=helm)]})
+    assert found["skip"] == {"a": "it opens a tunnel"}
+
+
+def test_argo_cds_namespace_is_where_the_root_sends_its_applications(read):
+    root = application("root", path="apps")
+    root["spec"]["destination"]["namespace"] = "gitops"
+    assert read({"root.yaml": [root], "apps/a.yaml": [application("a", path="a")]})["namespace"] == "gitops"
+
+
+def test_two_applications_of_one_name_are_reported(read):
+    files = {f"apps/{name}.yaml": [application("notes", path=name)] for name in "ab"}
+    found = read(files | {f"{name}/all.yaml": [workload(name)] for name in "ab"})
+    assert found["problems"] == [
+        "apps/b.yaml:1: the Application notes is also in apps/a.yaml:1; Argo CD keeps only one of them"
+    ]
+
+
+@pytest.fixture
+def read_job(read):
+    def of(command="", **variables):
+        env = [{"name": name, "value": value} for name, value in variables.items()]
+        job = workload("job", command=command.split(), env=env)
+        return read({"a.yaml": [application("tools", path="job")], "job/all.yaml": [job]})
+
+    return of
+
+
+def test_addresses_of_the_lan_are_productions(read_job):
+    found = read_job(NAS="nfs://192.168.1.50/photos", ALLOWED="192.168.1.0/24", DNS="10.43.0.10", PUBLIC="1.1.1.1")
+    assert (found["networks"], found["unreachable"]) == (["192.168.1.50"], {"192.168.1.50": ["tools"]})

@@ -50,7 +50,7 @@ spec:
 
 
 def test_init_needs_no_ansible_runbook_store_or_edit(project):
-    assert "skipped: outward, because it opens a tunnel; it writes backups" in project.said
+    assert "skipped: outward, because it opens a tunnel" in project.said
     assert "repository: https://gitea.acme.test/acme-org/tools is ../tools" in project.said
     assert len((project.top / MANIFEST).read_text().splitlines()) <= 30
     assert project.run("git", "diff", "--stat") == ""
@@ -61,7 +61,7 @@ def test_every_application_is_healthy_or_skipped(project, watch):
     rows = project.on_node("kubectl get applications --namespace=argocd --no-headers").splitlines()
     assert len(rows) == 9
     assert [row.split() for row in rows if row.split()[1:] != ["Synced", "Healthy"]] == [["outward"]]
-    assert "tunnel" not in project.on_node("kubectl get deployments --namespace=tools")
+    assert "connector" not in project.on_node("kubectl get deployments --namespace=tools")
     assert project.page("s.acme.test") == "hello from shortener"
     assert project.on_node("curl -s 10.77.0.1:8081 10.77.0.1:8082") == "hello from edge\nhello from edge"
 

@@ -16,10 +16,18 @@ struct ApplicationsReading: Decodable {
     let deployed: [String]
     /// The reason for each name.
     let skip: [String: String]
+    /// The parts of deployed Applications that would be skipped if they were alone, each with the reason.
+    let doubtful: [String: String]
+    /// What could not be read, each with its file.
+    let problems: [String]
     /// ApplicationSets whose Applications only Argo CD can tell.
     let unread: [String]
     /// The hosts that production serves.
     let production: [String]
+    /// The addresses of the LAN.
+    let networks: [String]
+    /// Those for which the lab has nothing, with the Applications that name each.
+    let unreachable: [String: [String]]
     /// The hosts of charts and images, some with a port.
     let hosts: [String]
     /// The images in production's own registry.

@@ -18,7 +18,7 @@ struct GitOpsDraft {
         gitOps += Self.mapping("vault", service + Self.list("apply", reading.vaultFolders))
         let hosts = reading.hosts.filter { !$0.contains(":") && $0.contains(where: \.isLetter) }
         let sets = hosts.map { HostSet(having: $0)?.rawValue ?? $0 }.distinct
-        let lines = [
+        let lines: [[String]] = [
             [
                 "# yaml-language-server: $schema=profile.schema.json",
                 "# A one-node cluster whose Argo CD deploys your working tree. Start it with `drillctl watch`.",
@@ -26,7 +26,10 @@ struct GitOpsDraft {
             ],
             Self.mapping("gitops", gitOps),
             ["# What no sandbox may reach, whatever `downloads` lists."]
-                + Self.mapping("production", ["networks: []"] + Self.list("names", reading.production)),
+                + Self.mapping(
+                    "production",
+                    ["networks: \(ProjectDraft.list(reading.networks))"]
+                        + Self.list("names", reading.production)),
             ["# The lab reaches only the hosts under `downloads`. Remove any that is production's."]
                 + Self.mapping("downloads", Self.list("hosts", sets)),
         ]
@@ -40,6 +43,9 @@ struct GitOpsDraft {
                 return "\n  \(ProjectDraft.quoted(place)): {\(pairs)}"
             }.joined()
         }
+        let images = reading.ownImages.map { "#   \($0)\n" }.joined()
+        let saving =
+            "\n# The images of production's registry. Save your build of each to \(GitOps.imagesFolder)/NAME.tar.\n"
         return """
             # What only production has. Commit this file, and put no real secret into it.
 
@@ -58,12 +64,12 @@ struct GitOpsDraft {
             # AppProjects that allow everything, until Argo CD deploys yours.
             projects: \(ProjectDraft.list(reading.projects))
 
-            """
+            """ + (images.isEmpty ? "" : saving + images)
     }
 
     var result: NewProject.Result {
         func line(_ words: String, _ names: [String]) -> [String] {
-            names.isEmpty ? [] : ["\(words): \(names.inWords)"]
+            names.isEmpty ? [] : ["\(words): \(names.joined(separator: ", "))"]
         }
         let choices: [[String]] = [
             line("roots", reading.roots), line("  or, under gitops.roots", reading.otherRoots),
@@ -72,7 +78,17 @@ struct GitOpsDraft {
             reading.skip.sorted(by: <).map { "skipped: \($0), because \($1)" },
             line("applied to Vault", reading.vaultFolders),
         ]
-        let notes = [
+        let notes: [[String]] = [
+            reading.problems,
+            reading.problems.isEmpty
+                ? []
+                : ["the draft lacks whatever those files need; correct them, and run `drillctl init` again"],
+            reading.doubtful.sorted(by: <).map {
+                "\($0), which alone would be skipped, because \($1); if it stays unhealthy, add it to `gitops.skip`"
+            },
+            reading.unreachable.sorted { $0.key < $1.key }.map {
+                "no sandbox reaches \($0), so what needs it cannot become healthy: \($1.joined(separator: ", "))"
+            },
             line(
                 "these have no clone beside this repository, so Argo CD has to download them", reading.foreign
             ),

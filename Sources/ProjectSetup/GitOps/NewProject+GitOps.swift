@@ -4,10 +4,17 @@ import Foundation
 import Machines
 
 extension NewProject {
-    /// Whether a file of the repository looks like an Argo CD Application or ApplicationSet.
+    /// Whether a file of the repository looks like an Argo CD Application or ApplicationSet, in whatever encoding.
     package var hasApplications: Bool {
-        let search = ["grep", "--untracked", "--quiet", "-E", #"^\s*(- )?repoURL:|[{,] *repoURL:"#]
-        return Git(in: tree.folder).answer(search + ["--", "*.yaml", "*.yml", ":!drills"]) != nil
+        tree.paths.contains { path in
+            guard [".yaml", ".yml", ".json"].contains(where: path.hasSuffix), !path.hasPrefix("drills/"),
+                !tree.isLink(path), let data = FileManager.default.contents(atPath: "\(tree.folder)/\(path)")
+            else { return false }
+            // Without its zeros, UTF-16 has the same words.
+            let bytes = data.contains(0) ? data.filter { $0 != 0 } : data
+            func has(_ word: String) -> Bool { bytes.range(of: Data(word.utf8)) != nil }
+            return has("repoURL") && (has("argoproj.io") || (!path.hasSuffix(".json") && has("repoURL:")))
+        }
     }
 
     /// Whether there is an Ansible inventory, from which a lab of the user's own machines can be made.
@@ -22,7 +29,10 @@ extension NewProject {
         guard !reading.roots.isEmpty else {
             throw DrillError(
                 "no Argo CD Application could be rendered in \(tree.folder)",
-                next: "add a file with the root Application that you apply in production, and run this again")
+                lastSeen: reading.problems.isEmpty ? nil : reading.problems.joined(separator: "\n"),
+                next: reading.problems.isEmpty
+                    ? "add a file with the root Application that you apply in production, and run this again"
+                    : "correct that, and run this again")
         }
         let draft = GitOpsDraft(folder: folder, reading: reading)
         let parity = "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/parity.yml"

@@ -23,6 +23,11 @@ def full_name(image: str) -> str:
     return image if ":" in image.rpartition("/")[2] else f"{image}:latest"
 
 
+def repository(name: str) -> str:
+    """A full name without its tag or digest."""
+    return re.sub(r"(@\w+)?:[^/:]+$", "", name)
+
+
 def import_archive(archive: Path) -> list[str]:
     with archive.open("rb") as file:
         return re.findall(r"unpacking (\S+)", run("ssh", "pi1", f"{CTR} import -", stdin=file))

@@ -7,8 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import yaml
-
+from . import documents
 from .kube import NODE, Failure, Kube, Object, dig, eventually, mappings, new, path, path_of, plural
 from .project import ARGO, LAB, Project, digest, remembered
 
@@ -121,10 +120,6 @@ def enforce_skips(kube: Kube, project: Project) -> None:
         kube.patch(item, {"metadata": {"annotations": {SKIPPED: "true" if project.skips(item) else None}}})
 
 
-def documents(text: str) -> list[Object]:
-    return [item for item in yaml.load_all(text, yaml.CSafeLoader) if isinstance(item, dict)]
-
-
 def is_argo(item: Object) -> bool:
     return item.get("apiVersion") == ARGO and item.get("kind") in ARGO_KINDS
 
@@ -146,10 +141,7 @@ def roots(project: Project) -> Iterator[Object]:
     """The objects in each root that is a file, and a new Application for each that is a folder."""
     for root in project.roots:
         place = LAB / root
-        try:
-            items = [application_for(place, project)] if place.is_dir() else documents(place.read_text())
-        except yaml.YAMLError as error:
-            raise Failure(f"{root} is not valid YAML: {' '.join(str(error).split())}") from None
+        items = [application_for(place, project)] if place.is_dir() else documents.load(place, root)
         if not (found := list(argo_objects(items))):
             raise Failure(f"{root} is under `gitops.roots`, but has no Application, ApplicationSet or AppProject")
         for item in found:

@@ -10,33 +10,44 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from ..kube import Object, dig
-from ..objects import argo_objects
+from ..objects import is_argo
 from ..project import Remote
-from . import needs
-from .tree import Repositories, Tree
+from . import beside, needs, skipping
+from .beside import is_lan
+from .tree import Application, Repositories, Tree
 
 PUBLIC_FORGES = {"github.com", "gitlab.com", "codeberg.org", "bitbucket.org"}
 #: Where the images of a chart that could not be read usually are.
 COMMON_REGISTRIES = {"docker.io", "ghcr.io", "quay.io", "registry.k8s.io"}
 
 
+def argo_namespace(found: list[Application]) -> str:
+    """That of the Applications, which may be named only by the root that sends them there."""
+    written = (dig(one.item, "metadata", "namespace") for one in found)
+    parents = (one.namespace for one in found if any(map(is_argo, one.rendered.objects)) and one.namespace != "default")
+    return next((name for name in (*written, *parents) if name and "{{" not in name), "argocd")
+
+
 def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Object:
     repositories = Repositories(top, remotes, name)
     tree = Tree(repositories)
     roots, others = tree.roots()
-    first = [item for root in roots for item in argo_objects(tree.objects_of(root))]
+    first = [item for root in roots for item in tree.objects_of(root)]
     found = list(tree.follow(first, {}).values())
     deployed = [one for one in found if not one.skipped]
     if not any(folder == "." for _, folder in repositories.used.values()):
         repositories.locate(next(filter(Remote.parse, remotes["."]), f"https://git.invalid/{name}"))
 
+    addresses, served = beside.addresses(deployed), {one.host for one in repositories.used}
+
     production = needs.served_domains(found)
 
     def is_productions(place: str) -> bool:
-        return any(fnmatchcase(re.split("[:/]", place)[0], pattern) for pattern in production)
+        host = re.split("[:/]", place)[0]
+        return is_lan(host) or any(fnmatchcase(host, pattern) for pattern in production)
 
     production |= {remote.host for remote in repositories.used if not is_productions(remote.host)} - PUBLIC_FORGES
-    images = set(needs.images(deployed))
+    images = set(skipping.images([[one.rendered.objects, one.rendered.values] for one in deployed]))
     upstream = {url for one in deployed for url in one.rendered.upstream.values()}
     hosts = {host for host in map(needs.host_of, images | upstream) if host and not is_productions(host)}
     # GitHub Pages has only the index of a chart repository.
@@ -45,13 +56,22 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
     return {
         "roots": [str(root.relative_to(top)) for root in roots],
         "otherRoots": [str(root.relative_to(top)) for root in others],
-        "namespace": next(filter(None, (dig(item, "metadata", "namespace") for item in first)), "argocd"),
+        "namespace": argo_namespace(found),
         "repositories": dict(repositories.used.values()),
         "foreign": sorted(repositories.foreign & upstream),
         "deployed": sorted(one.name for one in deployed),
         "skip": {one.name: one.skipped for one in found if one.skipped},
+        "doubtful": {
+            f"{one.name} runs {part}": reason
+            for one in deployed
+            for part, reason in skipping.parts(one.rendered).items()
+            if reason
+        },
+        "problems": tree.files.problems,
         "unread": sorted(tree.unread),
         "production": sorted(production),
+        "networks": sorted({*addresses, *filter(is_lan, served)}),
+        "unreachable": {address: users for address, users in addresses.items() if address not in served},
         "hosts": sorted(hosts | (COMMON_REGISTRIES if upstream else set())),
         "ownImages": sorted(filter(is_productions, images)),
         "secrets": secrets,

@@ -8,8 +8,9 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
+from ..documents import Document, place_of
 from ..kube import Object, dig
-from .render import first
+from .files import Files
 
 Locate = Callable[[Any], Path | None]
 
@@ -30,24 +31,26 @@ def of_folder(path: Path) -> Object:
 
 def matches(top: Path, entries: list[Object]) -> list[Path]:
     def found(is_excluded: bool) -> set[Path]:
-        patterns = [entry["path"].strip("/") for entry in entries if bool(entry.get("exclude")) == is_excluded]
-        return {path for pattern in patterns for path in top.glob(re.sub(r"\*\*(?!/)", "*", pattern))}
+        patterns = [(one.get("path") or "").strip("/") for one in entries if bool(one.get("exclude")) == is_excluded]
+        return {
+            path for pattern in patterns if pattern.strip(".") for path in top.glob(re.sub(r"\*\*(?!/)", "*", pattern))
+        }
 
     return sorted(path for path in found(False) - found(True) if not path.name.startswith("."))
 
 
-def parameters(generator: Object, locate: Locate) -> Iterator[Object]:
+def parameters(generator: Object, locate: Locate, files: Files) -> Iterator[Object]:
     yield from map(flattened, dig(generator, "list", "elements") or [])
     if "clusters" in generator:
         yield {"name": "in-cluster", "nameNormalized": "in-cluster", "server": "https://kubernetes.default.svc"}
     if parts := dig(generator, "matrix", "generators") or (dig(generator, "merge", "generators") or [])[:1]:
-        for values in itertools.product(*(parameters(part, locate) for part in parts)):
+        for values in itertools.product(*(parameters(part, locate, files) for part in parts)):
             yield dict(ChainMap(*values))
     if (git := generator.get("git")) and (top := locate(git.get("repoURL"))):
         for folder in filter(Path.is_dir, matches(top, git.get("directories") or [])):
             yield of_folder(folder.relative_to(top))
         for file in matches(top, git.get("files") or []):
-            yield flattened(first(file)) | of_folder(file.parent.relative_to(top))
+            yield flattened(files.first(file)) | of_folder(file.parent.relative_to(top))
 
 
 def filled(template: str, values: Object) -> str:
@@ -59,8 +62,10 @@ def filled(template: str, values: Object) -> str:
     return re.sub(r"\{\{-?\s*\.?([^{}|]*?)\s*(?:\|\s*default[^{}|]*)?-?\}\}", value, template)
 
 
-def applications(item: Object, locate: Locate) -> Iterator[Object]:
+def applications(item: Object, locate: Locate, files: Files) -> Iterator[Object]:
     template = json.dumps(item["spec"].get("template") or {}, default=str)
     for generator in item["spec"].get("generators") or []:
-        for values in parameters(generator, locate):
-            yield item | {"kind": "Application", "metadata": {}} | json.loads(filled(template, values))
+        for values in parameters(generator, locate, files):
+            made = Document(item | {"kind": "Application", "metadata": {}} | json.loads(filled(template, values)))
+            made.place = place_of(item)
+            yield made

@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from ..images import full_name
 from ..kube import Object, dig, mappings
 from .skipping import VAULT
 from .tree import ASIDE, Application
@@ -26,15 +25,6 @@ def objects(applications: list[Application]) -> Iterator[tuple[str, Object]]:
         for item in one.rendered.objects:
             if isinstance(item.get("kind"), str) and isinstance(dig(item, "metadata", "name"), str):
                 yield item["metadata"].get("namespace") or one.namespace, item
-
-
-def images(applications: list[Application]) -> Iterator[str]:
-    for part in mappings([[one.rendered.objects, one.rendered.values] for one in applications]):
-        image = part.get("image") or part.get("newName")
-        if dig(image, "repository"):
-            image = "/".join(str(dig(image, key)) for key in ("registry", "repository") if dig(image, key))
-        if isinstance(image, str) and re.fullmatch(r"\w[\w./:@-]*", image) and "//" not in image:
-            yield full_name(image)
 
 
 def host_of(url: str) -> str | None:
@@ -61,7 +51,11 @@ def has_operator(group: str, applications: list[Application]) -> bool:
 def kinds(applications: list[Application]) -> list[str]:
     """Those that neither the base nor a deployed Application defines."""
     items = [item for _, item in objects(applications)]
-    defined = {dig(item, "spec", "names", "kind") for item in items} | {"Application", "ApplicationSet", "AppProject"}
+    defined = {str(dig(item, "spec", "names", "kind")) for item in items} | {
+        "Application",
+        "ApplicationSet",
+        "AppProject",
+    }
     used = {f"{item.get('apiVersion')}/{item['kind']}" for item in items if item["kind"] not in defined}
     groups = {name: name.split("/")[0] for name in used if re.fullmatch(r"[\w-]+\.[\w.-]+/\w+/\w+", name)}
     return sorted(
@@ -71,14 +65,19 @@ def kinds(applications: list[Application]) -> list[str]:
     )
 
 
+def items_of(value: Any) -> list[Any]:
+    """The items of a list, or the keys of a mapping."""
+    return list(value) if isinstance(value, list | dict) else []
+
+
 def secret_uses(item: Object) -> Iterator[tuple[Any, list[Any]]]:
     """The Secrets that an object reads or would make, with the keys that it names."""
     name, spec = item["metadata"]["name"], item.get("spec")
     if item["kind"] == "SealedSecret":
-        yield name, list(dig(spec, "encryptedData") or [])
+        yield name, items_of(dig(spec, "encryptedData"))
     if item["kind"] == "ExternalSecret":
-        keys = dig(spec, "target", "template", "data") or [dig(one, "secretKey") for one in dig(spec, "data") or []]
-        yield dig(spec, "target", "name") or name, list(keys)
+        keys = [dig(one, "secretKey") for one in items_of(dig(spec, "data"))]
+        yield dig(spec, "target", "name") or name, items_of(dig(spec, "target", "template", "data")) or keys
     for part in mappings([pod for pod in mappings(spec) if "containers" in pod]):
         use = part.get("secretKeyRef") or part.get("secretRef") or part.get("secret")
         if isinstance(use, dict) and not use.get("optional"):
@@ -114,7 +113,7 @@ def middlewares(applications: list[Application]) -> list[str]:
 
 def projects(applications: list[Application]) -> list[str]:
     """All that are named. One that is also in Git replaces its stand-in, which lets the root begin."""
-    names = {str(one.item["spec"].get("project", "default")) for one in applications}
+    names = {str(one.item["spec"].get("project") or "default") for one in applications}
     return sorted(name for name in names - {"default"} if "{{" not in name)
 
 
