@@ -476,6 +476,7 @@ drills:
     cases:
       - name: the API server's and the ingress's expired
         inject: {name: certificates that ended yesterday are delivered, script: faults/expire-certificates.sh, timeout: 5m}
+        mayDiffer: ["pi1: file /etc/lab/apiserver.*"]
         confirm:
           - name: curl refuses the ingress
             run: (curl -sS https://erp.lab.test/healthz 2>&1 || true) | grep 'certificate has expired'

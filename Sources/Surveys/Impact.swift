@@ -74,11 +74,14 @@ struct Impact {
         return trace.modified == nil ? later.written != trace.written : later.modified != trace.modified
     }
 
-    /// Whether it need not come back: it was gone before the fault, or a new machine makes its own.
+    /// Whether it need not come back: it was gone before the fault.
+    ///
+    /// Of a destroyed machine, only what belongs to that which ran there must come back. Its identity does not, and
+    /// neither does the folder of a service that is masked.
     func excuses(_ item: LabSurvey.Item) -> Bool {
         guard item.isExtra, item.trace != nil else { return false }
         return (hasAnswered(for: item, in: beforeFault) && beforeFault[item.id] == nil)
-            || (isDestroyed(item) && item.about["identity"] != nil)
+            || (isDestroyed(item) && item.about["identity"] ?? root(of: item).about["masked"] != nil)
     }
 
     /// Whether a file's own program may have changed or deleted it, which it did not do while that was learned.

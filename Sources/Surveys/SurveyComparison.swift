@@ -134,7 +134,8 @@ package struct SurveyComparison: Sendable {
             ? old.about["digest"] != nil && old.about["digest"] == new.about["digest"]
             : old.facts["content"] == new.facts["content"]
         guard isSame || isMadeAtEachStart(old, new) else { return add(Finding(item: old, doubt: .rewritten)) }
-        back.append(old)
+        // A folder that is there again shows nothing by itself.
+        if old.kind != .folder || old.isWhole || old.count != nil { back.append(old) }
         if old.facts["content"] != nil, !old.isConfiguration, !impact.isWrittenByItself(old),
             !(old.isExtra && impact.isDestroyed(old)), let was = old.trace?.modified,
             let now = new.trace?.modified,

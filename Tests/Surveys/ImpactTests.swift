@@ -145,6 +145,9 @@ struct ImpactTests {
         }
         #expect(found.differences.summary == "box: file /srv/app/a is gone")
         #expect(compare(lab(key), lab(newKey)).differences.count == 1)
+        var unused = lab(file("/srv/app/a"))
+        unused.items[2].about["masked"] = "yes"
+        #expect(compare(unused, lab()) { $0.destroyed = ["box"] }.differences.isEmpty)
     }
 
     @Test func `new times are a warning, and a link that became a file is called that`() {

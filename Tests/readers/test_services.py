@@ -13,8 +13,9 @@ def test_cron_jobs_and_ports(machine):
 def test_a_firewall_that_is_left_off(machine):
     machine.run("""iptables -P INPUT DROP; iptables -A INPUT -i lo -j ACCEPT
         iptables -N DOCKER; iptables -A DOCKER -j RETURN
+        iptables -t nat -A POSTROUTING -s 172.18.0.2 -d 172.18.0.2 -p tcp --dport 5432 -j MASQUERADE
         nft 'add table inet own; add chain inet own input; add rule inet own input ip ttl 1 drop'""")
-    assert machine.losses("iptables -F DOCKER; iptables -A INPUT -p tcp -j ACCEPT", "firewall") == {}
+    assert machine.losses("iptables -F DOCKER; iptables -t nat -F; iptables -A INPUT -p tcp -j ACCEPT", "firewall") == {}
     assert machine.losses("iptables -P INPUT ACCEPT; nft flush table inet own", "firewall") == {
         "firewall iptables": ["1 rows"],
         "firewall nftables": ["1 rows"],

@@ -8,7 +8,11 @@ from collections.abc import Iterator
 from place import Place
 from rows import packed
 
-GENERATED = re.compile(r"KUBE-|kube-proxy|DOCKER|docker0|br-[0-9a-f]{12}|CNI-|(?i:flannel|cilium|netavark)|cali-|f2b-")
+GENERATED = re.compile(
+    r"KUBE-|kube-proxy|DOCKER|docker0|br-[0-9a-f]{12}|CNI-|(?i:flannel|cilium|netavark)|cali-|f2b-"
+    # With such a rule a container reaches its own port. It has no name, and its address changes with each start.
+    r"|(?:-s|saddr) (\S+) (?:-d|ip6? daddr) \1 "
+)
 # iptables keeps its own rules in these tables.
 OF_IPTABLES = re.compile(r"table ip6? (filter|nat|mangle|raw|security) ")
 

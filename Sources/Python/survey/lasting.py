@@ -85,6 +85,13 @@ class LastingFolder(Folder):
         super().__init__(place, "folder", root, root, place.name, is_extra=True)
         self.elsewhere = read_elsewhere(place)
 
+    def read(self) -> None:
+        super().read()
+        # A package may have started its service once, before the plays masked it.
+        units = glob.glob(f"/etc/systemd/system/{glob.escape(os.path.basename(self.root))}[-.]*service")
+        if "about" in self.item and units and all(os.path.realpath(unit) == os.devnull for unit in units):
+            self.item["about"]["masked"] = "yes"
+
     def leaves_out(self, path: str, is_folder: bool) -> bool:
         if not is_folder and path in packaged() and path not in defaults():
             return True
