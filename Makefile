@@ -84,6 +84,7 @@ test: build ## set up, build, run every test that needs no lab, and check that t
 	@Scripts/test-python.sh
 	@Scripts/test-guard.sh
 	@Scripts/test-mac.sh
+	@Scripts/test-python.sh Tests/longhorn/runbook
 	@Scripts/test.sh
 
 drill: build ## set up, build, run the drills, and print their verdicts
