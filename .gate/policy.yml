@@ -86,10 +86,10 @@ grants:
     owner: the lab's operator
     expires: 2027-02-28
   - component: PostgreSQL
-    standIn: PostgreSQL, Debian's build under Docker Compose
+    standIn: PostgreSQL, conda-forge's build under Docker Compose
     classes: [postgres]
     reason: >-
-      The same server under the same Compose, one major version behind prod's probable one. An upgrade is not shown.
+      The same server under the same Compose, in prod's probable version, but not in the official image. An upgrade is not shown.
     owner: the lab's operator
     expires: 2027-02-28
   - component: step-ca

@@ -38,7 +38,7 @@ import Testing
         ("", "1: the key `maxAgeDays` is missing"),
         (
             "maxAgeDays: 40\ngrants:\n\t- a\n",
-            "3: this is not valid YAML: found character that cannot start any token"
+            "3: a tab indents this line; YAML needs spaces"
         ),
     ])
     func policy(text: String, expected: String) {
