@@ -4,7 +4,7 @@ import Foundation
 struct Declarations: Sendable {
     let patterns: [String]
 
-    /// Whether they name an item. A database or a folder is named with all that is in it.
+    /// Whether they name an item; a database or a folder is named with all that is in it.
     func cover(_ item: LabSurvey.Item) -> Bool {
         guard !patterns.isEmpty else { return false }
         return cover(item.label) || item.parentID.map(cover) == true

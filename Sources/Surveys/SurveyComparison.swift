@@ -154,7 +154,7 @@ package struct SurveyComparison: Sendable {
         return abs(now - was) <= max(8, was / 10)
     }
 
-    /// A server's reader answers for its files. They count only if they are gone while the server has lost something.
+    /// A server's reader answers for its files, which count only if they are gone while the server has lost something.
     private mutating func compare(
         ofServer old: LabSurvey.Item, with new: LabSurvey.Item?, isRead: Bool, _ impact: Impact
     ) {

@@ -1,4 +1,4 @@
-/// What a file system has noted of a file or a folder. It shows that something was touched, and never that it is lost.
+/// What a file system has noted of a file or a folder, which shows that something was touched, and never that it is lost.
 struct Trace: Decodable, Sendable, Equatable {
     /// A number that is new once it was deleted and made again.
     var born: Int

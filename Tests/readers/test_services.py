@@ -15,7 +15,8 @@ def test_a_firewall_that_is_left_off(machine):
         iptables -N DOCKER; iptables -A DOCKER -j RETURN
         iptables -t nat -A POSTROUTING -s 172.18.0.2 -d 172.18.0.2 -p tcp --dport 5432 -j MASQUERADE
         nft 'add table inet own; add chain inet own input; add rule inet own input ip ttl 1 drop'""")
-    assert machine.losses("iptables -F DOCKER; iptables -t nat -F; iptables -A INPUT -p tcp -j ACCEPT", "firewall") == {}
+    harmless = "iptables -F DOCKER; iptables -t nat -F; iptables -A INPUT -p tcp -j ACCEPT"
+    assert machine.losses(harmless, "firewall") == {}
     assert machine.losses("iptables -P INPUT ACCEPT; nft flush table inet own", "firewall") == {
         "firewall iptables": ["1 rows"],
         "firewall nftables": ["1 rows"],

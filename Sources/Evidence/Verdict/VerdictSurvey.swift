@@ -69,7 +69,8 @@ extension Verdict {
         /// What was compared, such as `3500 rows, 12 units, 1 database`.
         package var scope: String {
             compared.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map { noun, count in
-                "\(count) " + (count == 1 ? noun : noun.hasSuffix("y") && !noun.hasSuffix("ey") ? noun.dropLast() + "ies" : noun + "s")
+                let endsInY = noun.hasSuffix("y") && !noun.hasSuffix("ey")
+                return "\(count) " + (count == 1 ? noun : endsInY ? noun.dropLast() + "ies" : noun + "s")
             }.joined(separator: ", ")
         }
     }
