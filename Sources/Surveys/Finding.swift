@@ -56,6 +56,7 @@ extension SurveyComparison {
         fileprivate var sort: Sort {
             switch changes.first?.aspect {
             case .part: Sort(kind: item.kind, aspect: .part(""))
+            case .state: Sort(kind: item.kind, aspect: .state(""))
             case let aspect: Sort(kind: item.kind, aspect: aspect)
             }
         }
@@ -79,10 +80,17 @@ extension [SurveyComparison.Finding] {
         return ranked.sorted { $0.round < $1.round }.map(\.finding)
     }
 
-    /// The first of them in one line: two, or one of each sort if there is room.
+    /// The first of them in one line, each by its first change: two, and further sorts while the line is short.
     package var summary: String {
-        let shown = Swift.min(4, Swift.max(2, Set(map(\.sort)).count))
-        return (prefix(shown).map(\.words) + (count > shown ? ["the report has \(count - shown) more"] : []))
+        let sorts = Set(map(\.sort)).count
+        var shown: [String] = []
+        for var one in self {
+            one.changes = [Change](one.changes.prefix(1))
+            let hasRoom = shown.count < sorts && shown.joined().count + one.words.count <= 200
+            guard shown.count < 2 || hasRoom else { break }
+            shown.append(one.words)
+        }
+        return (shown + (count > shown.count ? ["the report has \(count - shown.count) more"] : []))
             .joined(separator: "; ")
     }
 }

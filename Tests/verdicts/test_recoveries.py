@@ -37,7 +37,7 @@ def follow(project, wrong, drill):
         slow("02b", "DatabaseGone", ["permission denied"]),
         slow("03", "DatabaseGone", ["db: unit cron.service no longer runs"]),
         slow("04", "DatabaseGone", ["duplicated"]),
-        ("05", "DatabaseGone", ["db: table payments had 3000 rows, has 0"]),
+        ("05", "DatabaseGone", ["db: table members had 500 rows, has "]),
         slow("06", "DatabaseGone", ["older than the backup"]),
         slow("07", "DatabaseGone", ["db: table members has other values of name in 500 of its 500 rows"]),
         slow("11", "NotesGone", ["older than the backup"]),
