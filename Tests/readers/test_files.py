@@ -78,3 +78,10 @@ def test_a_file_named_like_a_server_s_hides_nothing_and_vault_s_file_storage_is_
     read = machine.read("files")
     assert "file /srv/app/photo" in read and "file /srv/vault/core/_keyring" not in read
     assert read["folder /srv/vault"]["server"] == "vault: server Vault"
+
+
+def test_a_folder_with_only_a_cache_does_not_count_and_that_of_a_masked_service_is_marked(machine):
+    machine.run("""mkdir -p /root/.kube/cache /var/lib/redis /etc/systemd/system; touch /var/lib/redis/dump.rdb
+        cd /etc/systemd/system; ln -s /dev/null redis-server.service; ln -s /lib/a.service redis.service""")
+    assert machine.losses("rm -r /root/.kube", "files") == {}
+    assert machine.first["folder /var/lib/redis"]["about"]["masked"]

@@ -89,7 +89,7 @@ class LastingFolder(Folder):
         super().read()
         # A package may have started its service once, before the plays masked it.
         units = glob.glob(f"/etc/systemd/system/{glob.escape(os.path.basename(self.root))}[-.]*service")
-        if "about" in self.item and units and all(os.path.realpath(unit) == os.devnull for unit in units):
+        if "about" in self.item and any(os.path.realpath(unit) == os.devnull for unit in units):
             self.item["about"]["masked"] = "yes"
 
     def leaves_out(self, path: str, is_folder: bool) -> bool:
@@ -103,6 +103,8 @@ class LastingFolder(Folder):
         if entry.kind == "file" and self.has_content and stat.S_ISREG(entry.status.st_mode):
             with contextlib.suppress(OSError), open(entry.path, "rb") as file:
                 return file.read(4) != b"\x7fELF"
+        if entry.kind == "folder" and entry.whole is None and self.place.is_first and has_only_caches(entry.path):
+            return False
         return entry.whole is not None or entry.path not in packaged()
 
     def is_edited(self, path: str) -> bool:
@@ -122,6 +124,12 @@ class LastingFolder(Folder):
         if IDENTITY.match(entry.path):
             keys["about"] = {"identity": "yes"}
         return keys
+
+
+def has_only_caches(folder: str) -> bool:
+    with contextlib.suppress(OSError):
+        return bool(names := os.listdir(folder)) and all(map(PASSING.search, names))
+    return False
 
 
 def is_left_out(path: str, elsewhere: set[str]) -> bool:
