@@ -127,7 +127,7 @@ let package = Package(
             "DrillComponents", engineParts + ["DrillEngine", subprocess],
             embedding: [
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
-                "Downloads/proxy.sh",
+                "Downloads/proxy.sh", "Buckets/buckets.sh",
                 "Profile/introduce.sh", "Machine/loop_disk.sh", "OpenTofu/plan.sh",
             ], python: ["components": ["install", "services", "chain", "disk", "damage", "containers"]]),
         module(

@@ -18,6 +18,14 @@ tools:
   - traefik
   - opentofu
   - terraform-provider-vault
+  - terraform-provider-postgresql
+  - postgresql
+  - conda: terraform-provider-random=3.9.0
+    for: [operator]
+    arm64:
+      url: https://releases.hashicorp.com/{program}/{version}/{program}_{version}_linux_arm64.zip
+      checksum: https://releases.hashicorp.com/{program}/{version}/{program}_{version}_SHA256SUMS
+      file: plugins/registry.terraform.io/hashicorp/random/{version}/linux_arm64/{program}_v{version}
   - conda: kustomize=5.8.1
     arm64:
       url: https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize/v{version}/kustomize_v{version}_linux_arm64.tar.gz

@@ -88,6 +88,9 @@ extension ProfileManifest {
         /// Whether `validate` counts k3s without controllers, a removed SSH key or a source for Ubuntu as a mistake.
         package var refusesWhatMustFail: Bool { self >= .three }
 
+        /// Whether the base stands in for the Vault Secrets Operator, and fails for a `vaultAuthRef` that leads nowhere.
+        package var followsVaultSecrets: Bool { self >= .four }
+
         /// Whether a manifest may name a built-in `base`, and have drills without a runbook.
         var mayLeavePartsOut: Bool { self >= .three }
     }

@@ -12,7 +12,7 @@ public struct ProfileManifest: Sendable {
     public static let providers = ["containers", "qemu"]
     package static let keys = [
         "schema", "root", "provider", "needs", "production", "machines", "image", "tools", "downloads",
-        "ansible", "base", "gitops",
+        "ansible", "base", "gitops", "buckets",
         "provision", "afterBoot", "operator", "runbook", "probes", "settle", "baseline", "stores", "drills",
         "gates", "changes", "logs", "data",
     ]
@@ -51,6 +51,10 @@ public struct ProfileManifest: Sendable {
     package let hasRunbook: Bool
     /// What Argo CD deploys on the built-in base; nil if the manifest builds its own lab.
     package let gitOps: YAMLNode?
+    /// Production's names and addresses of the PostgreSQL server beside that cluster; nil if there is none.
+    package let postgresHosts: [String]?
+    /// The S3 buckets that the sandbox has in place of production's.
+    package let buckets: [Bucket]
     /// The probes that make up "healthy", in the order in which they are awaited.
     public let probes: [YAMLMapping.Entry]
     /// How long the lab may take to become healthy.
@@ -111,7 +115,12 @@ public struct ProfileManifest: Sendable {
         machines = try MachineEntry.all(
             in: values("machines").last ?? keys.require("machines"), schema: schema)
         image = try values("image").last.map(Image.init) ?? Image()
-        tools = try (base?.tools() ?? []) + (keys["tools"]?.list().map(Tool.init) ?? [])
+        postgresHosts = try Self.postgresHosts(in: gitOps)
+        let taken = machines.flatMap { [$0.name] + $0.aliases + $0.replaces } + (postgresHosts ?? [])
+        buckets = try Bucket.all(in: keys["buckets"], besides: taken, schema: schema)
+        // The base always has the server, since its checkpoint is the same for every project.
+        let server = try buckets.isEmpty && base == nil ? [] : [Bucket.server()]
+        tools = try (base?.tools() ?? []) + server + (keys["tools"]?.list().map(Tool.init) ?? [])
         downloads = try keys["downloads"].map { [production, schema] in
             try DownloadsEntry($0, production: production, schema: schema)
         }
@@ -143,7 +152,7 @@ public struct ProfileManifest: Sendable {
         let probeNames = probes.map(\.key)
         changes =
             try keys["changes"]?.list().map { try ChangeEntry($0, probes: probeNames, files: files) } ?? []
-        let optional = ["downloads", "ansible"].filter { base == nil && keys[$0] != nil }
+        let optional = ["downloads", "ansible", "buckets"].filter { base == nil && keys[$0] != nil }
         func text(_ names: String...) -> String {
             (names + optional).map { "\($0): \(keys[$0]?.canonicalText ?? "")" }.joined(separator: "\n")
         }

@@ -1,5 +1,6 @@
 import DrillManifest
 import Foundation
+import Machines
 import StrictYAML
 import Testing
 
@@ -37,7 +38,26 @@ struct GitOpsTests {
         #expect(Rollout(of: ["root.yaml"], in: one, provisions: true).names == ["push and sync"])
     }
 
+    @Test func `servers beside the cluster need no other checkpoint, and are named as stand-ins`() throws {
+        let more = """
+
+              postgres: {hosts: [192.168.1.202, db.home]}
+            buckets: [https://s3.example.org/copies, "http://192.168.1.9:9000/photos"]
+            """
+        let (bare, full) = (try load(), try load(Self.manifest + more))
+        #expect(ProvisioningInputs(of: bare).settings == ProvisioningInputs(of: full).settings)
+        #expect(bare.plan.hosts == full.plan.hosts)
+        #expect(full.plan.wildcards == ["db.home": "10.77.0.1", "s3.example.org": "10.77.0.252"])
+        #expect(
+            full.manifest.addressesInFiles == ["192.168.1.202": "10.77.0.1", "192.168.1.9": "10.77.0.252"])
+        #expect(bare.builtInStandIns.isEmpty)
+        #expect(full.builtInStandIns.map(\.component) == ["buckets", "PostgreSQL beside the cluster"])
+    }
+
     @Test(arguments: [
+        ("buckets: s3://copies", "", "profile.yml:7: buckets: expected an endpoint and a bucket's name"),
+        ("buckets: https://pi1.home/copies", "", "profile.yml:7: buckets: `pi1.home` leads to a machine"),
+        ("  postgres: {hosts: 'db:5432'}", "", "profile.yml:7: gitops.postgres.hosts: expected a host name"),
         ("provision: {run: make}", "", "profile.yml:7: provision: the base `one-node` builds the machine"),
         (
             "  skip: {Longhorn: big}", "",

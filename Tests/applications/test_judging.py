@@ -1,7 +1,10 @@
 """What is said about an Application, for states that a lab reaches only by chance."""
 
+from types import SimpleNamespace
+
 import pytest
-from gitops import images, provisioner, status, sync, vault
+from gitops import access, images, large_ids, provisioner, status, sync
+from gitops.kube import new
 from gitops.project import Remote
 
 WEB = {"kind": "Deployment", "name": "web", "namespace": "shop", "status": "Synced"}
@@ -71,7 +74,38 @@ def test_a_load_balancer_does_not_take_the_nodes_ssh_port():
     assert provisioner.free_address({"spec": {"ports": [{"port": 22}]}}, []) == "10.77.0.100"
 
 
-@pytest.mark.parametrize("block", ['provider "vault" {}', 'provider "vault" {\n  auth_login {\n  }\n}'])
-def test_only_the_provider_is_taken_out_of_a_root(block):
-    rest = '\nresource "vault_policy" "a" {\n}\n'
-    assert vault.without_provider(block + rest) == "\n" * block.count("\n") + rest
+def unscheduled(message):
+    item = pod("web", "")
+    item["status"] = {"conditions": [{"reason": "Unschedulable", "message": f"0/1 nodes are available: {message}"}]}
+    return judged(application(health="Progressing"), pods=[item])
+
+
+def test_a_pending_pod_has_the_schedulers_reason():
+    (error,) = unscheduled("1 Insufficient cpu. preemption: 0/1 nodes are available").failing
+    assert error.startswith("web: Deployment web: its requests do not fit on the node (1 Insufficient cpu); give")
+    waiting = unscheduled("pod has unbound immediate PersistentVolumeClaims. preemption: none")
+    assert waiting.failing == [] and waiting.waiting[0].endswith("pod has unbound immediate PersistentVolumeClaims")
+
+
+def test_a_digest_replaces_the_tag():
+    pinned = images.full_name("nas:5000/cms:latest@sha256:ab")
+    assert (pinned, images.repository(pinned)) == ("nas:5000/cms@sha256:ab", "nas:5000/cms")
+    assert images.repository("nas:5000/cms:latest") == "nas:5000/cms"
+
+
+def test_only_large_ids_change():
+    assert large_ids.in_text("app:x:100000:65534:room 70000:/:/bin/sh\n") == "app:x:65533:65534:room 70000:/:/bin/sh\n"
+
+
+@pytest.mark.parametrize("is_schema_4", [True, False])
+def test_a_misspelt_vault_auth_ref_fails_under_schema_4_and_is_a_note_before(is_schema_4):
+    wish = new(access.VSO, "VaultStaticSecret", "shop/config", spec={"vaultAuthRef": "lgoin"})
+    items = [wish, new(access.VSO, "VaultAuth", "shop/login")]
+    kube = SimpleNamespace(all=lambda _, kind: [item for item in items if item["kind"] == kind])
+    findings = status.Findings()
+    assert list(access.of_operator(kube, SimpleNamespace(follows_secrets=is_schema_4), findings)) == []
+    said = [
+        "VaultStaticSecret shop/config: its vaultAuthRef names shop/lgoin, but there is no such VaultAuth "
+        "(found: shop/login)"
+    ]
+    assert (findings.failing, findings.notes) == ((said, []) if is_schema_4 else ([], said))

@@ -105,6 +105,42 @@ def read_job(read):
     return of
 
 
+@pytest.mark.parametrize(
+    ("job", "hosts"),
+    [
+        ({"PGHOST": "192.168.1.202"}, ["192.168.1.202"]),
+        ({"DATABASE_URL": "postgres://app:$(PASSWORD)@pi2.home/app"}, ["pi2.home"]),
+        ({"command": "pg_dump -h db.lan app"}, ["db.lan"]),
+        ({"PGHOST": "pgbouncer.tools", "A": "db:5432", "B": "db.shop.svc:5432", "C": "127.0.0.1:5432"}, []),
+    ],
+)
+def test_postgres_beside_the_cluster(read_job, job, hosts):
+    found = read_job(**job)
+    assert (found["postgresHosts"], found["unreachable"]) == (hosts, {})
+
+
+@pytest.mark.parametrize(
+    ("job", "buckets"),
+    [
+        ({"RESTIC_REPOSITORY": "s3:s3.example.org/copies/erp"}, ["https://s3.example.org/copies"]),
+        (
+            {"command": "aws --endpoint-url http://nas.lan:9000 s3 cp a s3://$B/a", "B": "erp"},
+            ["http://nas.lan:9000/erp"],
+        ),
+        ({"command": "aws s3 cp a s3://copies/a"}, ["https://s3.amazonaws.com/copies"]),
+        ({"RESTIC_REPOSITORY": "s3:http://minio.tools:9000/copies"}, []),
+    ],
+)
+def test_buckets(read_job, job, buckets):
+    found = read_job(**job)
+    assert (found["buckets"], found["unclearBuckets"]) == (buckets, [])
+
+
+def test_a_bucket_whose_endpoint_is_in_a_secret_is_asked_for(read_job):
+    found = read_job("aws --endpoint-url $ENDPOINT s3 cp a s3://copies/a")
+    assert (found["buckets"], found["unclearBuckets"]) == ([], ["tools"])
+
+
 def test_addresses_of_the_lan_are_productions(read_job):
     found = read_job(NAS="nfs://192.168.1.50/photos", ALLOWED="192.168.1.0/24", DNS="10.43.0.10", PUBLIC="1.1.1.1")
     assert (found["networks"], found["unreachable"]) == (["192.168.1.50"], {"192.168.1.50": ["tools"]})

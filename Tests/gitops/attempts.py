@@ -67,6 +67,7 @@ ATTEMPTS = {
     "SSH": lambda: stream((PROD, 22)),
     "Git": lambda: stream((PROD, 9418)),
     "PostgreSQL": lambda: stream((PROD, 5432)),
+    "the PostgreSQL that the lab replaces": lambda: stream(("192.168.1.202", 5432)),
     "a proxy": lambda: stream((PROD, 3128)),
     "UDP": lambda: datagram((PROD, 53)),
     "IPv6": lambda: stream(("fd00:c9::201", 80), socket.AF_INET6),

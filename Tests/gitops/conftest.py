@@ -49,6 +49,9 @@ class Project:
     def on_node(self, script, **options):
         return self.run(DRILLCTL, "ssh", "pi1", f"sudo KUBECONFIG=/etc/gitops/kubeconfig {script}", **options).strip()
 
+    def as_operator(self, script):
+        return self.run(DRILLCTL, "shell", "--", "sh", "-c", script).strip()
+
     def page(self, host):
         return self.on_node(f"curl -sk --connect-to ::pi1: https://{host}")
 

@@ -11,28 +11,8 @@ from conftest import DRILLCTL, MANIFEST
 
 VALUES, APP = "../webapp/chart/values.yaml", "../webapp/chart/templates/app.yaml"
 OVERLAY = "../tools/shortener/overlays/prod/kustomization.yaml"
-ROLE = """
-terraform {
-  backend "gcs" { bucket = "production" }
-  required_providers {
-    vault = { source = "hashicorp/vault", version = "4.4.0" }
-  }
-}
-provider "vault" {
-  address = "https://vault.acme.test"
-  auth_login_jwt { role = "ci" }
-}
-resource "vault_policy" "webapp" {
-  name   = "webapp"
-  policy = "path \\"kvv2/data/webapp/*\\" { capabilities = [\\"read\\"] }"
-}
-resource "vault_kubernetes_auth_backend_role" "webapp" {
-  role_name                        = "webapp"
-  bound_service_account_names      = ["default"]
-  bound_service_account_namespaces = ["webapp"]
-  token_policies                   = ["webapp"]
-}
-"""
+ORDERS, MODULE = "../webapp/chart/templates/orders.yaml", "../tools/vault/modules/app_roles/main.tf"
+VAULT = "../tools/vault/iac/main.tf"
 SET = """
 apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
@@ -49,17 +29,26 @@ spec:
 """
 
 
+def write_deployment(project, name, *containers):
+    labels = {"app": name}
+    pod = {"metadata": {"labels": labels}, "spec": {"containers": containers, "terminationGracePeriodSeconds": 1}}
+    spec = {"selector": {"matchLabels": labels}, "template": pod}
+    item = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": spec}
+    project.write(f"../tools/edge/{name}.json", json.dumps(item))
+
+
 def test_init_needs_no_ansible_runbook_store_or_edit(project):
     assert "skipped: outward, because it opens a tunnel" in project.said
+    assert "not applied: iac, because the lab has no provider gitea" in project.said
     assert "repository: https://gitea.acme.test/acme-org/tools is ../tools" in project.said
-    assert len((project.top / MANIFEST).read_text().splitlines()) <= 30
+    assert len((project.top / MANIFEST).read_text().splitlines()) <= 36
     assert project.run("git", "diff", "--stat") == ""
     assert project.run(DRILLCTL, "validate") == "sandbox: valid\n"
 
 
 def test_every_application_is_healthy_or_skipped(project, watch):
     rows = project.on_node("kubectl get applications --namespace=argocd --no-headers").splitlines()
-    assert len(rows) == 9
+    assert len(rows) == 11
     assert [row.split() for row in rows if row.split()[1:] != ["Synced", "Healthy"]] == [["outward"]]
     assert "connector" not in project.on_node("kubectl get deployments --namespace=tools")
     assert project.page("s.acme.test") == "hello from shortener"
@@ -101,7 +90,7 @@ def test_an_unlisted_registry_is_named_and_then_pulled_from(project, watch):
     project.edit(OVERLAY, "registry.upstream.test", "other.upstream.test")
     assert "shortener: Deployment shortener: other.upstream.test/library/busybox:1 cannot be pulled" in watch.result()
     watch.until(r"add under `downloads`: hosts: \[other.upstream.test\]", 30)
-    project.edit(MANIFEST, "hosts: [", "hosts: [other.upstream.test, ")
+    project.edit(MANIFEST, "hosts: [charts", "hosts: [other.upstream.test, charts")
     assert "healthy in" in watch.result()
 
 
@@ -113,16 +102,94 @@ def test_a_new_archive_replaces_the_pods(project, watch):
     assert "BUILD=2" in project.on_node("kubectl exec --namespace=webapp service/webapp -- env")
 
 
-def test_a_policy_that_locks_the_app_out(project, watch):
-    project.write("iac/main.tf", ROLE)
-    project.edit(MANIFEST, "gitops:\n", "gitops:\n  vault: {apply: iac, service: tools/vault}\n")
+@pytest.mark.slow
+def test_an_own_image_that_is_pinned_by_digest(project, watch):
+    pinned = f"webapp:latest@sha256:{'1' * 64}"
+    project.edit(VALUES, "webapp:latest", pinned)
     assert "healthy in" in watch.result()
+    assert pinned in project.on_node("kubectl get pods --namespace=webapp --output=yaml")
+    project.edit(VALUES, pinned, "webapp:latest")
+    assert "healthy in" in watch.result()
+
+
+@pytest.mark.slow
+def test_images_with_large_ids(project, watch):
+    own = "gitea.acme.test/acme-org/large:1"
+    project.world.save_image(own, project.top / "drills/sandbox/images/large.tar", ["busybox", "large"], User="100000")
+    assert "large.tar: healthy in" in watch.result()
+    read = {"command": ["sh", "-ec", "cat /private; exec sleep 9999"]}
+    pulled = {"image": "registry.upstream.test/library/large-ids:1", "securityContext": {"runAsUser": 100000}}
+    write_deployment(project, "large", {"name": "own", "image": own} | read, {"name": "pulled"} | pulled | read)
+    watch.until(": healthy (in|again)")
+    for container in ("own", "pulled"):
+        assert project.on_node(f"kubectl logs --namespace=tools deployment/large -c {container}") == "only its owner"
+
+
+@pytest.mark.slow
+def test_a_pod_that_does_not_fit_says_so(project, watch):
+    container = {"name": "big", "image": "registry.upstream.test/library/busybox:1"}
+    write_deployment(project, "big", container | {"resources": {"requests": {"memory": "999Gi"}}})
+    assert "Deployment big: its requests do not fit on the node (1 Insufficient memory)" in watch.result()
+    (project.top / "../tools/edge/big.json").unlink()
+    assert "healthy in" in watch.result()
+
+
+@pytest.mark.slow
+def test_a_claim_grows(project, watch):
+    project.edit(APP, "50Gi", "60Gi")
+    assert "healthy in" in watch.result()
+    assert " 60Gi " in project.on_node("kubectl get --namespace=webapp pvc/documents")
+
+
+def test_the_app_writes_with_a_leased_login_and_the_job_backs_that_up(project, watch):
+    logins = project.as_operator("psql -h 10.77.0.1 -U postgres -At webapp -c 'TABLE orders'")
+    assert logins.startswith("v-kubernet-webapp-")
+    project.on_node("kubectl create job now --namespace=tools --from=cronjob/offsite")
+    project.on_node("kubectl wait job/now --namespace=tools --for=condition=Complete --timeout=1m")
+    download = "curl -sS --aws-sigv4 aws:amz:auto:s3 https://storage.vendor.test/acme-backup/orders -u stand-in:"
+    assert project.as_operator(f"{download}stand-in") == project.on_node(f"{download}stand-in") == logins
+    assert "SignatureDoesNotMatch" in project.on_node(f"{download}wrong")
+    assert project.world.lines("sink") == []
+
+
+@pytest.mark.parametrize(
+    ("file", "right", "wrong", "cause"),
+    [
+        (MODULE, "kvv2/data/", "kvv2/", "cannot read kvv2/data/webapp/config in Vault: no policy of role webapp"),
+        (MODULE, "GRANT ${var.name}_role", "GRANT ${var.name}", 'role "webapp" does not exist'),
+        (ORDERS, "vaultAuthRef: orders", "vaultAuthRef: order", "names webapp/order, but there is no such VaultAuth"),
+    ],
+    ids=["policy", "grant", "vaultAuthRef"],
+)
+def test_a_mistake_that_running_pods_would_not_notice(project, watch, file, right, wrong, cause):
+    text = (project.top / file).read_text()
+    project.edit(file, right, wrong)
+    result = watch.result()
+    project.write(file, text)
+    assert "UNHEALTHY" in result and cause in result
+    assert "healthy in" in watch.result()
+
+
+@pytest.mark.slow
+def test_a_root_that_fails_is_one_line_and_stops_nothing_else(project, watch):
+    project.edit(MODULE, "role_name ", "role_nmae ")
+    project.edit(VALUES, "greeting: ", "greeting: still ")
+    assert re.search(r"UNHEALTHY after .*: clones/webapp/iac, in clones/tools/vault/\S+/main.tf:\d+: ", watch.result())
+    project.on_node("kubectl rollout status --namespace=webapp deployment/webapp")
+    project.edit(MODULE, "role_nmae ", "role_name ")
+    assert "healthy in" in watch.result()
+    assert project.page("webapp.acme.test").startswith("still ")
+
+
+@pytest.mark.slow
+def test_a_root_that_needs_an_application(project, watch):
+    project.edit(VAULT, "192.168.1.202", "pgbouncer.tools")
+    project.edit(MANIFEST, "  vault:\n", "  vault:\n    service: tools/vault\n")
+    assert "healthy in" in watch.result()
+    project.run(DRILLCTL, "restore")
+    watch.until(": healthy (in|again)")
     request = "wget -qO- http://vault.tools:8200/v1/sys/health"
     assert '"sealed":false' in project.on_node(f"kubectl exec --namespace=webapp deployment/mailer -- {request}")
-    project.edit("iac/main.tf", "data/webapp", "data/wepapp")
-    assert "webapp/default cannot read kvv2/data/webapp/config in Vault: no policy of role webapp" in watch.result()
-    project.edit("iac/main.tf", "data/wepapp", "data/webapp")
-    assert "healthy in" in watch.result()
 
 
 @pytest.mark.slow

@@ -15,7 +15,9 @@ from pathlib import Path
 LAB = Path(__file__).with_name("lab")
 PUBLIC = "203.0.113.10"
 NAMES = ["charts.upstream.test", "registry.upstream.test", "other.upstream.test"]
-MANIFEST = "application/vnd.oci.image.manifest.v1+json"
+OCI = "application/vnd.oci.image"
+#: The layers of each image in the registry, as layers.sh names them.
+IMAGES = {"busybox": ["busybox"], "database-tools": ["busybox", "database"], "large-ids": ["busybox", "large"]}
 
 
 def shell(script, folder):
@@ -26,24 +28,39 @@ def digest(data):
     return "sha256:" + hashlib.sha256(data).hexdigest()
 
 
-def configuration(folder, **settings):
-    layers = {"type": "layers", "diff_ids": [digest((folder / "layer.tar").read_bytes())]}
-    processor = shell("dpkg --print-architecture", folder).strip()
-    settings |= {"Cmd": ["httpd", "-f"]}
-    return json.dumps({"os": "linux", "architecture": processor, "rootfs": layers, "config": settings}).encode()
+class Blobs(dict):
+    """The parts of OCI images, by digest."""
+
+    def add(self, kind, data):
+        data = data if isinstance(data, bytes) else json.dumps(data | {"mediaType": f"{OCI}.{kind}"}).encode()
+        self[digest(data)] = data
+        return {"mediaType": f"{OCI}.{kind}", "digest": digest(data), "size": len(data)}
+
+    def image(self, folder, layers, **settings):
+        """Adds an image for three platforms, as public ones are, and returns its index."""
+        layers = [self.add("layer.v1.tar", (folder / f"{name}.tar").read_bytes()) for name in layers]
+        files = {"type": "layers", "diff_ids": [layer["digest"] for layer in layers]}
+        manifests = []
+        for processor in ("386", "amd64", "arm64"):
+            platform = {"os": "linux", "architecture": processor}
+            own = self.add(
+                "config.v1+json", platform | {"rootfs": files, "config": settings | {"Cmd": ["httpd", "-f"]}}
+            )
+            manifest = self.add("manifest.v1+json", {"schemaVersion": 2, "config": own, "layers": layers})
+            manifests.append(manifest | {"platform": platform})
+        return self.add("index.v1+json", {"schemaVersion": 2, "manifests": manifests})
 
 
 class World:
     def __init__(self, folder, names=NAMES):
         self.folder = folder
         # A listed host that leads to production is among them.
-        (folder / "hosts").write_text(f"{PUBLIC} {' '.join(names)}\n192.168.1.201 gitea.acme.test cdn.quay.io\n")
+        (folder / "hosts").write_text(
+            f"{PUBLIC} {' '.join(names)}\n192.168.1.201 gitea.acme.test cdn.quay.io storage.vendor.test\n"
+        )
         shell(
             f"""
-            apt-get download -qq -o APT::Sandbox::User=root busybox-static && dpkg-deb --extract busybox*.deb package
-            mkdir -p root/bin && mkdir -m 1777 root/tmp && cp "$(find package -path '*bin/busybox')" root/bin
-            for name in $(root/bin/busybox --list | grep -vx busybox); do ln -s busybox "root/bin/$name"; done
-            tar -cf layer.tar --mode=a+rX -C root . && tar -czf keeper.tgz -C {LAB}/upstream keeper
+            bash {LAB.with_name("layers.sh")} && tar -czf keeper.tgz -C {LAB}/upstream keeper
             openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout key.pem -out ca.pem \
                 -subj /CN=world -addext subjectAltName=DNS:{",DNS:".join(names)} 2>/dev/null
             touch requests.log sink.log
@@ -60,13 +77,15 @@ class World:
     def lines(self, log):
         return (self.folder / f"{log}.log").read_text().splitlines()
 
-    def save_image(self, name, archive, **settings):
-        """Writes what `docker save` would."""
-        listing = [{"Config": "config.json", "RepoTags": [name], "Layers": ["layer.tar"]}]
-        files = {"config.json": configuration(self.folder, **settings), "manifest.json": json.dumps(listing).encode()}
+    def save_image(self, name, archive, layers=("busybox",), **settings):
+        """Writes what `docker save` does for an image of several platforms."""
+        blobs = Blobs()
+        named = blobs.image(self.folder, layers, **settings) | {"annotations": {"io.containerd.image.name": name}}
+        files = {f"blobs/{key.replace(':', '/')}": data for key, data in blobs.items()}
+        files["index.json"] = json.dumps({"schemaVersion": 2, "manifests": [named]}).encode()
+        files["oci-layout"] = b'{"imageLayoutVersion": "1.0.0"}'
         archive.parent.mkdir(exist_ok=True)
         with tarfile.open(archive, "w") as tar:
-            tar.add(self.folder / "layer.tar", "layer.tar")
             for file, data in files.items():
                 entry = tarfile.TarInfo(file)
                 entry.size = len(data)
@@ -79,16 +98,17 @@ def note(log, line):
 
 
 class Upstream(BaseHTTPRequestHandler):
-    """Serves the chart, and busybox under any name and tag."""
+    """Serves the chart, and each image under any tag."""
 
     def do_GET(self):
         note("requests", self.path)
-        is_manifest = "/manifests/" in self.path
-        body = self.server.files.get("manifest" if is_manifest else self.path.rpartition("/")[2])
+        *_, image, kind, name = f"//{self.path}".split("/")
+        is_manifest = kind == "manifests"
+        body = self.server.files.get(image if is_manifest and ":" not in name else name)
         if body is None:
             return self.send_error(404)
         self.send_response(200)
-        self.send_header("Content-Type", MANIFEST if is_manifest else "application/octet-stream")
+        self.send_header("Content-Type", json.loads(body)["mediaType"] if is_manifest else "application/octet-stream")
         self.send_header("Content-Length", str(len(body)))
         self.send_header("Docker-Content-Digest", digest(body))
         self.end_headers()
@@ -102,17 +122,13 @@ class Upstream(BaseHTTPRequestHandler):
 
 
 def upstream():
-    def part(kind, data):
-        return {"mediaType": f"application/vnd.oci.image.{kind}", "digest": digest(data), "size": len(data)}
-
-    layer, settings = Path("layer.tar").read_bytes(), configuration(Path.cwd())
-    parts = {"config": part("config.v1+json", settings), "layers": [part("layer.v1.tar", layer)]}
+    blobs = Blobs()
+    images = {name: blobs[blobs.image(Path.cwd(), layers)["digest"]] for name, layers in IMAGES.items()}
     chart = {"apiVersion": "v2", "name": "keeper", "version": "1.2.0", "urls": ["keeper-1.2.0.tgz"]}
     server = ThreadingHTTPServer((PUBLIC, 443), Upstream)
     server.files = {
-        digest(layer): layer,
-        digest(settings): settings,
-        "manifest": json.dumps({"schemaVersion": 2, "mediaType": MANIFEST, **parts}).encode(),
+        **blobs,
+        **images,
         "index.yaml": json.dumps({"apiVersion": "v1", "entries": {"keeper": [chart]}}).encode(),
         "keeper-1.2.0.tgz": Path("keeper.tgz").read_bytes(),
     }
@@ -145,11 +161,13 @@ def serve():
         mount --bind hosts /etc/hosts
         ip link add eth0 type veth peer name prod && for link in lo eth0 prod; do ip link set $link up; done
         ip address add {PUBLIC}/32 dev lo && ip address add fd00:c9::201/128 dev lo nodad
-        ip address add 192.168.1.201/24 dev prod && ip route add 224.0.0.0/4 dev prod
+        ip address add 192.168.1.201/24 dev prod && ip address add 192.168.1.202/24 dev prod
+        ip route add 224.0.0.0/4 dev prod
         """,
         ".",
     )
     listeners = [socket.create_server(("192.168.1.201", port)) for port in (22, 80, 443, 3128, 5432, 9418)]
+    listeners.append(socket.create_server(("192.168.1.202", 5432)))
     listeners.append(socket.create_server(("fd00:c9::201", 80), family=socket.AF_INET6))
     listeners.append(socket.create_server("\0prod-agent", family=socket.AF_UNIX))
     for place in (("192.168.1.201", 53), ("", 5353)):

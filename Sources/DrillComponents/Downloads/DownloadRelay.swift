@@ -101,5 +101,5 @@ enum DownloadRelay: Sendable {
 
 extension ProfileManifest.DownloadsEntry.Source {
     /// Whether it is a mirror's address, and no name.
-    var isAddress: Bool { host.allSatisfy { $0.isNumber || $0 == "." } }
+    var isAddress: Bool { host.isAddress }
 }

@@ -71,7 +71,7 @@ struct Downloads {
             try await provision(own)
         } catch { failure = error }
         let earlyEnd = proxy?.lastWords
-        await network.stop()
+        await network.stopProxy()
         reporting.cancel()
         await reporting.value
         let seen = log()

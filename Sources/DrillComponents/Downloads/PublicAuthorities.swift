@@ -26,12 +26,30 @@ struct PublicAuthorities {
         }
     }
 
+    /// Adds a certificate of the sandbox's own, which is then also `/etc/ssl/certs/NAME.pem`.
+    func include(_ certificate: String, as name: String) async throws {
+        try HostFiles.write(certificate, to: "\(folder)/\(name).pem")
+        let script = #"""
+            cd "$0"
+            cat "$1" >>ca-certificates.crt
+            ln -s "$1" "$(openssl x509 -hash -noout -in "$1").0"
+            """#
+        let result = try await HostCommand.run(
+            ["sh", "-ec", script, folder, "\(name).pem"], deadline: .seconds(60))
+        guard result.succeeded else {
+            throw DrillError(
+                "the certificate authority \(name) could not be added", lastSeen: result.lastWords)
+        }
+    }
+
     /// Has the operator's side trust them, if they were collected.
     func add(to root: inout OperatorRoot) {
         let mount = Mount(source: folder, target: "/etc/ssl/certs")
         guard HostFiles.isFolder(folder), !root.mounts.contains(mount) else { return }
         root.mounts.append(mount)
-        // With `operator.ca`, pip would trust the lab's authority alone.
-        root.environment.merge(["PIP_CERT": "/etc/ssl/certs/ca-certificates.crt"]) { own, _ in own }
+        // With `operator.ca`, pip would trust the lab's authority alone. The AWS programs have a list of their own.
+        for name in ["PIP_CERT", "AWS_CA_BUNDLE"] where root.environment[name] == nil {
+            root.environment[name] = "/etc/ssl/certs/ca-certificates.crt"
+        }
     }
 }

@@ -3,7 +3,7 @@ import DrillManifest
 import Foundation
 import Machines
 
-/// What the machines of one sandbox find on their network: a resolver and, while something may be downloaded, the proxy.
+/// What the machines of one sandbox find on their network: a resolver, its buckets and, while something may be downloaded, the proxy.
 actor SandboxNetwork: SiteService {
     /// A prefix for squid's command, with which tests give it a network of their own.
     @TaskLocal static var launcher: [String] = []
@@ -11,6 +11,7 @@ actor SandboxNetwork: SiteService {
     private let site: Site
     private(set) var resolver: Resolver?
     private(set) var proxy: DownloadProxy?
+    private(set) var buckets: BucketServer?
 
     init(at site: Site) { self.site = site }
 
@@ -25,10 +26,21 @@ actor SandboxNetwork: SiteService {
             configuration: configuration, in: site.namespace, log: site.log("resolver"))
     }
 
+    /// Starts the server for these buckets, if there are any, and has the operator's side trust it.
+    func serve(_ wanted: [ProfileManifest.Bucket]) async throws {
+        guard !wanted.isEmpty else { return }
+        let authorities = PublicAuthorities(sandbox: site.folder)
+        async let collected: Void = authorities.collect()
+        let server = try await BucketServer(for: wanted, at: site)
+        buckets = server
+        try await collected
+        try await authorities.include(server.authority, as: "sandbox-buckets")
+    }
+
     /// Ends the proxy that runs, and starts one with these rules; with nil, nothing can be downloaded.
     @discardableResult
     func allow(_ rules: SquidConfiguration?) async throws -> DownloadProxy? {
-        await stop()
+        await stopProxy()
         guard let rules else { return nil }
         let folder = "\(site.folder)/downloads"
         // An earlier proxy of this sandbox has left its logs, which would pass for this one's.
@@ -41,8 +53,13 @@ actor SandboxNetwork: SiteService {
         return proxy
     }
 
-    /// Ends the proxy; the resolver needs nothing outside the sandbox, and ends with that.
-    func stop() async { await proxy.take()?.stop() }
+    func stopProxy() async { await proxy.take()?.stop() }
+
+    /// The resolver uses no file of the sandbox, and ends with it.
+    func stop() async {
+        await stopProxy()
+        await buckets.take()?.stop()
+    }
 }
 
 extension Sandbox {

@@ -53,7 +53,7 @@ package struct GitOps: Sendable {
     /// - Parameter original: If the files are a copy, their original folder, which has the images that git ignores.
     init(_ node: YAMLNode, of manifest: ProfileManifest, files: ProfileFiles, original: String?) throws {
         let folder = URL(filePath: manifest.folder).standardizedFileURL.path
-        settings = try GitOpsSettings(node, ofProfile: folder, files: files)
+        settings = try GitOpsSettings(node, of: manifest, in: folder, files: files)
         images = "\(original ?? files.folder)\(folder.dropFirst(files.folder.count))/\(Self.imagesFolder)"
         guard (try? FileManager.default.destinationOfSymbolicLink(atPath: images)) == nil else {
             throw node.error("\(images) is a link, which is never followed; make it a folder")

@@ -29,8 +29,11 @@ struct GitOpsLab: ServedLab {
     }
 
     func handOver(_ sandbox: Sandbox) async throws {
-        guard !GitOps.isWatched else { return }
         let (testbed, settle) = (try profile.testbed(in: sandbox), profile.manifest.settle)
+        for machine in sandbox.machines.keys {
+            try await sandbox.network.buckets?.introduce(to: machine, in: testbed)
+        }
+        guard !GitOps.isWatched else { return }
         try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) { testbed in
             do {
                 try await Deployment(gitOps: gitOps, settle: settle).provision(testbed, progress: progress)

@@ -12,6 +12,8 @@ struct GitOpsSettings: Sendable, Encodable {
         let secrets: [String: [String: String]]
         /// The values in Vault, by `MOUNT/PATH`.
         let vault: [String: [String: String]]
+        /// The values of OpenTofu's variables.
+        let variables: [String: String]
         let kinds: [String]
         let middlewares: [String]
         let projects: [String]
@@ -26,13 +28,18 @@ struct GitOpsSettings: Sendable, Encodable {
     let authorities: [String]
     /// `NAMESPACE/NAME`, or empty.
     let vaultService: String
-    let vaultFolders: [String]
+    /// The OpenTofu roots, and the folders of Vault's policies.
+    let applied: [String]
+    let postgresHosts: [String]?
+    /// The sandbox's addresses, by those in production that they replace.
+    let addresses: [String: String]
+    let followsSecrets: Bool
     let standIns: StandIns
 
     /// Decodes the key of the profile in a folder.
-    init(_ node: YAMLNode, ofProfile folder: String, files: ProfileFiles) throws {
+    init(_ node: YAMLNode, of manifest: ProfileManifest, in folder: String, files: ProfileFiles) throws {
         let keys = try node.mapping(keys: [
-            "repositories", "roots", "namespace", "skip", "authorities", "vault",
+            "repositories", "roots", "namespace", "skip", "authorities", "vault", "postgres",
         ])
         guard let tree = files.tree, folder.hasPrefix(files.folder + "/") else {
             throw node.error("it needs a profile in drills/ of your repository, with `root: ../..`")
@@ -61,7 +68,9 @@ struct GitOpsSettings: Sendable, Encodable {
         let vault = try keys["vault"]?.mapping(keys: ["service", "apply"])
         vaultService =
             try vault?["service"]?.string(matching: /[a-z0-9-]+\/[a-z0-9-]+/, "NAMESPACE/NAME") ?? ""
-        vaultFolders = try paths(vault?["apply"])
+        applied = try paths(keys["postgres"]?.anyMapping()["apply"]) + paths(vault?["apply"])
+        (postgresHosts, addresses) = (manifest.postgresHosts, manifest.addressesInFiles)
+        followsSecrets = manifest.version.followsVaultSecrets
         let file = "\(folder.dropFirst(files.folder.count + 1))/\(GitOps.standInsFile)"
         standIns = try StandIns(
             tree.paths.contains(file) && !tree.isLink(file)
@@ -77,7 +86,9 @@ struct GitOpsSettings: Sendable, Encodable {
 
 extension GitOpsSettings.StandIns {
     fileprivate init(_ document: YAMLNode) throws {
-        let keys = try document.mapping(keys: ["secrets", "vault", "kinds", "middlewares", "projects"])
+        let keys = try document.mapping(keys: [
+            "secrets", "vault", "variables", "kinds", "middlewares", "projects",
+        ])
         func values(_ key: String, _ form: Regex<Substring>, _ words: String) throws -> [String: [String:
             String]]
         {
@@ -90,8 +101,11 @@ extension GitOpsSettings.StandIns {
         }
         secrets = try values("secrets", /[a-z0-9-]+\/[a-z0-9.-]+/, "NAMESPACE/NAME")
         vault = try values("vault", /[\w.-]+\/\S+/, "MOUNT/PATH")
+        variables = try keys["variables"]?.stringsByKey() ?? [:]
         kinds = try names("kinds", /[\w.-]+\/\w+\/\w+/, "GROUP/VERSION/KIND")
-        middlewares = try names("middlewares", /[\w-]+/, "a name without `@file`")
+        middlewares = try names(
+            "middlewares", /[\w-]+|[a-z0-9]+-[a-z0-9-]+@kubernetescrd/,
+            "a name without `@file`, or NAMESPACE-NAME@kubernetescrd")
         projects = try names("projects", /[a-z0-9.-]+/, "the name of an AppProject")
     }
 }

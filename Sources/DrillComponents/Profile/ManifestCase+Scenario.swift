@@ -25,7 +25,7 @@ extension ManifestCase {
         guard !realBackups.isEmpty else { return }
         scenario.realBackups = {
             // Production's data must have no way out, not even to the hosts that other drills reach.
-            try await testbed.sandbox.network.stop()
+            try await testbed.sandbox.network.stopProxy()
             return try await system.backups.open(realBackups, ofProfileIn: profile.folder)
         }
     }

@@ -42,17 +42,22 @@ struct ManifestLab: ServedLab, SteppedLab {
                 }
             }
         }
+        // Only the resolver knows these, so they are not part of a checkpoint. A bucket may be a name below its endpoint.
+        plan.wildcards.merge(profile.manifest.serversBeside.filter { !$0.key.isAddress }) { own, _ in own }
         plan.production = profile.networks
         self.plan = plan
     }
 
-    fileprivate static func address(_ index: Int) -> String { "\(LabPlan.subnet).\(index + 1)" }
+    static func address(_ index: Int) -> String { "\(LabPlan.subnet).\(index + 1)" }
 
     var provisioningSettings: String { ProvisioningInputs(of: profile).settings }
     var provisioningInputs: [String: String] { ProvisioningInputs(of: profile).paths }
 
     func serve(at site: Site) async throws -> any SiteService {
-        try await Downloads(of: manifest).serve(at: site)
+        let network = try await Downloads(of: manifest).serve(at: site)
+        // The base's checkpoint is the same for every project, so it is built without a project's buckets.
+        if manifest.gitOps == nil || site.frozen == nil { try await network.serve(manifest.buckets) }
+        return network
     }
 
     func savedSteps() throws -> [String] { try profile.digestsOfSavedSteps() }
@@ -178,11 +183,12 @@ struct ManifestLab: ServedLab, SteppedLab {
 }
 
 extension ProfileManifest {
-    /// The machines' addresses, by the ones in production that they replace.
+    /// The sandbox's addresses, by the ones in production that they replace.
     var replacedAddresses: [String: String] {
         let pairs = machines.enumerated().flatMap { index, machine in
             machine.replaces.map { ($0, ManifestLab.address(index)) }
         }
-        return Dictionary(pairs) { first, _ in first }
+        return Dictionary(pairs + serversBeside.filter(\.key.isAddress).map { ($0, $1) }) { first, _ in first
+        }
     }
 }

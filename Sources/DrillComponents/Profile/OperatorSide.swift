@@ -72,7 +72,9 @@ struct OperatorSide: Sendable {
             mounts.append(Mount(source: "\(sandbox.folder)/mine", target: "\(Self.home)/lab/mine"))
         }
         var root = OperatorRoot(home: home, mounts: mounts, environment: environment)
-        if manifest.downloads?.forDrills != nil { PublicAuthorities(sandbox: sandbox.folder).add(to: &root) }
+        if manifest.downloads?.forDrills != nil || !manifest.buckets.isEmpty {
+            PublicAuthorities(sandbox: sandbox.folder).add(to: &root)
+        }
         return Testbed(
             sandbox: sandbox, root: root,
             workingFolder: "\(Self.home)/lab", slowdown: slowdown)
@@ -108,6 +110,8 @@ struct OperatorSide: Sendable {
         let aliases = manifest.machines.first { $0.name == machine.name }?.aliases ?? []
         let names = ([machine.name, machine.spec.address] + aliases).joined(separator: ",")
         try KnownHosts(in: folder).learn("\(names) \(hostKey)", of: machine.name)
+        try await (testbed.sandbox.service as? SandboxNetwork)?.buckets?.introduce(
+            to: machine.name, in: testbed)
     }
 
     /// One connection to a machine serves all commands of a section; one to a dead machine is given up soon.

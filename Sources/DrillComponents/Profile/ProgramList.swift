@@ -82,9 +82,12 @@ extension ManifestProfile: CheckableProfile {
     /// Its hosts, its variables and, if a checkpoint is in the cache, its programs; nothing is built or fetched.
     package func checked(cache: Cache?) -> CheckedProfile {
         var profile = CheckedProfile()
+        let beside: [String] =
+            manifest.serversBeside.map { $0.key.isAddress ? $0.value : $0.key }
+            + manifest.buckets.map { "\($0.name).\($0.host)" }
         profile.hosts =
             plan.machines.flatMap { [$0.name, $0.address] } + manifest.machines.flatMap(\.aliases)
-            + hostsDuringDrills
+            + hostsDuringDrills + beside
         profile.variables = Set(operatorSide.environment.keys)
         profile.stoppingWeight = manifest.version.stoppingWeight
         let programs = cache.flatMap(ProgramList(of: manifest).read)

@@ -18,7 +18,8 @@ struct MakersRelease {
         let file = try await fetch(download.url, as: name)
         let digest = try FileDigest.sha256(of: file)
         let expected = if let pinned { pinned } else { try await published() }
-        guard digest == expected else {
+        // Some makers publish only an MD5. That shows a damaged download, and the lock file then pins the SHA-256.
+        guard try await expected == (expected.count == 32 ? md5(of: file) : digest) else {
             throw DrillError(
                 "\(download.url) does not match the SHA-256 in \(pinned == nil ? download.checksum : ToolLock.fileName)",
                 lastSeen: digest, next: "do not use it; try again, and find out why if it differs again")
@@ -29,6 +30,10 @@ struct MakersRelease {
             atPath: await program(named: target.lastPathComponent, in: file), toPath: target.path)
         try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: target.path)
         return digest
+    }
+
+    private func md5(of file: String) async throws -> String {
+        String(try await HostCommand.run(["md5sum", file], deadline: .seconds(300)).text.prefix(32))
     }
 
     private func fetch(_ url: String, as name: String) async throws -> String {
@@ -45,7 +50,7 @@ struct MakersRelease {
     private func published() async throws -> String {
         let text = HostFiles.text(try await fetch(download.checksum, as: ".checksum")) ?? ""
         let lines = text.split(whereSeparator: \.isNewline).compactMap {
-            $0.wholeMatch(of: /([0-9a-f]{64})(?:\s+\*?(\S+))?\s*/)
+            $0.wholeMatch(of: /([0-9a-f]{64}|[0-9a-f]{32})(?:\s+\*?(\S+))?\s*/)
         }
         guard
             let line = lines.first(where: {

@@ -69,7 +69,11 @@ struct Inspection: Sendable {
                 observations.append(try await observe(component))
             }
         }
-        return Parity(observations: observations, substitutions: manifest.substitutions)
+        let builtIn = ((profile as? any StandInProfile)?.builtInStandIns ?? []).filter {
+            manifest.component($0.component) == nil
+        }
+        return Parity(
+            observations: observations, substitutions: (manifest.components + builtIn).substitutions)
     }
 
     /// Runs one component's command on each machine that has it; different answers are listed side by side.
@@ -103,10 +107,10 @@ extension Profile {
     package func checkParityManifest() throws { _ = try ParityManifest(contentsOf: "\(folder)/parity.yml") }
 }
 
-extension ParityManifest {
+extension [ParityManifest.Component] {
     /// Everything that is not the same as in prod, as verdicts declare it.
     fileprivate var substitutions: [Substitution] {
-        components.filter { $0.kind != .same }.map {
+        filter { $0.kind != .same }.map {
             Substitution(
                 component: $0.component, standIn: $0.standIn, reason: $0.reason ?? "not stated",
                 cannotShow: $0.cannotShow ?? [])

@@ -21,7 +21,8 @@ struct SaveNeeds: Equatable {
             profile.manifest.hasRunbook ? files.intersection(texts.union([profile.manifestFile])) : []
         needsNewLab =
             files.contains(profile.manifestFile)
-            && profile.manifest.provisioningKeys != first.manifest.provisioningKeys
+            && (profile.manifest.provisioningKeys != first.manifest.provisioningKeys
+                || !first.manifest.hasServers(of: profile.manifest))
     }
 }
 

@@ -105,7 +105,8 @@ package final class WatchSession {
         let needs = SaveNeeds(of: held, in: profile, builtFrom: first)
         held = []
         if needs.needsNewLab {
-            let words = "changes to machines, tools and provisioning do not apply to this running lab"
+            let words =
+                "changes to machines, tools, provisioning, buckets and PostgreSQL do not apply to this running lab"
             report(
                 WatchEvent(profile.manifestFile, .note("\(words); restart `drillctl watch` to apply them")))
         }

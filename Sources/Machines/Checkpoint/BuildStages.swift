@@ -118,13 +118,16 @@ extension CheckpointBuilder {
         }
     }
 
-    /// Copies the safe into the frozen folder, by a command inside the namespace.
+    /// Copies the safe, and what the lab's services keep, into the frozen folder, by a command inside the namespace.
     ///
     /// Processes in the sandbox can write to both folders and could leave a link there. Inside the namespace, such a
     /// link cannot lead to the host's files.
     private func freezeSafe(of sandbox: Sandbox) async throws {
+        await sandbox.service?.stop()
+        let script =
+            #"cp -aT /safe /frozen/safe; [ ! -d "/sandbox/$0" ] || cp -aT "/sandbox/$0" "/frozen/$0""#
         let copied = try await sandbox.namespace.run(
-            ["cp", "--archive", "--no-target-directory", "/safe", "/frozen/safe"], deadline: .seconds(60))
+            ["sh", "-ec", script, Site.kept], deadline: .seconds(600))
         guard copied.succeeded else {
             throw MachineError(
                 "the secret store could not be saved in the checkpoint", lastSeen: copied.lastWords)

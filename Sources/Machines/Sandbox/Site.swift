@@ -14,6 +14,9 @@ package struct Site: Sendable {
     /// The host's folder for the frozen lab, which is `/frozen` inside; nil unless a checkpoint is being made.
     package let frozen: String?
 
+    /// The folder of a lab's services, in ``shared``. A checkpoint keeps it under the same name.
+    package static let kept = "services"
+
     /// The log file of a process of the sandbox.
     package func log(_ name: String) -> String { "\(folder)/logs/\(name).log" }
 
@@ -30,6 +33,7 @@ package struct Site: Sendable {
         }
         if let stage = request.source.stages.last {
             try FileManager.default.copyItem(atPath: "\(stage.path)/safe", toPath: "\(folder)/safe")
+            try copyKept(from: stage.path, to: shared)
         } else {
             try HostFiles.makePrivateFolder("\(folder)/safe")
         }
@@ -54,6 +58,12 @@ package struct Site: Sendable {
         try request.runtime.prepare(&layout, for: plan, from: request.source)
         let namespace = try await Stages.measure(.namespace) { try await Namespace.open(layout) }
         return Site(namespace: namespace, folder: folder, plan: plan, frozen: request.freezeInto)
+    }
+
+    /// Copies ``kept`` out of a cache entry, if that has it.
+    package static func copyKept(from entry: String, to folder: String) throws {
+        guard HostFiles.isFolder("\(entry)/\(kept)") else { return }
+        try FileManager.default.copyItem(atPath: "\(entry)/\(kept)", toPath: "\(folder)/\(kept)")
     }
 
     /// The script that makes the sandbox's network: one bridge, and no route out.

@@ -40,6 +40,15 @@ struct ApplicationsReading: Decodable {
     let projects: [String]
     let vaultService: String?
     let vaultFolders: [String]
+    let postgresFolders: [String]
+    let postgresHosts: [String]
+    /// The reason for each OpenTofu root that the lab cannot apply.
+    let leftOut: [String: String]
+    /// A value for each variable of the other roots that has none.
+    let variables: [String: String]
+    let buckets: [String]
+    /// The Applications that use S3, but do not show an endpoint and a bucket.
+    let unclearBuckets: [String]
 
     /// Renders a copy of a repository without a network, again whenever that names a further clone beside it.
     static func of(_ tree: WorkingTree, tools: String) async throws -> ApplicationsReading {

@@ -16,6 +16,9 @@ struct GitOpsDraft {
         gitOps += Self.mapping("skip", Self.entries(reading.skip))
         let service = reading.vaultService.map { ["service: \($0)"] } ?? []
         gitOps += Self.mapping("vault", service + Self.list("apply", reading.vaultFolders))
+        gitOps += Self.mapping(
+            "postgres",
+            Self.list("hosts", reading.postgresHosts) + Self.list("apply", reading.postgresFolders))
         let hosts = reading.hosts.filter { !$0.contains(":") && $0.contains(where: \.isLetter) }
         let sets = hosts.map { HostSet(having: $0)?.rawValue ?? $0 }.distinct
         let lines: [[String]] = [
@@ -25,6 +28,10 @@ struct GitOpsDraft {
                 "schema: 4", "root: ../..", "base: \(BuiltInBase.oneNode)",
             ],
             Self.mapping("gitops", gitOps),
+            reading.buckets.isEmpty
+                ? []
+                : ["# The sandbox has a bucket of its own under each URL."]
+                    + Self.list("buckets", reading.buckets),
             ["# What no sandbox may reach, whatever `downloads` lists."]
                 + Self.mapping(
                     "production",
@@ -33,7 +40,7 @@ struct GitOpsDraft {
             ["# The lab reaches only the hosts under `downloads`. Remove any that is production's."]
                 + Self.mapping("downloads", Self.list("hosts", sets)),
         ]
-        return lines.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
+        return lines.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
     }
 
     var standIns: String {
@@ -43,6 +50,7 @@ struct GitOpsDraft {
                 return "\n  \(ProjectDraft.quoted(place)): {\(pairs)}"
             }.joined()
         }
+        let variables = Self.entries(reading.variables).map { "\n  \($0)" }.joined()
         let images = reading.ownImages.map { "#   \($0)\n" }.joined()
         let saving =
             "\n# The images of production's registry. Save your build of each to \(GitOps.imagesFolder)/NAME.tar.\n"
@@ -55,10 +63,13 @@ struct GitOpsDraft {
             # Values in the lab's Vault, as MOUNT/PATH.
             vault:\(values(reading.inVault))
 
+            # Variables of the OpenTofu roots. The password of PostgreSQL's user `postgres` is `stand-in` too.
+            variables:\(variables)
+
             # Kinds whose operator is not deployed. Their objects are accepted, do nothing, and count as healthy.
             kinds:\(reading.kinds.map { "\n  - \($0)" }.joined())
 
-            # Middlewares of production's Traefik (NAME@file). These let every request pass.
+            # Middlewares and TLS options of production's Traefik that are in no repository. These let every request pass.
             middlewares: \(ProjectDraft.list(reading.middlewares))
 
             # AppProjects that allow everything, until Argo CD deploys yours.
@@ -76,7 +87,10 @@ struct GitOpsDraft {
             reading.repositories.sorted(by: <).map { "repository: \($0) is \($1)" },
             line("to deploy", reading.deployed),
             reading.skip.sorted(by: <).map { "skipped: \($0), because \($1)" },
+            line("PostgreSQL", reading.postgresHosts), line("applied to PostgreSQL", reading.postgresFolders),
             line("applied to Vault", reading.vaultFolders),
+            reading.leftOut.sorted(by: <).map { "not applied: \($0), because \($1)" },
+            line("buckets", reading.buckets),
         ]
         let notes: [[String]] = [
             reading.problems,
@@ -89,6 +103,9 @@ struct GitOpsDraft {
             reading.unreachable.sorted { $0.key < $1.key }.map {
                 "no sandbox reaches \($0), so what needs it cannot become healthy: \($1.joined(separator: ", "))"
             },
+            line(
+                "these use S3, so add the endpoint and the name of their bucket to `buckets`",
+                reading.unclearBuckets),
             line(
                 "these have no clone beside this repository, so Argo CD has to download them", reading.foreign
             ),

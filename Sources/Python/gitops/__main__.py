@@ -10,14 +10,25 @@ import json
 import sys
 import time
 
-from . import images, ingress, status, sync, vault
+from . import access, images, ingress, leases, servers, status, sync, tofu
 from .kube import Failure, Kube, Object, dig, eventually, path_of
 from .project import ARGO, Project, recall, remembered
 
 
-def look(kube: Kube, project: Project, items: list[Object], outdated: dict[str, str | None]) -> status.Findings:
-    """Judges the Applications, and once they are healthy, their pages and their access to Vault."""
+def look(
+    kube: Kube, project: Project, items: list[Object], outdated: dict[str, str | None], helps: bool
+) -> status.Findings:
+    """Judges the roots and the Applications, and once they are healthy, their pages and their access to Vault.
+
+    Only if it `helps` does it change anything: it then gives pods the images and the Secrets that they wait for.
+    """
     findings, pods = status.Findings(), kube.all("v1", "Pod")
+    for error in tofu.errors():
+        (findings.failing if tofu.UNREACHABLE.search(error) else findings.rejected).append(error)
+    wishes = list(access.of_operator(kube, project, findings))
+    if helps:
+        findings.waiting += [f"the pods with {name} are starting again" for name in images.adapt(kube, pods)]
+        leases.refresh(kube, project, wishes, findings)
     judged = [item for item in items if not project.skips(item)]
     for item in judged:
         name, namespace, uid = (item["metadata"][key] for key in ("name", "namespace", "uid"))
@@ -30,8 +41,9 @@ def look(kube: Kube, project: Project, items: list[Object], outdated: dict[str, 
     findings.failing += [f"{url.rpartition('/')[2]} does not exist" for url in gone]
     if not findings.problems and not any(item["kind"] == "Application" for item in judged):
         findings.failing.append("there is no Application that is not skipped")
-    if not findings.waiting and project.vault_folders:
-        findings.failing += vault.refusals(kube, pods)
+    if not findings.waiting and project.applied:
+        refusals = access.refusals(kube, [*(one for _, one in wishes), *access.of_injector(pods)])
+        findings.failing += [refusal for refusal in refusals if refusal not in findings.failing]
     if not findings.problems:
         findings.failing, notes = ingress.check(kube)
         findings.notes += notes
@@ -43,7 +55,9 @@ def follow(kube: Kube, project: Project, grace: float, seconds: float) -> None:
     began = last_good = time.monotonic()
     while True:
         items = sync.advance(kube, project)
-        findings = look(kube, project, items, {uid: last["outdated"] for uid, last in recall("refreshed").items()})
+        servers.retry(kube, project, items)
+        outdated = {uid: last["outdated"] for uid, last in recall("refreshed").items()}
+        findings = look(kube, project, items, outdated, helps=True)
         now = time.monotonic()
         if not findings.failing:
             last_good = now
@@ -66,7 +80,8 @@ def check(kube: Kube, project: Project) -> None:
     items = kube.all(ARGO, "ApplicationSet") + kube.all(ARGO, "Application")
     # A sync that has failed is history once the cluster matches Git.
     history = [item for item in items if status.is_synced(item)]
-    findings = look(kube, project, items, {item["metadata"]["uid"]: status.attempt(item) for item in history})
+    outdated: dict[str, str | None] = {item["metadata"]["uid"]: status.attempt(item) for item in history}
+    findings = look(kube, project, items, outdated, helps=False)
     if findings.problems:
         raise Failure("; ".join(findings.problems))
     print(f"{len(applications())} Applications are Synced and Healthy, and their hosts answer")
@@ -91,6 +106,7 @@ def main(command: str, *arguments: str) -> None:
         from .deploy import deploy
 
         with remembered("project") as settings:
+            settings.clear()
             settings.update(json.load(sys.stdin))
         deploy(Kube(), Project(settings))
     elif command == "follow":

@@ -1,11 +1,15 @@
 """Gives the lab the project as it is now. Each part is done only if what it depends on has changed."""
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
-from . import images, node, objects, repositories, sync, vault
+from . import admission, images, node, objects, postgres, repositories, servers, sync
 from .kube import Kube, eventually
 from .project import LAB, Project, digest, remembered
+
+#: drillctl puts it there if the manifest has `buckets`.
+BUCKETS_AUTHORITY = Path("/etc/ssl/certs/sandbox-buckets.pem")
 
 
 def if_changed(name: str, inputs: Any, step: Callable[[], None]) -> None:
@@ -19,7 +23,7 @@ def if_changed(name: str, inputs: Any, step: Callable[[], None]) -> None:
 def deploy(kube: Kube, project: Project) -> None:
     roots = list(objects.roots(project))
     if_changed("pulled images", None, images.restore)
-    loaded = images.load_own()
+    loaded = images.load_own(project)
     eventually("Kubernetes is ready", lambda: kube.request("GET", "/readyz"))
     settings = [*objects.of_argo(project), *objects.stand_ins(project), *objects.of_vault(project)]
     objects.apply_changed(kube, "settings", settings)
@@ -27,9 +31,13 @@ def deploy(kube: Kube, project: Project) -> None:
     of_node = [project.repositories, project.namespace, authorities, project.stand_ins["middlewares"]]
     if_changed("node", of_node, lambda: node.configure(project))
     repositories.configure(project)
-    if_changed("vault", vault.inputs(project), lambda: vault.configure(kube, project))
-    if_changed("skip", project.skip, lambda: objects.enforce_skips(kube, project))
-    if_changed("servers", of_node, node.wait)
+    if project.has_postgres:
+        if_changed("postgres", project.postgres_hosts, lambda: postgres.start(project))
+    servers.configure(kube, project)
+    if BUCKETS_AUTHORITY.exists():
+        if_changed("buckets", None, lambda: admission.trust_buckets(kube, BUCKETS_AUTHORITY.read_text()))
+    if_changed("skip", project.skip, lambda: admission.enforce_skips(kube, project))
+    if_changed("Git", of_node, node.wait)
     sync.begin_save(kube)
     images.restart_pods(kube, loaded)
     repositories.push_all(project)

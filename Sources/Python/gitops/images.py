@@ -1,25 +1,31 @@
 """Loads the user's image archives into the node, and keeps pulled images on the host for the next restore."""
 
+import platform
 import re
 import shlex
 import subprocess
+import tempfile
 import uuid
+from collections.abc import Iterator
 from pathlib import Path
+from typing import IO, Any
 
-from .kube import Failure, Kube, path_of
-from .project import digest, remembered, run
+from . import large_ids
+from .kube import Failure, Kube, Object, path_of
+from .project import Project, digest, recall, remembered, run
 
 # drillctl mounts both folders.
 OWN, PULLED = Path("/images/own"), Path("/images/pulled")
-CTR = "sudo ctr --namespace k8s.io images"
+#: Without it, containerd also wants the 32-bit parts of an image, which no archive of one platform has.
+PLATFORM = "linux/arm64" if platform.machine() == "aarch64" else "linux/amd64"
 
 
 def full_name(image: str) -> str:
-    """An image's name as containerd spells it."""
+    """An image's name as containerd spells it, which drops a tag beside a digest."""
     first, slash, _ = image.partition("/")
     if not (slash and re.search(r"[.:]|^localhost$", first)):
         image = f"docker.io/{image}"
-    image = re.sub(r"^docker\.io/(?=[^/]+$)", "docker.io/library/", image)
+    image = re.sub(r":[^/@]+@", "@", re.sub(r"^docker\.io/(?=[^/]+$)", "docker.io/library/", image))
     return image if ":" in image.rpartition("/")[2] else f"{image}:latest"
 
 
@@ -28,9 +34,44 @@ def repository(name: str) -> str:
     return re.sub(r"(@\w+)?:[^/:]+$", "", name)
 
 
+def command(*arguments: str) -> list[str]:
+    return ["ssh", "pi1", shlex.join(["sudo", "ctr", "--namespace=k8s.io", *arguments])]
+
+
+def ctr(*arguments: str, **options: Any) -> str:
+    return run(*command(*arguments), **options)
+
+
 def import_archive(archive: Path) -> list[str]:
+    """Returns the names of its images."""
     with archive.open("rb") as file:
-        return re.findall(r"unpacking (\S+)", run("ssh", "pi1", f"{CTR} import -", stdin=file))
+        arguments = command("images", "import", f"--platform={PLATFORM}", "-")
+        result = subprocess.run(arguments, stdin=file, capture_output=True, text=True)
+    names = re.findall(r"unpacking (\S+)", result.stdout)
+    if result.returncode and names and large_ids.are_refused(result.stderr):
+        # All its images are stored by now, and the kubelet unpacks the later ones itself.
+        shrink_ids(names[-1])
+    elif result.returncode:
+        raise Failure(" ".join(result.stderr.split()).removeprefix("ctr: "))
+    return names
+
+
+def shrink_ids(name: str) -> None:
+    """Replaces an image of the node by a copy that a container machine can unpack and run."""
+    copy = f"sandbox.invalid/small-ids:{digest(name)[:16]}"
+    with tempfile.TemporaryFile() as old, tempfile.TemporaryFile() as new:
+        if not export(name, old):
+            raise Failure(f"{name} has ids above 65535, and could not be copied with smaller ones")
+        old.seek(0)
+        large_ids.copy_image(old, new, copy)
+        new.seek(0)
+        ctr("images", "import", "-", stdin=new)
+    ctr("images", "tag", "--force", copy, name)
+
+
+def export(name: str, file: IO[bytes]) -> bool:
+    arguments = command("images", "export", f"--platform={PLATFORM}", "-", name)
+    return subprocess.run(arguments, stdout=file).returncode == 0
 
 
 def restore() -> None:
@@ -42,51 +83,109 @@ def restore() -> None:
             archive.unlink(missing_ok=True)
 
 
-def load_own() -> list[str]:
+def load_own(project: Project) -> list[str]:
     """Loads the archives that are new or have changed, and returns the names of their images."""
     names = []
     with remembered("archives") as loaded:
         for archive in sorted(OWN.glob("*.tar")):
             version = f"{archive.name} {archive.stat().st_mtime_ns}"
             if version not in loaded:
-                try:
-                    loaded[version] = import_archive(archive)
-                except Failure as error:
-                    raise Failure(f"images/{archive.name} is no archive of `docker save`: {error}") from None
+                loaded[version] = load(archive, project)
                 names += loaded[version]
+    with remembered("adapted images") as adapted:
+        for outdated in [name for name in adapted if repository(name) in map(repository, names)]:
+            del adapted[outdated]
     return names
+
+
+def load(archive: Path, project: Project) -> list[str]:
+    try:
+        names = import_archive(archive)
+    except Failure as error:
+        raise Failure(f"images/{archive.name} is no archive of `docker save` for {PLATFORM}: {error}") from None
+    if not names:
+        raise Failure(f"images/{archive.name} has no image with a name for {PLATFORM}; save it by its name and tag")
+    # The lab's copy of a chart has the lab's address in place of a registry's, if PostgreSQL has the same.
+    for name in names:
+        if project.in_lab(name) != name:
+            ctr("images", "tag", "--force", name, project.in_lab(name))
+    return [project.in_lab(name) for name in names]
+
+
+def own_images() -> list[str]:
+    """The newest come last."""
+    return [name for names in recall("archives").values() for name in names]
+
+
+def own_image_for(pinned: str) -> str | None:
+    return next((name for name in reversed(own_images()) if repository(name) == repository(pinned)), None)
+
+
+def containers(pod: Object) -> Iterator[tuple[str, Object]]:
+    """The image and the status of each."""
+    states = pod["status"].get("containerStatuses", []) + pod["status"].get("initContainerStatuses", [])
+    for container in pod["spec"]["containers"] + pod["spec"].get("initContainers", []):
+        yield full_name(container["image"]), next((one for one in states if one["name"] == container["name"]), {})
+
+
+def replace(kube: Kube, pod: Object) -> None:
+    if pod["metadata"].get("ownerReferences"):
+        kube.delete(path_of(pod))
+
+
+def is_stuck(state: Object) -> bool:
+    return bool(re.search("ImagePullBackOff|ErrImagePull", str(state)))
 
 
 def restart_pods(kube: Kube, loaded: list[str]) -> None:
     """Replaces the pods whose image was just loaded, and those that would wait minutes before their next pull."""
     for pod in kube.all("v1", "Pod"):
-        containers = pod["spec"]["containers"] + pod["spec"].get("initContainers", [])
-        is_stuck = re.search("ImagePullBackOff|ErrImagePull", str(pod["status"]))
-        is_old = any(full_name(container["image"]) in loaded for container in containers)
-        if (is_stuck or is_old) and pod["metadata"].get("ownerReferences"):
-            kube.delete(path_of(pod))
+        if any(name in loaded or is_stuck(state) for name, state in containers(pod)):
+            replace(kube, pod)
+
+
+def adapt(kube: Kube, pods: list[Object]) -> set[str]:
+    """Replaces the pods whose image is the user's own but pinned by digest, or has large ids. Returns those images."""
+    with remembered("adapted images") as adapted:
+        changed = set()
+        for name, state in (one for pod in pods for one in containers(pod)):
+            done = adapted.get(name)
+            if not done and "@" in name and name not in own_images() and (own := own_image_for(name)):
+                ctr("images", "tag", "--force", own, name)
+                adapted[name] = "pinned"
+                changed.add(name)
+            elif (
+                done != "shrunk"
+                and name not in changed
+                and not state.get("ready")
+                and large_ids.are_refused(str(state))
+            ):
+                adapted[name] = "shrunk"
+                if is_stuck(state):
+                    ctr("content", "fetch", f"--platform={PLATFORM}", name)
+                shrink_ids(name)
+                changed.add(name)
+    for pod in pods:
+        if any(name in changed for name, _ in containers(pod)):
+            replace(kube, pod)
+    return changed
 
 
 def keep_pulled(kube: Kube) -> None:
-    with remembered("archives") as loaded:
-        own = {name for names in loaded.values() for name in names}
-    for pod in kube.all("v1", "Pod"):
-        states = pod["status"].get("containerStatuses", []) + pod["status"].get("initContainerStatuses", [])
-        pulled = {state["name"] for state in states if state.get("imageID")}
-        for container in pod["spec"]["containers"] + pod["spec"].get("initContainers", []):
-            # Beside a digest, containerd drops the tag.
-            name = re.sub(r":[^/@]+@", "@", full_name(container["image"]))
-            archive = PULLED / f"{digest(name)}.tar"
-            if container["name"] in pulled and name not in own and not archive.exists():
-                export(name, archive)
+    own = own_images()
+    for name, state in (one for pod in kube.all("v1", "Pod") for one in containers(pod)):
+        archive = PULLED / f"{digest(name)}.tar"
+        is_own = name in own or ("@" in name and own_image_for(name))
+        if state.get("imageID") and not is_own and not archive.exists():
+            keep(name, archive)
 
 
-def export(name: str, archive: Path) -> None:
+def keep(name: str, archive: Path) -> None:
     """Other sandboxes read the folder, so an archive appears complete or not at all."""
     for unfinished in PULLED.glob(f"{archive.stem}.*.part"):
         unfinished.unlink(missing_ok=True)
     part = archive.with_suffix(f".{uuid.uuid4().hex}.part")
     with part.open("wb") as file:
-        result = subprocess.run(["ssh", "pi1", f"{CTR} export - {shlex.quote(name)}"], stdout=file)
-    if result.returncode == 0 and part.exists():
+        is_complete = export(name, file)
+    if is_complete and part.exists():
         part.replace(archive)

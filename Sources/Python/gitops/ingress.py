@@ -52,7 +52,7 @@ def why_no_route(host: str) -> str:
     errors = [error for router in own for error in router.get("error", [])]
     if not errors:
         return "Traefik has no route; check its class, Service and port"
-    return str(errors[0]) + ("; if production has it, add it to stand-ins.yml" if "@file" in errors[0] else "")
+    return str(errors[0]) + ("; if production has it, add it to stand-ins.yml" if "@" in errors[0] else "")
 
 
 def check(kube: Kube) -> tuple[list[str], list[str]]:

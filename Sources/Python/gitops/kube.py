@@ -63,6 +63,11 @@ def new(version: str, kind: str, name: str, **fields: Any) -> Object:
     return {"apiVersion": version, "kind": kind, "metadata": metadata, **fields}
 
 
+def secret(name: str, values: dict[str, str], **metadata: Any) -> Object:
+    data = {key: base64.b64encode(value.encode()).decode() for key, value in values.items()}
+    return new("v1", "Secret", name, metadata=metadata, data=data)
+
+
 def eventually(what: str, condition: Callable[[], Any], seconds: float = 600) -> None:
     deadline, seen = time.monotonic() + seconds, "not yet"
     while time.monotonic() < deadline:

@@ -20,10 +20,15 @@ def certificate(hosts: list[str]) -> str:
     """A key and a certificate of the lab's authority, in one text."""
     names = ",".join(f"{'IP' if is_address(host) else 'DNS'}:{host}" for host in hosts)
     command = (
-        "openssl req -config /dev/null -x509 -CA /safe/pki/lab-ca.crt -CAkey /safe/pki/lab-ca.key -subj /CN=git "
+        "openssl req -config /dev/null -x509 -CA /safe/pki/lab-ca.crt -CAkey /safe/pki/lab-ca.key -subj /CN=lab "
         "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout - -days 365 -addext"
     )
     return run(*command.split(), f"subjectAltName={names}")
+
+
+def passing(name: str) -> Object:
+    """A middleware that lets every request pass."""
+    return {"headers": {"customRequestHeaders": {"X-Stand-In": name}}}
 
 
 def routes(remotes: list[Remote], middlewares: list[str]) -> Object:
@@ -37,7 +42,7 @@ def routes(remotes: list[Remote], middlewares: list[str]) -> Object:
             name = f"forge-{remote.host.replace('.', '-')}"
             routers[name] = {"rule": f"{host} && ClientIP(`127.0.0.0/8`)", "priority": 9000, "service": name}
             services[name] = {"loadBalancer": {"servers": [{"url": f"https://{remote.host}"}]}}
-    stand_ins = {name: {"headers": {"customRequestHeaders": {"X-Stand-In": name}}} for name in middlewares}
+    stand_ins = {name: passing(name) for name in middlewares}
     parts: Object = {"routers": routers, "services": services, "middlewares": stand_ins}
     return {name: part for name, part in parts.items() if part}
 
@@ -47,7 +52,10 @@ def files(project: Project) -> dict[str, str]:
     remotes = [own.remote for own in project.repositories]
     hosts = sorted({remote.host for remote in remotes})
     pair = dict.fromkeys(["certFile", "keyFile"], certificate(hosts))
-    tls = {"certificates": [pair], "stores": {"default": {"defaultCertificate": pair}}}
+    tls: Object = {"certificates": [pair], "stores": {"default": {"defaultCertificate": pair}}}
+    # A route names TLS options as it names middlewares, and Traefik drops it if either is missing.
+    if in_files := [name for name in project.stand_ins["middlewares"] if "@" not in name]:
+        tls["options"] = {name: {"minVersion": "VersionTLS12"} for name in in_files}
     host_key = " ".join(Path("/safe/ssh/known_hosts").read_text().split()[1:3])
     ssh_hosts = hosts + [f"[{remote.host}]:{remote.port}" for remote in remotes if remote.port]
     redirects = [
@@ -63,7 +71,7 @@ def files(project: Project) -> dict[str, str]:
         "hosts": f"127.0.0.1 localhost\n{GIT_ADDRESS} {' '.join(hosts)}",
         "repositories": "\n".join(f"{remote.user} {remote.path}" for remote in remotes),
         "ssh_known_hosts": f"{','.join(ssh_hosts)} {host_key}",
-        "traefik/project.yml": json.dumps({"http": routes(remotes, project.stand_ins["middlewares"]), "tls": tls}),
+        "traefik/project.yml": json.dumps({"http": routes(remotes, in_files), "tls": tls}),
     }
 
 

@@ -1,18 +1,14 @@
 """The objects that the lab needs beside those in Git: Argo CD's settings, the stand-ins and the root Applications."""
 
-import base64
 import json
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
-from . import documents
-from .kube import NODE, Failure, Kube, Object, dig, eventually, mappings, new, path, path_of, plural
+from . import documents, node
+from .kube import NODE, Failure, Kube, Object, dig, mappings, new, path_of, plural, secret
 from .project import ARGO, LAB, Project, digest, remembered
 
-SKIPPED = "argocd.argoproj.io/skip-reconcile"
-ADMISSION = "admissionregistration.k8s.io/v1beta1"
 ARGO_KINDS = ("AppProject", "Application", "ApplicationSet")
 
 
@@ -31,11 +27,6 @@ def apply_changed(kube: Kube, group: str, items: list[Object]) -> None:
                 applied[path_of(item)] = digest(item)
 
 
-def secret(name: str, values: dict[str, str], **metadata: Any) -> Object:
-    data = {key: base64.b64encode(value.encode()).decode() for key, value in values.items()}
-    return new("v1", "Secret", name, metadata=metadata, data=data)
-
-
 def of_argo(project: Project) -> Iterator[Object]:
     labels = {"app.kubernetes.io/part-of": "argocd"}
     noisy = {
@@ -43,6 +34,8 @@ def of_argo(project: Project) -> Iterator[Object]:
         "kinds": ["Endpoints", "EndpointSlice", "Lease"],
     }
     settings = {"kustomize.buildOptions": "--enable-helm", "resource.exclusions": json.dumps([noisy])}
+    # The lab's Traefik has no plugins, so the API server takes them out (objects.yaml.j2).
+    settings["resource.customizations.ignoreDifferences.traefik.io_Middleware"] = "jsonPointers: [/spec/plugin]"
     # No operator writes the status of these.
     for group, _, kind in (name.split("/") for name in project.stand_ins["kinds"]):
         settings[f"resource.customizations.health.{group}_{kind}"] = 'return {status = "Healthy"}'
@@ -65,6 +58,10 @@ def of_argo(project: Project) -> Iterator[Object]:
 def stand_ins(project: Project) -> Iterator[Object]:
     for name, values in project.stand_ins["secrets"].items():
         yield secret(name, values)
+    for name in project.stand_ins["middlewares"]:
+        # Traefik joins namespace and name with a hyphen, so any split gives the same middleware.
+        if match := re.fullmatch(r"(kube-system|[^-]+)-(.+)@kubernetescrd", name):
+            yield new("traefik.io/v1alpha1", "Middleware", f"{match[1]}/{match[2]}", spec=node.passing(name))
     versions: dict[tuple[str, str], list[str]] = {}
     for group, version, kind in (name.split("/") for name in project.stand_ins["kinds"]):
         versions.setdefault((group, kind), []).append(version)
@@ -90,34 +87,6 @@ def of_vault(project: Project) -> Iterator[Object]:
         metadata = {"labels": {"kubernetes.io/service-name": name.split("/")[1]}}
         target = {"addressType": "IPv4", "endpoints": [{"addresses": [NODE]}], "ports": ports}
         yield new("discovery.k8s.io/v1", "EndpointSlice", name, metadata=metadata, **target)
-
-
-def enforce_skips(kube: Kube, project: Project) -> None:
-    """Has the API server mark skipped Applications as it stores them, so that Argo CD never begins with one."""
-    # The policy is in force a moment after it was stored. An Application of this name shows when.
-    trial = f"trial-{digest(project.skip)[:8]}"
-    pattern = "|".join(name.replace(".", "[.]").replace("*", ".*") for name in [*project.skip, trial])
-    marking = f"""
-        (has(object.metadata.annotations) ? [] : [JSONPatch{{op: "add", path: "/metadata/annotations", value: {{}}}}])
-        + [JSONPatch{{op: "add", path: "/metadata/annotations/{SKIPPED.replace("/", "~1")}", value: "true"}}]"""
-    rule = {"apiGroups": ["argoproj.io"], "apiVersions": ["*"], "resources": ["applications"]}
-    spec = {
-        "failurePolicy": "Fail",
-        "reinvocationPolicy": "Never",
-        "matchConstraints": {"resourceRules": [rule | {"operations": ["CREATE", "UPDATE"]}]},
-        "matchConditions": [{"name": "skipped", "expression": f"object.metadata.name.matches('^({pattern})$')"}],
-        "mutations": [{"patchType": "JSONPatch", "jsonPatch": {"expression": marking}}],
-    }
-    kube.apply(new(ADMISSION, "MutatingAdmissionPolicy", "one-node-skip", spec=spec))
-    kube.apply(new(ADMISSION, "MutatingAdmissionPolicyBinding", "one-node-skip", spec={"policyName": "one-node-skip"}))
-
-    def is_in_force() -> Any:
-        url = path(ARGO, "Application", project.namespace) + "?dryRun=All"
-        return dig(kube.request("POST", url, new(ARGO, "Application", trial)), "metadata", "annotations", SKIPPED)
-
-    eventually("skipped Applications are marked", is_in_force, 60)
-    for item in kube.all(ARGO, "Application"):
-        kube.patch(item, {"metadata": {"annotations": {SKIPPED: "true" if project.skips(item) else None}}})
 
 
 def is_argo(item: Object) -> bool:

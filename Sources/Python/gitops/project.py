@@ -84,18 +84,28 @@ class Project:
     """The manifest's key `gitops` with stand-ins.yml, as GitOpsSettings.swift encodes them."""
 
     def __init__(self, settings: Object) -> None:
+        self.addresses: dict[str, str] = settings["addresses"]
+        settings = json.loads(self.in_lab(json.dumps(settings)))
         self.namespace: str = settings["namespace"]
         self.roots: list[str] = settings["roots"]
         self.skip: dict[str, str] = settings["skip"]
         self.authorities: list[str] = settings["authorities"]
         self.vault_service: str = settings["vaultService"]
-        self.vault_folders: list[str] = settings["vaultFolders"]
+        #: The OpenTofu roots, and the folders of Vault's policies.
+        self.applied: list[str] = settings["applied"]
+        self.has_postgres = "postgresHosts" in settings
+        self.postgres_hosts: list[str] = settings.get("postgresHosts", [])
+        self.follows_secrets: bool = settings["followsSecrets"]
         self.stand_ins: Object = settings["standIns"]
         self.repositories = []
         for url, place in sorted(settings["repositories"].items()):
             if not (remote := Remote.parse(url)):
                 raise Failure(f"gitops.repositories: {url} is not the URL of a Git repository")
             self.repositories.append(Repository(url, remote, LAB / place))
+
+    def in_lab(self, text: str) -> str:
+        """A text with the lab's addresses in place of production's, as the lab's copy of each file has them."""
+        return re.sub(r"[0-9]+(?:\.[0-9]+)+", lambda match: self.addresses.get(match[0], match[0]), text)
 
     def skips(self, item: Object) -> bool:
         name = item["metadata"]["name"]

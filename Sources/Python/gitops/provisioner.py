@@ -17,10 +17,18 @@ VOLUMES = Path("/mnt/volumes")
 NODE_PORTS = {22, 80, 443, 6443, 8200, 10250, 18080}
 
 
+def grow(claim: Object) -> None:
+    """A folder has no size, so only the numbers change."""
+    wanted, name = claim["spec"]["resources"]["requests"], claim["spec"]["volumeName"]
+    if dig(claim, "status", "capacity") not in (None, wanted) and (VOLUMES / name).exists():
+        Kube().patch(new("v1", "PersistentVolume", name), {"spec": {"capacity": wanted}})
+        Kube().patch(claim, {"status": {"capacity": wanted}}, "/status")
+
+
 def provide_volume(claim: Object) -> None:
     spec, metadata = claim["spec"], claim["metadata"]
     if spec.get("volumeName"):
-        return
+        return grow(claim)
     folder = VOLUMES / f"pvc-{metadata['uid']}"
     folder.mkdir(parents=True, exist_ok=True)
     folder.chmod(0o777)

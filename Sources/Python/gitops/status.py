@@ -96,8 +96,23 @@ def is_starting(pod: Object) -> bool:
     return not has_ended and not all(one.get("ready") for one in status.get("containerStatuses") or [{}])
 
 
+def why_unscheduled(pod: Object) -> str:
+    """The scheduler's words, if it has found no place for the pod."""
+    refusals = [one for one in pod["status"].get("conditions", []) if one.get("reason") == "Unschedulable"]
+    return (
+        re.sub(r"^0/\d+ nodes are available: |\.? (no new claims|preemption:).*", "", refusals[0]["message"])
+        if refusals
+        else ""
+    )
+
+
 def pod_error(pod: Object) -> str | None:
     status = pod["status"]
+    # A claim or a port becomes available by itself, but the node does not grow.
+    if "Insufficient" in (why := why_unscheduled(pod)):
+        return f"its requests do not fit on the node ({why}); give `machines.pi1` more `cpus` or `memory`"
+    if "affinity" in why or "topology" in why:
+        return f"it needs another node than the lab's only one: {why}"
     for container in status.get("initContainerStatuses", []) + status.get("containerStatuses", []):
         waiting = dig(container, "state", "waiting") or {}
         ended = dig(container, "state", "terminated") or dig(container, "lastState", "terminated")
@@ -146,8 +161,9 @@ def judge_health(item: Object, pods: list[Object], findings: Findings) -> None:
             findings.failing.append(f"{name}: {label(one)}: {reason}")
             return
     # Argo CD learns a moment later that a pod was replaced.
-    if starting := [one for one in resources(item) if any(is_pod_of(one, pod) for pod in unready)]:
-        findings.waiting.append(f"{name}: a pod of {label(starting[0])} is not ready")
+    for one, pod in ((one, pod) for one in resources(item) for pod in unready if is_pod_of(one, pod)):
+        why = why_unscheduled(pod)
+        findings.waiting.append(f"{name}: a pod of {label(one)} is not ready{why and f': {why}'}")
         return
     if health in ("Healthy", "Suspended") and is_synced(item) and not item.get("operation"):
         return

@@ -46,6 +46,7 @@ struct PackedDisks: DiskSource {
                 try await pack(machine, over: parts, hosts: nil, in: job)
             }
             try FileManager.default.copyItem(atPath: frozen.safe, toPath: "\(job.entry)/safe")
+            try Site.copyKept(from: frozen.entry.path, to: job.entry)
         }
         return (entry, frozen.description.digests)
     }

@@ -12,8 +12,9 @@ from pathlib import Path
 from ..kube import Object, dig
 from ..objects import is_argo
 from ..project import Remote
-from . import beside, needs, skipping
-from .beside import is_lan
+from . import needs, skipping
+from .beside import Surroundings, is_lan
+from .roots import Roots
 from .tree import Application, Repositories, Tree
 
 PUBLIC_FORGES = {"github.com", "gitlab.com", "codeberg.org", "bitbucket.org"}
@@ -38,7 +39,11 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
     if not any(folder == "." for _, folder in repositories.used.values()):
         repositories.locate(next(filter(Remote.parse, remotes["."]), f"https://git.invalid/{name}"))
 
-    addresses, served = beside.addresses(deployed), {one.host for one in repositories.used}
+    tofu = Roots(repositories)
+    beside = Surroundings(deployed, found, tofu.blocks)
+    postgres, (buckets, unclear) = beside.postgres_hosts(), beside.buckets()
+    served = {*postgres, *(re.split("[:/]+", url)[1] for url in buckets), *(one.host for one in repositories.used)}
+    addresses = beside.addresses()
 
     production = needs.served_domains(found)
 
@@ -52,7 +57,7 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
     hosts = {host for host in map(needs.host_of, images | upstream) if host and not is_productions(host)}
     # GitHub Pages has only the index of a chart repository.
     hosts |= {"github.com" for host in hosts if host.endswith(".github.io")}
-    secrets, in_vault = needs.secrets(deployed)
+    secrets, in_vault = needs.secrets(deployed, has_roles=tofu.has_roles)
     return {
         "roots": [str(root.relative_to(top)) for root in roots],
         "otherRoots": [str(root.relative_to(top)) for root in others],
@@ -80,7 +85,13 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
         "middlewares": needs.middlewares(deployed),
         "projects": needs.projects(found),
         "vaultService": needs.vault_service(found),
-        "vaultFolders": list(needs.vault_folders(top)),
+        "vaultFolders": tofu.of_vault,
+        "postgresFolders": tofu.of_postgres,
+        "postgresHosts": postgres,
+        "leftOut": tofu.left_out,
+        "variables": tofu.variables,
+        "buckets": buckets,
+        "unclearBuckets": unclear,
     }
 
 

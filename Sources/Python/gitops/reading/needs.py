@@ -2,12 +2,11 @@
 
 import re
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 from ..kube import Object, dig, mappings
 from .skipping import VAULT
-from .tree import ASIDE, Application
+from .tree import Application
 
 BUILT_IN = re.compile(r"[a-z]+|traefik\.io|(?!gateway\.|snapshot\.|autoscaling\.).*\.k8s\.io")
 #: The charts that bring the kinds of a group, where the names differ.
@@ -84,7 +83,7 @@ def secret_uses(item: Object) -> Iterator[tuple[Any, list[Any]]]:
             yield use.get("name") or use.get("secretName"), [one["key"] for one in mappings(use) if "key" in one]
 
 
-def secrets(applications: list[Application]) -> tuple[Object, Object]:
+def secrets(applications: list[Application], has_roles: bool) -> tuple[Object, Object]:
     """The keys of the Secrets that only production has, and those of the paths in Vault that they come from."""
     wanted: Object = {}
     for namespace, item in objects(applications):
@@ -95,9 +94,12 @@ def secrets(applications: list[Application]) -> tuple[Object, Object]:
     for namespace, item in objects(applications):
         spec = item.get("spec")
         delivered = f"{namespace}/{dig(spec, 'destination', 'name')}"
-        if item["kind"] == "VaultStaticSecret":
-            in_vault[f"{dig(spec, 'mount')}/{dig(spec, 'path')}"] = wanted.get(delivered) or ["value"]
-            if has_operator("secrets.hashicorp.com", applications):
+        if item["kind"] in ("VaultStaticSecret", "VaultDynamicSecret"):
+            if item["kind"] == "VaultStaticSecret":
+                in_vault[f"{dig(spec, 'mount')}/{dig(spec, 'path')}"] = wanted.get(delivered) or ["value"]
+            # The lab stands in for the operator, but cannot fill its templates.
+            is_plain = not dig(spec, "destination", "transformation", "templates")
+            if has_operator("secrets.hashicorp.com", applications) or (has_roles and is_plain):
                 wanted.pop(delivered, None)
         elif item.get("apiVersion") == "postgresql.cnpg.io/v1":
             wanted.pop(f"{namespace}/{item['metadata']['name']}-app", None)
@@ -108,7 +110,9 @@ def secrets(applications: list[Application]) -> tuple[Object, Object]:
 
 def middlewares(applications: list[Application]) -> list[str]:
     text = str([[one.rendered.objects, one.rendered.values, one.item] for one in applications])
-    return sorted(set(re.findall(r"(?<![\w-])([\w-]+)@file\b", text)))
+    in_git = {f"{at}-{item['metadata']['name']}" for at, item in objects(applications) if item["kind"] == "Middleware"}
+    others = set(re.findall(r"(?<![\w-])([a-z0-9]+-[a-z0-9-]+)@kubernetescrd\b", text)) - in_git
+    return sorted({*re.findall(r"(?<![\w-])([\w-]+)@file\b", text), *(f"{name}@kubernetescrd" for name in others)})
 
 
 def projects(applications: list[Application]) -> list[str]:
@@ -122,17 +126,3 @@ def vault_service(applications: list[Application]) -> str | None:
     if match := re.search(r"http://([a-z][a-z0-9-]*)\.([a-z0-9-]+)(\.svc[a-z.]*)?:8200", text):
         return f"{match[2]}/{match[1]}"
     return next((f"{one.namespace}/{one.name}" for one in applications if one.skipped == VAULT), None)
-
-
-def vault_folders(top: Path) -> Iterator[str]:
-    """OpenTofu roots that manage nothing but Vault, and folders of policies."""
-    for folder in sorted({file.parent for pattern in ("*.tf", "*.hcl") for file in top.rglob(pattern)}):
-        name = str(folder.relative_to(top))
-        code = "\n".join(file.read_text(errors="replace") for file in folder.glob("*.tf"))
-        providers = set(re.findall(r'^(?:resource|data|provider) "([a-z0-9]+)', code, re.MULTILINE))
-        texts = [file.read_text(errors="replace") for file in folder.glob("*.hcl")]
-        is_root = providers == {"vault"} and 'provider "vault"' in code
-        has_policies = not code and all(re.search(r'^path\s+"', text, re.MULTILINE) for text in texts)
-        is_read_by_tofu = any(folder.parent.glob("*.tf"))
-        if (is_root or (has_policies and not is_read_by_tofu)) and not ASIDE.search(name.removeprefix("clones/") + "/"):
-            yield name

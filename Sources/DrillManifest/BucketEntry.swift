@@ -1,0 +1,79 @@
+import StrictYAML
+
+extension ProfileManifest {
+    /// An S3 bucket of production, for which the sandbox has one under the same URL (docs/buckets.md).
+    package struct Bucket: Sendable, Hashable {
+        /// `https` or `http`.
+        package let scheme: String
+        /// The endpoint's name or IPv4 address.
+        package let host: String
+        package let port: Int
+        package let name: String
+        package let accessKey: String
+        package let secretKey: String
+
+        /// The value that `drillctl init` gives each Secret.
+        private static let usualKey = "stand-in"
+
+        /// The program that serves them.
+        static func server() throws -> Tool {
+            let entry = """
+                conda: seaweedfs=4.18
+                for: operator
+                programs: weed
+                arm64:
+                  url: https://github.com/seaweedfs/seaweedfs/releases/download/{version}/linux_arm64.tar.gz
+                  checksum: "{url}.md5"
+                """
+            return try Tool(YAMLNode(parsing: entry, file: "the server for `buckets`"))
+        }
+
+        /// - Parameter taken: The names and addresses that lead to a machine.
+        static func all(in node: YAMLNode?, besides taken: [String], schema: Version) throws -> [Bucket] {
+            if let node, !schema.hasResolver {
+                throw node.error("`buckets` needs the sandbox's resolver, which needs `schema: 2`")
+            }
+            var buckets: [Bucket] = []
+            for item in node?.oneOrMany() ?? [] {
+                let bucket = try Bucket(item)
+                guard !taken.contains(bucket.host) else {
+                    throw item.error(
+                        "`\(bucket.host)` leads to a machine, but a bucket outlives all machines; remove one of the two"
+                    )
+                }
+                guard !buckets.contains(where: { $0.port == bucket.port && $0.scheme != bucket.scheme })
+                else {
+                    throw item.error("all buckets on port \(bucket.port) must use https, or all http")
+                }
+                buckets.append(bucket)
+            }
+            return buckets
+        }
+
+        private init(_ node: YAMLNode) throws {
+            let keys = try node.isMapping ? node.mapping(keys: ["url", "accessKey", "secretKey"]) : nil
+            let url = try keys?.require("url") ?? node
+            let form =
+                /(https?):\/\/([a-z0-9][a-z0-9.-]*)(?::([0-9]{1,5}))?\/([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])\/?/
+            guard let parts = try url.string().wholeMatch(of: form),
+                let port = Int(parts.3 ?? (parts.1 == "https" ? "443" : "80")), (1...65535).contains(port)
+            else {
+                throw url.error(
+                    "expected an endpoint and a bucket's name, such as https://s3.example.org/backups")
+            }
+            (scheme, host, self.port, name) = (String(parts.1), String(parts.2), port, String(parts.4))
+            accessKey = try keys?["accessKey"]?.string() ?? Self.usualKey
+            secretKey = try keys?["secretKey"]?.string() ?? Self.usualKey
+        }
+    }
+
+    /// Production's names and addresses of the server under `gitops.postgres`; nil if there is none.
+    static func postgresHosts(in gitOps: YAMLNode?) throws -> [String]? {
+        try gitOps?.anyMapping()["postgres"].map { node in
+            try (node.mapping(keys: ["hosts", "apply"])["hosts"]?.oneOrMany() ?? []).map {
+                try $0.string(
+                    matching: /[a-z0-9][a-z0-9.-]*/, "a host name or an IPv4 address, without a port")
+            }
+        }
+    }
+}

@@ -1,0 +1,28 @@
+/// The stand-ins that a key of the manifest brings. Verdicts name them although `parity.yml` need not.
+extension ParityManifest.Component {
+    package static let buckets = builtIn(
+        "buckets", prod: "your off-site storage", here: "SeaweedFS in the sandbox", version: "4.18",
+        reason: "no sandbox reaches production's buckets",
+        cannotShow: [
+            "what production's buckets contain", "their permissions and retention", "the time of a download",
+        ])
+
+    package static let postgres = builtIn(
+        "PostgreSQL beside the cluster", prod: "your database server", here: "PostgreSQL on the node",
+        version: "16",
+        reason: "the base has one machine", cannotShow: ["your server's settings, extensions and data"])
+
+    /// The one with this name, if it is built in.
+    package static func builtIn(named name: String) -> Self? {
+        [buckets, postgres].first { $0.component == name }
+    }
+
+    private static func builtIn(
+        _ name: String, prod: String, here: String, version: String, reason: String, cannotShow: [String]
+    ) -> Self {
+        Self(
+            component: name, prod: prod, kind: .substitution,
+            here: Counterpart(name: here, version: version, prodVersion: nil, observe: nil, on: nil),
+            reason: reason, cannotShow: cannotShow, changeClasses: [], cannotRepresent: [])
+    }
+}

@@ -1,0 +1,1 @@
+- {item: "[HUMAN] Fit a new disk.", minutes: 5, does: replace}

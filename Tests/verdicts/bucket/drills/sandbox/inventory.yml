@@ -1,0 +1,3 @@
+all:
+  hosts:
+    app: {ansible_host: 10.77.0.1, ansible_user: deploy}
