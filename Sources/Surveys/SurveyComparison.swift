@@ -89,6 +89,7 @@ package struct SurveyComparison: Sendable {
         var older = self
         older.differences.removeAll(where: \.item.isExtra)
         older.unreadable.removeAll(where: \.isExtra)
+        older.differences += unseen.filter { !$0.item.isExtra && $0.doubt == .unattributed }
         older.unseen = []
         return older
     }
@@ -105,6 +106,7 @@ package struct SurveyComparison: Sendable {
         if old.isExtra, old.kind == .file, old.trace?.isOpen == true || impact.hasChangedBeforeFault(old) {
             comparison.ignoring.aspects.formUnion(Self.content)
         }
+        if learned?.lastingRows != nil, old.isCache { comparison.ignoring.aspects.insert(.rows) }
         if comparison.ignoring != .init() { churning.append(old.id) }
         let all = comparison.changes
         guard !all.isEmpty else { return account(for: comparison, impact) }
@@ -112,7 +114,8 @@ package struct SurveyComparison: Sendable {
             (old.columns ?? []).filter { allowed.cover(old.label(ofColumn: $0)) }.map(Aspect.column))
         let left = comparison.changes
         guard !left.isEmpty else { return declared.append(Finding(item: old, changes: all)) }
-        add(Finding(item: old, changes: left, doubt: impact.mayBeByProgram(old) ? .unattributed : nil))
+        let mayBeByProgram = impact.mayBeByProgram(old) || comparison.mayHaveExpired
+        add(Finding(item: old, changes: left, doubt: mayBeByProgram ? .unattributed : nil))
     }
 
     private static let content: Set<Aspect> = [.fact("content"), .fact("size"), .fact("target"), .rows]

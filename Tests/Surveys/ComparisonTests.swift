@@ -16,8 +16,10 @@ struct ComparisonTests {
     }
 
     /// A table with the columns id, name and seen, whose cells are their own checksums.
-    private func users(_ rows: [UInt32]...) -> Item {
-        var table = Item(.table, "users", in: "db")
+    private func users(_ rows: [UInt32]...) -> Item { table("users", rows) }
+
+    private func table(_ name: String, _ rows: [[UInt32]]) -> Item {
+        var table = Item(.table, name, in: "db")
         (table.within, table.count, table.columns) = ("database club", rows.count, ["id", "name", "seen"])
         table.cells = Checksums(values: rows.flatMap(\.self))
         table.rows = Checksums(values: rows.map { $0.reduce(0) { $0 * 100 + $1 } }.sorted())
@@ -72,6 +74,18 @@ struct ComparisonTests {
             words(before, lab(users()), churn) == [
                 "db: table users had 2 rows, has 0 (database club)", "db: file /srv/old is gone",
             ])
+    }
+
+    @Test func `a row that may have expired later leaves a case unproven, unless it is in a cache`() {
+        func compare(_ name: String) -> SurveyComparison {
+            func rows(_ ids: UInt32...) -> LabSurvey { lab(table(name, ids.map { [$0, $0, $0] })) }
+            return SurveyComparison(
+                from: rows(1, 2), to: rows(1), churn: Churn(from: rows(1, 2, 3), to: rows(1, 2, 4)))
+        }
+        let (tokens, cache) = (compare("tokens"), compare("objectcache"))
+        #expect(tokens.differences.isEmpty && tokens.unseen.count == 1)
+        #expect(tokens.withoutExtras.differences.count == 1)
+        #expect(cache.differences.isEmpty && cache.unseen.isEmpty)
     }
 
     @Test func `a file that changes by itself keeps its mode`() {

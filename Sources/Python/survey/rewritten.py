@@ -18,6 +18,7 @@ SIGNS = [
     ({"ibdata1"}, None),
     ({"CURRENT", "LOCK"}, None),
     ({"snap", "wal"}, None),
+    ({"chunks_head", "wal"}, None),
     ({"vault.db", "raft"}, VAULT),
     ({"core", "sys", "logical"}, VAULT),
     ({"core", "sys", "auth"}, VAULT),
