@@ -23,6 +23,7 @@ struct RunPage {
         /// What prod has, if the run recorded it.
         let inProd: String?
         let here: String
+        let version: String?
         let why: String
         let gaps: [String]
     }
@@ -61,10 +62,14 @@ struct RunPage {
             : "A verdict says nothing about what a stand-in cannot show."
         hasStandIns = !standIns.isEmpty
         standInRows = standIns.map { one in
-            let inProd = record?.observed.first { $0.component == one.component }?.prod
+            let seen = record?.observed.first { $0.component == one.component }
+            let here = one.standIn ?? "absent"
+            // A verdict has the name and the version in one text.
+            let version = seen?.expected.flatMap { here.hasSuffix(" \($0)") ? $0 : nil }
             return StandInRow(
-                part: one.component, inProd: inProd == one.component ? nil : inProd,
-                here: one.standIn ?? "absent", why: one.reason, gaps: one.cannotShow)
+                part: one.component, inProd: seen?.prod == one.component ? nil : seen?.prod,
+                here: String(here.dropLast(version.map { $0.count + 1 } ?? 0)), version: version, why: one.reason,
+                gaps: one.cannotShow)
         }
         let named = record?.providerLimits ?? []
         limits = earlier.contains { $0.limits == named } ? [] : named
