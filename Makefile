@@ -42,7 +42,7 @@ export DRILLS_ONLY := 1
 endif
 
 # A switch is 1 or 0 (or not set); Scripts/drill.sh checks its own.
-$(foreach switch,ARM64 NEW,$(if $(filter-out 0 1,$($(switch))),$(error $(switch)='$($(switch))' is neither 1 nor 0)))
+$(foreach switch,ARM64 NEW BAD_NIGHT,$(if $(filter-out 0 1,$($(switch))),$(error $(switch)='$($(switch))' is neither 1 nor 0)))
 
 # What `make controls` says when nothing was looked at.
 no_control = no control matches FILTER='$(FILTER)', so nothing was checked
@@ -57,6 +57,7 @@ help: ## print this list
 	@printf '  make drill ARCH=arm64          profile lab on emulated arm64 machines\n'
 	@printf '  make drill FILTER=VaultSeal    only the drills that match this regular expression\n'
 	@printf '  make drill STALE=1             only those whose section has not passed since its last edit\n'
+	@printf '  make drill BAD_NIGHT=1         also found late, started over and struck twice\n'
 	@printf '  make drill TRACE=../trace.txt  record all sockets, and check that none outside a sandbox uses IP\n'
 	@printf '  make controls FILTER=DoNothing CASES='"'"'folder lost'"'"'           only these cases, with no recovery step\n'
 	@printf '  make controls FILTER=NodeKillControls STEP='"'"'Unseal each'"'"'       only the controls that remove or move the step with these words\n'
@@ -103,7 +104,7 @@ soak: build ## run the drills RUNS times (20), and require every case to pass; o
 	@FILTER='$(FILTER)' Scripts/soak.sh $(if $(KILLS),kills $(KILLS),runs $(or $(RUNS),20))
 
 gameday: build ## run every drill of every profile (or of PROFILE), print a summary, and write one report; resumes if it was stopped
-	@$(drillctl) gameday $(if $(filter 1,$(NEW)),--new) \
+	@$(drillctl) gameday $(if $(filter 1,$(NEW)),--new) $(if $(filter 1,$(BAD_NIGHT)),--bad-night) \
 	  $(if $(filter command line,$(origin PROFILE)),--profile $(PROFILE))
 
 # The test of a forwarded port is left out, since it listens on the host's loopback on purpose.

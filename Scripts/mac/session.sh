@@ -170,7 +170,7 @@ write_job() {
     folder=$(here)
     is_sent "$(git rev-parse --show-toplevel 2>/dev/null)" || folder=$project
     printf '%s\0' "$project" "$folder" "$@" >"$job/command"
-    for name in FILTER CASES STALE KEEP STEP RUNS KILLS SEED TRACE NEW CLUSTER_RECOVERY NO_COLOR ${!DRILL_*}; do
+    for name in FILTER CASES STALE BAD_NIGHT KEEP STEP RUNS KILLS SEED TRACE NEW CLUSTER_RECOVERY NO_COLOR ${!DRILL_*}; do
         case $name in
             DRILL_VM | DRILL_VM_* | DRILL_CACHE | DRILL_RUNS | DRILL_KEY) ;;
             DRILL_ROOT) printf '%s\0' "$name=$project" ;;

@@ -1,3 +1,4 @@
+package import Runbooks
 public import StrictYAML
 
 extension ProfileManifest {
@@ -16,14 +17,15 @@ extension ProfileManifest {
 
         init(_ entry: YAMLMapping.Entry, stores: [String]) throws {
             name = try entry.keyNode.string(matching: /[A-Za-z][A-Za-z0-9]*/, "a name such as VaultSeal")
-            let keys = try entry.value.mapping(keys: ["breaks", "stepTimeout", "cases", "skipRestart"])
-            skipRestart = try keys["skipRestart"]?.string(
-                matching: /(?s)\S+\s+\S.*/, "the reason, in a sentence")
+            let keys = try entry.value.mapping(keys: [
+                "breaks", "stepTimeout", "cases", "skipRestart", NightTerms.key,
+            ])
+            skipRestart = try keys["skipRestart"]?.reason()
             stepTimeout = try keys["stepTimeout"]?.duration() ?? .seconds(120)
             let listed = try keys.require("cases")
             var cases: [CaseEntry] = []
             for node in try listed.list() {
-                let one = try CaseEntry(node, stores: stores)
+                let one = try CaseEntry(node, of: keys, stores: stores)
                 guard !cases.contains(where: { $0.name == one.name }) else {
                     throw node.error("there is a case `\(one.name)` already")
                 }
@@ -65,12 +67,15 @@ extension ProfileManifest {
         public let healsItself: String?
         /// The files of production that its section restores, by their names in the sandbox.
         package let realBackups: [YAMLMapping.Entry]
+        /// What bears on its bad night.
+        package let night: NightTerms
 
-        init(_ node: YAMLNode, stores: [String]) throws {
+        init(_ node: YAMLNode, of drill: YAMLMapping, stores: [String]) throws {
             let keys = try node.mapping(keys: [
                 "name", "backup", "prepare", "inject", "confirm", "keepsWorking", "allowedLoss", "mustReport",
-                "expect", "needs", "healsItself", "realBackups", "discards", "mayDiffer",
+                "expect", "needs", "healsItself", "realBackups", "discards", "mayDiffer", NightTerms.key,
             ])
+            night = try NightTerms(drill: drill, case: keys)
             func nodes(_ key: String) -> [YAMLNode] { keys[key]?.oneOrMany() ?? [] }
             func someNodes(_ key: String) throws -> [YAMLNode] {
                 let value = try keys.require(key)

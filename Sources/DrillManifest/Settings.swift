@@ -28,6 +28,8 @@ package struct Settings: Sendable {
     package let filter: String?
     package let cases: String?
     package let stale: String?
+    /// Whether BAD_NIGHT adds the variants of each case.
+    package let isBadNight: Bool
     /// The drills that `make drill` has chosen, which it hands to `swift test`.
     package let chosenByMake: String?
     /// The file that gets the progress of `swift test`.
@@ -45,6 +47,7 @@ package struct Settings: Sendable {
         isCI = !["0", "false"].contains(value("CI")?.lowercased() ?? "0")
         allowsColor = value("NO_COLOR") == nil
         (filter, cases, stale) = (value("FILTER"), value("CASES"), value("STALE"))
+        isBadNight = value("BAD_NIGHT") == "1"
         (chosenByMake, progressFile, runNote) = (
             value("DRILL_OTHERS"), value("DRILL_PROGRESS"), value("DRILL_RUN_NOTE")
         )

@@ -38,9 +38,11 @@ package struct Runner: Sendable {
     package init(
         _ selection: Selection, in environment: DrillEnvironment, as run: CurrentRun = CurrentRun(.verdicts)
     ) throws {
-        self.init(
-            try selection.choose(from: environment.profile, in: environment.checkout), in: environment,
-            as: run)
+        try environment.settings.checkSwitches(["KEEP"])
+        let chosen = try selection.choose(from: environment.profile, in: environment.checkout) {
+            environment.skipping($0) == nil
+        }
+        self.init(chosen, in: environment, as: run)
     }
 
     /// Throws for what would else show only after the lab was built: a section or a row that is missing or wrong, or a
@@ -52,12 +54,15 @@ package struct Runner: Sendable {
         }
         let runnable = chosen.cases.filter { environment.skipping($0) == nil }
         guard !runnable.isEmpty || !chosen.gates.isEmpty else {
+            if let reason = chosen.cases.compactMap(environment.skipping).first?.reason {
+                throw DrillError("none of these variants applies", lastSeen: reason)
+            }
             throw DrillError(
                 "provider \(environment.provider.name) cannot run any of these cases",
                 next: chosen.cases.first.flatMap(environment.skipping)?.command)
         }
         try await Reporter.shared.preparing("checking the runbook") {
-            for one in runnable { _ = try environment.plan(drill: one.drill, case: one.name) }
+            for one in runnable { _ = try environment.plan(drill: one.drill, case: one.plain.name) }
             try await environment.judge(runnable)
         }
     }

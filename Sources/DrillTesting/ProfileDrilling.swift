@@ -17,8 +17,7 @@ public func drill(
     if runner.environment.skipping(one) == nil { try await runner.environment.judge([one]) }
     switch try await runner.lab().run(one, body: body) {
     case .notRun(let skipped):
-        try Test.cancel(
-            "not run by this provider; run it with: \(skipped.command)", sourceLocation: sourceLocation)
+        try Test.cancel("\(skipped.words)", sourceLocation: sourceLocation)
     case .ran(let verdict, let evidence):
         try record(verdict, evidence, at: sourceLocation)
     }
@@ -52,7 +51,7 @@ extension FidelityGate {
 extension DrillCase {
     /// The cases of a drill in the chosen profile, as arguments of a test; none if the profile has no such drill.
     ///
-    /// CASES narrows them down to those that it names, separated by semicolons.
+    /// CASES narrows them down to those that it names, separated by semicolons. BAD_NIGHT=1 adds their variants.
     ///
     /// - Throws: `DrillError` if CASES names a case that does not exist, or `--filter` leaves nothing to drill.
     public static func of(_ drill: String) throws -> [DrillCase] {

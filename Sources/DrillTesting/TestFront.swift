@@ -6,8 +6,9 @@ import Foundation
 /// The runner of `swift test`, whose suites call the cases one by one.
 enum TestFront {
     private static let selection = Selection(ofTests: .current)
-    private static let made = Result {
-        try Runner(selection, in: DrillEnvironment(settings: .current), as: .on(.verdicts))
+    private static let made = Result<Runner, any Error> {
+        try Settings.current.checkSwitches()
+        return try Runner(selection, in: DrillEnvironment(settings: .current), as: .on(.verdicts))
     }
 
     /// The runner of this process.
@@ -21,9 +22,28 @@ enum TestFront {
     private static let hasBegun: Bool = {
         Reporter.shared.showCases()
         Interruption.watch()
+        announceAll()
         // Swift Testing has no call for the end of a run.
         return atexit { TestFront.conclude() } == 0
     }()
+
+    /// Says what a `swift test` without any choice is about to do, since that takes long.
+    private static func announceAll() {
+        let choosing = ["--filter", "--skip=", "--list-tests"]
+        guard !CommandLine.arguments.contains(where: { $0 == "--skip" || choosing.contains(where: $0.hasPrefix) }),
+            Settings.current.cases == nil, let runner = try? runner
+        else { return }
+        let environment = runner.environment
+        let cases = runner.chosen.cases.filter { environment.skipping($0) == nil }
+        guard let first = cases.first else { return }
+        let minutes = cases.count * (environment.provider.slowdown > 1 ? 10 : 2)
+        Reporter.shared.tell(
+            "this runs every test, and drills all \(cases.count) cases of profile \(environment.profile.name) on "
+                + "\(environment.provider.name). On two cores, the drills alone take about \(minutes) min.")
+        Reporter.shared.tell(
+            "to choose less, press Ctrl-C and run `swift test --filter \(first.drill)`. DRILL_PROFILE chooses another lab."
+        )
+    }
 
     /// Prints the verdicts, and fails the process unless all have passed.
     ///

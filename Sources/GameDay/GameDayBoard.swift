@@ -1,6 +1,5 @@
 package import Evidence
 import Report
-import Runbooks
 
 /// The results of a game day so far, read from the evidence alone, where each run names its game day.
 package struct GameDayBoard: Sendable {
@@ -28,11 +27,6 @@ package struct GameDayBoard: Sendable {
     func verdict(of one: AskedCase) -> Verdict? {
         let attempts = entries(of: one).map(\.verdict)
         return attempts.answer.map { attempts[$0] }
-    }
-
-    /// The cases of a row that have neither passed nor failed.
-    func unanswered(in row: RecoveryMap.Row) -> [String] {
-        row.asked.filter { !hasAnswer($0) }.map(\.name)
     }
 
     /// Whether a case has passed or failed.

@@ -15,17 +15,17 @@ package struct GameDayClosing: Sendable {
     package init(_ plan: GameDayPlan, _ board: GameDayBoard) {
         var allPassed = true
         lines = plan.rows.map { row in
-            let verdicts = row.asked.map(board.verdict)
+            let verdicts = plan.asked(in: row).map(board.verdict)
             let results = verdicts.map { $0?.result ?? .unproven }
             let passed = results.count { $0 == .passed }
-            allPassed = allPassed && passed == row.cases.count
+            allPassed = allPassed && passed == results.count
             let result: Verdict.Result =
-                results.contains(.failed) ? .failed : passed == row.cases.count ? .passed : .unproven
+                results.contains(.failed) ? .failed : passed == results.count ? .passed : .unproven
             // A case that never recovered has no time, and the maximum of the others would hide that.
             let times = verdicts.map { $0?.recoverySeconds }
             let worst = times.contains(nil) ? nil : times.compactMap(\.self).max()
             return [
-                row.profile, row.section, result.rawValue, "\(passed) of \(row.cases.count) passed",
+                row.profile, row.section, result.rawValue, "\(passed) of \(results.count) passed",
                 "\(worst?.asTime ?? "-") of \(row.recoveryBudget.seconds.asTime)",
             ]
         }

@@ -1,3 +1,4 @@
+package import DrillEngine
 package import Report
 package import Runbooks
 
@@ -10,6 +11,9 @@ package struct GameDayPlan: Sendable {
     /// drill.
     let rows: [RecoveryMap.Row]
 
+    /// The variants of the bad night by their profile, those that do not apply included.
+    package var variants: [String: [DrillCase]] = [:]
+
     /// Orders the rows of a map.
     package init(_ map: [RecoveryMap.Row]) {
         rows = Self.profiles(of: map).flatMap { profile in
@@ -19,7 +23,18 @@ package struct GameDayPlan: Sendable {
     }
 
     /// All of their cases, in the same order.
-    package var cases: [AskedCase] { rows.flatMap(\.asked) }
+    package var cases: [AskedCase] { rows.flatMap(asked) }
+
+    /// The cases of a row and their variants, as a game day asks for them.
+    func asked(in row: RecoveryMap.Row) -> [AskedCase] {
+        (row.cases + variants(in: row).filter { $0.variant?.obstacle == nil }.map(\.name)).map {
+            AskedCase(profile: row.profile, drill: row.drill, case: $0)
+        }
+    }
+
+    func variants(in row: RecoveryMap.Row) -> [DrillCase] {
+        variants[row.profile, default: []].filter { $0.drill == row.drill && row.cases.contains($0.plain.name) }
+    }
 
     /// The profiles, in order.
     package var profiles: [String] { Self.profiles(of: rows) }
@@ -29,9 +44,4 @@ package struct GameDayPlan: Sendable {
         for row in rows where !names.contains(row.profile) { names.append(row.profile) }
         return names
     }
-}
-
-extension RecoveryMap.Row {
-    /// Its cases, as a game day asks for them.
-    var asked: [AskedCase] { cases.map { AskedCase(profile: profile, drill: drill, case: $0) } }
 }

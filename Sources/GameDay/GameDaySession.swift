@@ -13,6 +13,8 @@ package struct GameDaySession: Sendable {
     private let plan: GameDayPlan
     private let store: EvidenceStore
     private let providers: [AskedCase: String]
+    /// The cases of each profile; their variants are in the plan.
+    private let declared: [String: [DrillCase]]
     private let say: @Sendable (String) -> Void
     private let drill: Drilling
 
@@ -27,12 +29,13 @@ package struct GameDaySession: Sendable {
         var providers: [AskedCase: String] = [:]
         for profile in profiles {
             let candidates = fastestFirst.filter { $0.name == profile.defaultProvider } + fastestFirst
-            for one in profile.drills.flatMap(\.cases) {
+            for one in profile.drills.flatMap(\.cases) + plan.variants[profile.name, default: []] {
                 providers[AskedCase(profile: profile.name, drill: one.drill, case: one.name)] =
                     candidates.first { one.missing(from: $0).isEmpty }?.name
             }
         }
         self.providers = providers
+        declared = Dictionary(profiles.map { ($0.name, $0.drills.flatMap(\.cases)) }) { first, _ in first }
     }
 
     /// Drills everything that is left of the game day, until the task is cancelled.
@@ -45,20 +48,21 @@ package struct GameDaySession: Sendable {
         var board = try GameDayBoard(state, in: store)
         let open = plan.cases.filter { !board.hasAnswer($0) }
         for (index, row) in plan.rows.enumerated() {
-            let (title, left) = ("\(row.profile) \(row.drill)", row.asked.filter(open.contains))
+            let asked = plan.asked(in: row)
+            let (title, left) = ("\(row.profile) \(row.drill)", asked.filter(open.contains))
             guard !left.isEmpty else {
-                say("\(title): all \(row.cases.count) cases have their verdicts already")
+                say("\(title): all \(asked.count) cases have their verdicts already")
                 continue
             }
-            let done = plan.rows.prefix(index).flatMap(\.asked).filter(open.contains)
+            let done = plan.rows.prefix(index).flatMap(plan.asked).filter(open.contains)
             let ahead = forecast.remaining(
                 open.filter { !done.contains($0) }, done: done, in: began.duration(to: .now).seconds)
             say(
-                "\(title): \(left.count) of \(row.cases.count) cases, row \(index + 1) of \(plan.rows.count)"
+                "\(title): \(left.count) of \(asked.count) cases, row \(index + 1) of \(plan.rows.count)"
                     + (ahead.map { "; about \($0.asTime) to go" } ?? ""))
             let isClean = try await drill(left, of: row, on: state)
             board = try GameDayBoard(state, in: store)
-            let unanswered = board.unanswered(in: row)
+            let unanswered = asked.filter { !board.hasAnswer($0) }.map(\.name)
             if !unanswered.isEmpty {
                 say("\(title): neither passed nor failed: \(unanswered.joined(separator: "; "))")
             } else if !isClean {
@@ -83,9 +87,7 @@ package struct GameDaySession: Sendable {
             var settings = Settings.current.with(profile: row.profile, provider: provider)
             (settings.gameDay, settings.holdsFailedLabs) = (day.id, false)
             do {
-                if try await !drill(Selection(drills: [row.drill], cases: own.map(\.name)), settings) {
-                    isClean = false
-                }
+                if try await !drill(selection(of: own, in: row), settings) { isClean = false }
             } catch {
                 if !Task.isCancelled { Reporter.shared.tell("\(row.profile) \(row.drill): \(error)") }
                 isClean = false
@@ -93,5 +95,16 @@ package struct GameDaySession: Sendable {
             try Task.checkCancellation()
         }
         return isClean
+    }
+
+    /// Exactly these cases, and the variants of theirs that are only listed.
+    private func selection(of cases: [AskedCase], in row: RecoveryMap.Row) -> Selection {
+        let (names, variants) = (cases.map(\.name), plan.variants(in: row))
+        var selection = Selection(drills: [row.drill], cases: names)
+        guard !variants.isEmpty else { return selection }
+        selection.given = (declared[row.profile, default: []] + variants).filter {
+            $0.drill == row.drill && names.contains($0.variant?.obstacle == nil ? $0.name : $0.plain.name)
+        }
+        return selection
     }
 }

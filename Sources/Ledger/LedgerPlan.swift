@@ -8,6 +8,8 @@ public struct LedgerPlan: Sendable, Codable, Equatable {
     public var epoch: UInt64
     /// The number of the first write; a client that continues a case begins after the last one sent.
     public var first: Int
+    /// The numbers of writes from before the case, which a reading leaves out.
+    package var earlier: Range<Int>?
     /// The certificate authority for every TLS connection, a PEM file.
     public var authority: String
     /// The file with the secrets, mode 0600; see ``LedgerCredentials``.

@@ -40,6 +40,8 @@ public struct Step: Sendable, Hashable {
     package var manual: ManualStep?
     /// How long a command that never ends is watched; nil if the script runs to the letter.
     package var watch: Duration?
+    /// Why an operator who starts over does not repeat it; nil if he does.
+    package var once: String?
     var input: Input?
 
     /// The machine on which it is typed; nil for the operator's side.

@@ -70,6 +70,7 @@ struct StoreSession: Sendable {
             let client = try openClient()
             let deadline = Deadline(milliseconds: store.readTimeout)
             let found = try deadline.retrying { try client.readAll(by: deadline) }
+                .filter { plan.earlier?.contains($0.number(after: client.namePrefix)) != true }
             for item in found {
                 let number = item.number(after: client.namePrefix)
                 lines.put(

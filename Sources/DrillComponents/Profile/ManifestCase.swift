@@ -62,6 +62,7 @@ struct ManifestCase: Sendable {
             healsItself: entry.healsItself != nil)
         (declared.needsLimits, declared.readsRealBackups) = (needsLimits, !realBackups.isEmpty)
         declared.limitsContainers = schema.limitsContainers
+        declared.night = entry.night
         self.declared = declared
     }
 }

@@ -28,7 +28,7 @@ extension CaseRun {
     }
 
     /// Takes the case's backup once more; returns its error, if it has one.
-    private func backUpAgain() async throws -> String? {
+    func backUpAgain() async throws -> String? {
         guard let backup else { return nil }
         say("taking the backup again")
         let began = now
@@ -71,7 +71,7 @@ extension CaseRun {
         }
     }
 
-    private func record(_ name: String, holds: Bool, seen: String) {
+    func record(_ name: String, holds: Bool, seen: String) {
         verdict.checks = (verdict.checks ?? []) + [.init(name: name, holds: holds, seen: seen)]
     }
 }

@@ -66,7 +66,7 @@ extension CaseRun {
         let failures = await task.value.map {
             ProbeFailure(probe: $0.probe, from: $0.from, to: $0.to, seen: shown($0.seen))
         }
-        for failure in failures { _ = try? evidence.journal.record(failure.entry) }
+        for failure in failures { _ = try? mark(failure.entry) }
         guard !failures.isEmpty else { return }
         verdict.probeFailedSeconds = Dictionary(failures.map { ($0.probe, $0.seconds) }, uniquingKeysWith: +)
             .mapValues { ($0 * 10).rounded() / 10 }

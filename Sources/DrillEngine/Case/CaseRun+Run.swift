@@ -1,4 +1,5 @@
 public import Evidence
+import Runbooks
 
 extension CaseRun {
     /// Runs one case of a drill and writes its verdict, whatever happens on the way.
@@ -11,13 +12,15 @@ extension CaseRun {
         _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let frame = try CaseFrame(plan.naming(draft.verdict), on: system, draft: draft)
-        let drill = try CaseRun(system: system, plan: plan, in: frame, draft: draft)
+        let drill = try CaseRun(
+            system: system, plan: plan, in: frame, draft: draft,
+            as: plan.variant?.kind == .struckTwice ? .second : .only)
         let ending = await frame.attempt { try await body(drill) }
         await drill.stopProbing()
         if ending != nil { await drill.readBackWhatAnswers() }
         await drill.clients.abandon()
         return try await frame.finish(
             after: drill.withholdOutput(after: ending), keepingLogs: !drill.withholdsOutput
-        ) { await drill.course.verdict(drill.verdict, after: $0) }
+        ) { await plan.namingVariant(in: drill.course.verdict(drill.verdict, after: $0)) }
     }
 }

@@ -26,8 +26,13 @@ extension CaseRun {
             _ = try await injectAndRecord(relapse.fault, from: "the middle of the recovery")
             _ = try await confirmAndRecord(relapse.fault)
         }
-        let said = try await follow(plan.section)
-        try evidence.journal.record(.followed(.init(steps: verdict.steps.count)))
+        let said =
+            if let place = plan.variant?.interruption {
+                try await followStartingOver(at: place)
+            } else {
+                try await follow(plan.section)
+            }
+        try mark(.followed(.init(steps: verdict.steps.count)))
         // A lab that is still broken is the truer reason, so this one waits until the lab has settled.
         do { try scenario.lossNotice.map { try check($0, in: said) } } catch { silentLoss = error }
         course.healsItself = scenario.healsItself
@@ -61,7 +66,7 @@ extension CaseRun {
 
     /// Follows the steps of a section, and returns what each of them printed.
     @discardableResult
-    private func follow(_ section: Section) async throws -> [String] {
+    func follow(_ section: Section) async throws -> [String] {
         let survivors = fault?.survivors ?? []
         let player = SectionPlayer(
             system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,

@@ -62,11 +62,11 @@ extension CaseRun {
             throw silentLoss
         }
         seen = seen.mapValues(shown)
-        let healthy = try evidence.journal.record(.whole(.init(seen: seen, seconds: now - began)))
+        let healthy = try mark(.whole(.init(seen: seen, seconds: now - began)))
         say("healthy again: \(seen.inOneLine)")
-        verdict.recoverySeconds = healthy.at - (injected ?? 0) + humanSeconds
+        verdict.recoverySeconds = healthy - (injected ?? 0) + humanSeconds
         if let injected, let recovery = verdict.recoverySeconds, let budget = verdict.budgetSeconds {
-            course.excuseForLateness = host.excuse(in: injected...healthy.at, for: recovery - budget)
+            course.excuseForLateness = host.excuse(in: injected...healthy, for: recovery - budget)
         }
         await stopProbing()
         return served

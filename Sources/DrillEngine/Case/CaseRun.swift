@@ -21,6 +21,9 @@ public actor CaseRun {
     /// What changes by itself in the lab, and so is not compared.
     let learned: LearnedChurn
     nonisolated let host: HostDelays
+    nonisolated let round: Round
+    /// The recovery that comes before this one in a case that is struck twice.
+    nonisolated let firstRound: CaseRun?
     /// What else is demanded of the recovery; nil for a lab that is not surveyed.
     private(set) var rules: RecoveryRules?
     /// The lab before the clients started, and how long it took to read.
@@ -62,7 +65,14 @@ public actor CaseRun {
     /// The verdict's notes in that case.
     var notesWithoutOutput: [String]?
 
-    init(system: any SystemUnderTest, plan: DrillPlan, in frame: CaseFrame, draft: VerdictDraft) throws {
+    init(
+        system: any SystemUnderTest, plan: DrillPlan, in frame: CaseFrame, draft: VerdictDraft,
+        as round: Round = .only
+    ) throws {
+        self.round = round
+        firstRound =
+            round == .second
+            ? try CaseRun(system: system, plan: plan, in: frame, draft: draft, as: .first) : nil
         self.system = system
         self.plan = plan
         evidence = frame.evidence
@@ -71,7 +81,7 @@ public actor CaseRun {
         learnSecrets = frame.learnSecrets
         (baseline, learned, host) = (draft.baseline, draft.learned, frame.host)
         course = DrillCourse(isByHand: plan.isByHand)
-        clients = try LedgerClients(in: system.sandbox, of: frame.evidence, stores: system.stores)
+        clients = try LedgerClients(in: system.sandbox, of: frame.evidence, stores: system.stores, round: round)
     }
 
     /// Goes the whole way of a case, from the steady state to the ledger.
@@ -90,10 +100,13 @@ public actor CaseRun {
     public func steadyState(of scenario: Scenario) async throws {
         try await openRealBackups(of: scenario)
         rules = scenario.rules
+        if let firstRound { try await recoverOnce(from: scenario, in: firstRound) }
         let began = now
         do {
-            try await scenario.arrange?()
-            try await takeFirstSurvey()
+            if round != .second {
+                try await scenario.arrange?()
+                try await takeFirstSurvey()
+            }
             async let services = try? (system as? any ProbedSystem)?.services(since: [Service].memory)
             try await clients.begin()
             if scenario.history > .zero {
@@ -111,7 +124,7 @@ public actor CaseRun {
                 try await clients.getThrough(since: now)
             }
             crashingBeforeFault = await services?.restless ?? []
-            try evidence.journal.record(.steady(.init(seen: seen, seconds: now - began)))
+            try mark(.steady(.init(seen: seen, seconds: now - began)))
         } catch let ending as DrillEnding {
             // The ledger's client ended: the lab has nothing to do with it.
             throw ending
@@ -147,9 +160,8 @@ public actor CaseRun {
             try Task.checkCancellation()
             throw DrillEnding.unproven("\(fault.kind) on \(fault.target) could not be prepared: \(error)")
         }
-        if injected == nil { history.beforeFault = await traces() }
-        let event = try evidence.journal.record(
-            .inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
+        if injected == nil, round != .second { history.beforeFault = await traces() }
+        let moment = try mark(.inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
         say("injecting \(fault.kind) on \(fault.target)")
         do {
             try await fault.inject()
@@ -158,7 +170,7 @@ public actor CaseRun {
             throw DrillEnding.unproven("\(fault.kind) on \(fault.target) could not be injected: \(error)")
         }
         verdict.ledger.concededSeconds.merge(fault.allowedLoss) { $1 }
-        return event.at
+        return moment
     }
 
     /// Confirms the fault from another vantage than the injector's.
@@ -168,10 +180,12 @@ public actor CaseRun {
         confirmed = moment
         verdict.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
         await (fault as? any RecheckedFault)?.didConfirm()
-        guard rules?.areEnforced == true, let injected else { return }
-        async let traces = traces()
-        try await clients.tryEveryStore(broken: injected, since: moment) { self.now }
-        history.afterFault = await traces
+        if rules?.areEnforced == true, let injected {
+            async let traces = round == .second ? history.afterFault : traces()
+            try await clients.tryEveryStore(broken: injected, since: moment) { self.now }
+            history.afterFault = await traces
+        }
+        try await backUpTheDamage()
     }
 
     /// How the reason begins if the fault did not show.
@@ -183,15 +197,23 @@ public actor CaseRun {
     func confirmAndRecord(_ fault: any FaultInjector) async throws -> (seen: String, at: Double) {
         do {
             let seen = try await fault.confirm()
-            let event = try evidence.journal.record(
+            let moment = try mark(
                 .confirmed(
                     .init(fault: fault.kind, target: fault.target, vantage: fault.vantage, seen: seen)))
             say("confirmed: \(seen)")
-            return (seen, event.at)
+            return (seen, moment)
         } catch {
             try Task.checkCancellation()
             throw DrillEnding.unproven("\(Self.notConfirmed): \(error)")
         }
+    }
+
+    /// Journals a phase, and returns its moment.
+    ///
+    /// A first round leaves only its steps in the journal, since times and losses are those of the second.
+    @discardableResult
+    func mark(_ entry: JournalEntry) throws -> Double {
+        round == .first ? now : try evidence.journal.record(entry).at
     }
 
     /// Seconds since the start of the case.

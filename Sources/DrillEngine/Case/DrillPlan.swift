@@ -33,6 +33,8 @@ public struct DrillPlan: Sendable {
 
     /// What was changed to see whether the case notices, such as `without line 12`; such a verdict never counts.
     public var mutation: String?
+    /// What is different that night; nil for a plain case.
+    var variant: NightVariant?
     /// What the check of the section has to tell the reader of the verdict.
     package var notes: [String] = []
     /// What production would not achieve even if this case passes, one sentence each.
@@ -64,6 +66,7 @@ public struct DrillPlan: Sendable {
         verdict.section = .init(title: section.title, line: section.line, sha256: section.sha256)
         verdict.mapRowSHA256 = row.sha256
         verdict.mutation = mutation
+        verdict.badNight = variant.map(Verdict.BadNight.init)
         verdict.warnings = warnings.isEmpty ? nil : warnings
         if !notes.isEmpty { verdict.notes = notes }
         verdict.drillSHA256 = drillSHA256

@@ -20,14 +20,25 @@ package final class LedgerClients: Sendable {
     private let environment: [String: String]
     private let timeout: Duration
     private let plan: LedgerPlan
+    private let planName: String
     private let planFile: String
-    private static let planName = "ledger-plan.json"
+    /// The numbers of the writes around the first fault of a case that is struck twice.
+    private static let firstRound = 800_001..<900_001
 
     /// Clients of a case; they count time as its own journal does.
-    convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores) throws {
+    ///
+    /// The writes of a first round are in no evidence, and the second round does not read them back.
+    convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: Round = .only)
+        throws
+    {
         try self.init(
-            in: sandbox, journal: evidence.folder.appending(path: CaseFiles.ledger),
-            epoch: Monotonic.nanoseconds - UInt64(evidence.journal.elapsed / .nanoseconds(1)), stores: stores)
+            in: sandbox,
+            journal: round == .first
+                ? URL(filePath: sandbox.log("first-writes"))
+                : evidence.folder.appending(path: CaseFiles.ledger),
+            epoch: Monotonic.nanoseconds - UInt64(evidence.journal.elapsed / .nanoseconds(1)), stores: stores,
+            first: round == .first ? Self.firstRound.lowerBound : 1,
+            earlier: round == .second ? Self.firstRound : nil)
     }
 
     /// Writes the program's plan into the sandbox; nothing is started yet.
@@ -35,7 +46,11 @@ package final class LedgerClients: Sendable {
     /// - Parameters:
     ///   - epoch: The moment from which times are counted, on the clock that the program reads.
     ///   - first: The number of the first write.
-    package init(in sandbox: Sandbox, journal: URL, epoch: UInt64, stores: Stores, first: Int = 1) throws {
+    ///   - earlier: The numbers of writes that are not read back.
+    package init(
+        in sandbox: Sandbox, journal: URL, epoch: UInt64, stores: Stores, first: Int = 1,
+        earlier: Range<Int>? = nil
+    ) throws {
         try LedgerProgram.need()
         self.stores = stores.names
         self.journal = journal
@@ -46,8 +61,9 @@ package final class LedgerClients: Sendable {
             prefix: sandbox.id, epoch: epoch, authority: stores.authority,
             credentials: stores.builtIn.credentials, burst: "/sandbox/\(WriteBurst.file)",
             stores: stores.builtIn.stores)
-        (plan.clients, plan.first) = (stores.clients, first)
-        (self.plan, planFile) = (plan, "\(sandbox.shared)/\(Self.planName)")
+        (plan.clients, plan.first, plan.earlier) = (stores.clients, first, earlier)
+        planName = "ledger-plan-\(first).json"
+        (self.plan, planFile) = (plan, "\(sandbox.shared)/\(planName)")
         try SharedPath(planFile).replace(with: plan.encoded())
     }
 
@@ -63,7 +79,7 @@ package final class LedgerClients: Sendable {
     static func writeOnce(to system: any SystemUnderTest) async throws {
         let clients = try LedgerClients(
             in: system.sandbox, journal: URL(filePath: system.sandbox.log("further-writes")),
-            epoch: Monotonic.nanoseconds, stores: system.stores, first: 900_001)
+            epoch: Monotonic.nanoseconds, stores: system.stores, first: firstRound.upperBound)
         do {
             try await clients.begin()
             try await clients.end()
@@ -182,7 +198,7 @@ package final class LedgerClients: Sendable {
         // A cancelled task would still start the client, which might write to the journal after its digest was taken.
         try Task.checkCancellation()
         return try await namespace.start(
-            [LedgerProgram.inside, verb, "--plan", "/sandbox/\(Self.planName)"],
+            [LedgerProgram.inside, verb, "--plan", "/sandbox/\(planName)"],
             environment: environment, log: journal.path)
     }
 

@@ -1,4 +1,5 @@
 public import Machines
+package import Runbooks
 
 /// A drill as a profile declares it: one section of the runbook, and the ways in which the lab is broken for it.
 public struct DrillDefinition: Sendable {
@@ -25,7 +26,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// The name of its drill.
     public let drill: String
     /// Its name in verdicts and in RECOVERY_MAP.md.
-    public let name: String
+    public private(set) var name: String
     /// What a provider must be able to represent for it.
     public let needs: Set<Capability>
     /// What happens in it, in a few lines for `drillctl explain`.
@@ -40,6 +41,10 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     package var limitsContainers = false
     /// Whether its section restores files of production, so that nothing may leave its sandbox.
     package var readsRealBackups = false
+    /// What its manifest says about its bad night; nil if it has no manifest.
+    package var night: NightTerms?
+    /// What is different in it; nil for a plain case.
+    package private(set) var variant: NightVariant?
 
     /// Describes a case; see the properties.
     public init(
@@ -56,6 +61,16 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
 
     /// Its name, which Swift Testing shows for the test case.
     public var description: String { name }
+
+    /// The case as its profile declares it.
+    package var plain: DrillCase { with(nil) }
+
+    /// One of the variants of its plain case, or that case itself.
+    package func with(_ other: NightVariant?) -> DrillCase {
+        var one = self
+        (one.name, one.variant) = (other?.name ?? variant?.plainCase ?? name, other)
+        return one
+    }
 
     /// The names of the capabilities that it needs and a provider lacks, sorted.
     public func missing(from provider: any Provider) -> [String] {

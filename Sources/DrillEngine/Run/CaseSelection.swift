@@ -2,6 +2,7 @@ import DrillManifest
 public import Evidence
 import Foundation
 public import Machines
+import Runbooks
 import StrictYAML
 
 /// Chooses among a profile's drills and cases by name; a name that matches nothing is an error, never skipped.
@@ -21,9 +22,14 @@ public enum CaseSelection {
     ) throws -> [DrillCase] {
         let named = Set(try names.map { try profile.drill(named: $0).name })
         let all = profile.drills.filter { named.isEmpty || named.contains($0.name) }.flatMap(\.cases)
+        return try cases(among: all, matching: texts)
+    }
+
+    /// The same among some cases; the name of a plain case also means its variants.
+    static func cases(among all: [DrillCase], matching texts: [String]) throws -> [DrillCase] {
         guard !texts.isEmpty else { return all }
         let chosen = try texts.flatMap { text in
-            let exact = all.filter { $0.name == text }
+            let exact = all.filter { $0.name == text || $0.plain.name == text }
             let found =
                 exact.isEmpty ? all.filter { $0.name.lowercased().contains(text.lowercased()) } : exact
             guard !found.isEmpty else {
@@ -78,8 +84,13 @@ public enum CaseSelection {
 }
 
 extension DrillEnvironment {
-    /// How a case is listed if this provider cannot represent it; nil if it can.
+    /// How a case is listed if this provider cannot represent it, or it is a variant that does not apply; otherwise nil.
     public func skipping(_ one: DrillCase) -> SkippedCase? {
+        if let variant = one.variant, let obstacle = variant.obstacle {
+            var skipped = SkippedCase(drill: one.drill, case: one.name, missingCapabilities: [], command: "")
+            (skipped.badNight, skipped.reason) = (Verdict.BadNight(variant), obstacle)
+            return skipped
+        }
         let missing = one.missing(from: provider)
         guard !missing.isEmpty else { return nil }
         let quoted = one.name.replacing("'", with: #"'\''"#)
@@ -87,7 +98,9 @@ extension DrillEnvironment {
             drill: one.drill, case: one.name, missingCapabilities: missing,
             command: checkout.isSourceOfThisProgram
                 ? "make drill PROFILE=\(profile.name) PROVIDER=qemu CASES='\(quoted)'"
-                : "drillctl run \(one.drill) --profile \(profile.name) --provider qemu --case '\(quoted)'")
+                    + (one.variant == nil ? "" : " BAD_NIGHT=1")
+                : "drillctl run \(one.drill) --profile \(profile.name) --provider qemu --case '\(quoted)'"
+                    + (one.variant == nil ? "" : " --bad-night"))
     }
 }
 

@@ -87,9 +87,14 @@ public actor CurrentRun {
             if fixture.environment.profile.drills.contains(where: { $0.name == label.drill }) {
                 try await learnChurn(of: fixture)
             }
-            let purpose = "\(label.drill): \(label.name)"
-            return try await fixture.builder.restore(fixture.checkpoint, purpose: purpose).closing {
-                sandbox in
+            let restored =
+                if let spare = await fixture.spare?.take() {
+                    spare
+                } else {
+                    try await fixture.builder.restore(
+                        fixture.checkpoint, purpose: "\(label.drill): \(label.name)")
+                }
+            return try await restored.closing { sandbox in
                 label.say("\(label.title): checking the restored lab")
                 let draft = try await draft(of: fixture, proving: sandbox)
                 try await missed.open(draft.run, blank: draft.verdict)

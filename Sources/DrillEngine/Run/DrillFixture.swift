@@ -24,6 +24,8 @@ public struct DrillFixture: Sendable {
     var preparedAt: Commit?
     /// The project that the evidence is about: the lab's own, or the one whose change is applied to it.
     var subject: DrillEnvironment
+    /// A sandbox that may have been restored before a case asks for one.
+    package var spare: SpareLab?
 
     package init(environment: DrillEnvironment, builder: CheckpointBuilder, checkpoint: Checkpoint) {
         self.environment = environment
@@ -44,15 +46,16 @@ public struct DrillFixture: Sendable {
     ) async throws -> Outcome {
         if let skipped = environment.skipping(one) {
             try await run.evidence(of: self).skip(skipped)
-            environment.say("\(one.drill) / \(one.name): not run here; run it with: \(skipped.command)")
+            environment.say("\(one.drill) / \(one.name): \(skipped.words)")
             return .notRun(skipped)
         }
-        var plan = try await environment.judgedPlan(drill: one.drill, case: one.name)
+        var plan = try await environment.judgedPlan(drill: one.drill, case: one.plain.name)
+        (plan.caseName, plan.variant) = (one.name, one.variant)
         adjust(&plan)
         let (verdict, evidence) = try await inFreshLab(for: plan, in: run) { [plan] sandbox, draft in
             let system = try environment.profile.system(in: sandbox)
             return try await CaseRun.run(plan, on: system, draft: draft) {
-                try await body($0, system.scenario(of: one))
+                try await body($0, system.scenario(of: one.plain))
             }
         }
         return .ran(verdict, evidence)

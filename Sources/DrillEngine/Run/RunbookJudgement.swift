@@ -48,7 +48,7 @@ package struct RunbookJudgement: Sendable {
     package init(
         of runbook: Runbook, rows: [RecoveryMap.Row]?, profile: CheckedProfile, only cases: [DrillCase]? = nil
     ) async throws {
-        let chosen = cases.map { Dictionary(grouping: $0, by: \.drill).mapValues { $0.map(\.name) } }
+        let chosen = cases.map { Dictionary(grouping: $0, by: \.drill).mapValues { $0.map(\.plain.name) } }
         let (sections, skipped) = try await ShellLint.check(
             RunbookCheck.findings(runbook: runbook, map: rows, profile: profile, only: chosen),
             variables: profile.variables)
@@ -113,7 +113,7 @@ extension DrillEnvironment {
                 obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: next)])
         }
         var notes = judgement.toleratedWithSchemas
-        if !runbook.mustReport, cases.contains(where: { known.mustReport[$0.drill]?[$0.name] != nil }) {
+        if !runbook.mustReport, cases.contains(where: { known.mustReport[$0.drill]?[$0.plain.name] != nil }) {
             notes.append("`mustReport: false`: the section was not asked to report the loss")
         }
         if !notPlayed.isEmpty {

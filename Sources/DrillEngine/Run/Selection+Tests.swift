@@ -6,11 +6,9 @@ extension Selection {
     /// - Parameter tests: The names of all tests, since FILTER may also name a suite's test.
     /// - Throws: `DrillError` if FILTER matches no drill of the profile.
     package init(ofMake settings: Settings, for profile: any Profile, tests: [String]) throws {
-        for name in ["STALE", "KEEP"] {
-            guard let value = settings.variables[name], !["", "0", "1"].contains(value) else { continue }
-            throw DrillError("\(name)='\(value)' is neither 1 nor 0")
-        }
+        try settings.checkSwitches()
         self.init(cases: CaseSelection.names(in: settings.cases ?? ""), isStale: settings.stale == "1")
+        isBadNight = settings.isBadNight
         guard let filter = settings.filter else { return }
         guard let pattern = try? Regex("^Drills\\..*(\(filter))").wordBoundaryKind(.simple) else {
             throw DrillError("FILTER='\(filter)' is not a valid regular expression")
@@ -32,6 +30,7 @@ extension Selection {
         self.init(
             drills: CaseSelection.names(in: settings.chosenByMake ?? ""),
             cases: CaseSelection.names(in: settings.cases ?? ""))
+        isBadNight = settings.isBadNight
     }
 
     /// Throws if the filters of `swift test` select a suite without cases, and none that has any.
@@ -61,5 +60,15 @@ extension Selection {
             next: profiles().first(where: has).map {
                 "profile \($0.name) has it: DRILL_PROFILE=\($0.name) swift test …"
             })
+    }
+}
+
+extension Settings {
+    /// Throws if a variable that switches something on has another value than 1 or 0.
+    package func checkSwitches(_ names: [String] = ["STALE", "KEEP", "BAD_NIGHT"]) throws {
+        for name in names {
+            guard let value = variables[name], !["", "0", "1"].contains(value) else { continue }
+            throw DrillError("\(name)='\(value)' is neither 1 nor 0")
+        }
     }
 }

@@ -28,6 +28,10 @@ package struct Selection: Sendable {
     package var isStale: Bool
     /// Whether only the first case of each drill is meant.
     package var isOneEach: Bool
+    /// Whether the variants of each case are meant too; `cases` may then name single ones.
+    package var isBadNight = false
+    /// The cases, if they have been chosen already.
+    package var given: [DrillCase]?
 
     package init(drills: [String] = [], cases: [String] = [], isStale: Bool = false, isOneEach: Bool = false)
     {
@@ -36,9 +40,15 @@ package struct Selection: Sendable {
 
     /// Its cases and gates; there are none only if nothing is stale.
     ///
-    /// - Parameter checkout: The project whose map says what is stale; by default the one here.
+    /// - Parameters:
+    ///   - checkout: The project whose map says what is stale; by default the one here.
+    ///   - canRun: Whether the provider can represent a case.
     /// - Throws: `DrillError` for a name that matches nothing.
-    package func choose(from profile: any Profile, in checkout: Checkout? = nil) throws -> Chosen {
+    package func choose(
+        from profile: any Profile, in checkout: Checkout? = nil, canRun: (DrillCase) -> Bool = { _ in true }
+    ) throws -> Chosen {
+        if let given { return Chosen(cases: given) }
+        func map() throws -> RecoveryMap { try RecoveryMap(contentsOf: (checkout ?? Checkout()).recoveryMap) }
         var drills = drills
         if isStale {
             guard drills.isEmpty, cases.isEmpty else {
@@ -47,14 +57,17 @@ package struct Selection: Sendable {
                     next: "do not also name a drill or a case")
             }
             let check = try MapCheck(
-                map: RecoveryMap(contentsOf: (checkout ?? Checkout()).recoveryMap),
-                runbooks: [profile.name: profile.runbook()], drills: [:], today: Day(Date()))
+                map: map(), runbooks: [profile.name: profile.runbook()], drills: [:], today: Day(Date()))
             drills = try check.standings(ofProfile: profile.name).filter(\.isStale).map(\.row.drill)
             guard !drills.isEmpty else { return Chosen() }
         }
-        let (all, gates) = try CaseSelection.casesAndGates(of: profile, named: drills, matching: cases)
-        return Chosen(
-            cases: all.filter { one in !isOneEach || all.first { $0.drill == one.drill } == one },
-            gates: gates)
+        var (all, gates) = try CaseSelection.casesAndGates(
+            of: profile, named: drills, matching: isBadNight ? [] : cases)
+        if isBadNight {
+            all = try CaseSelection.cases(among: all.withVariants(in: profile, by: map()), matching: cases)
+            if drills.isEmpty, !cases.isEmpty { gates = [] }
+        }
+        let chosen = all.filter { one in !isOneEach || all.first { $0.drill == one.drill }?.plain == one.plain }
+        return Chosen(cases: chosen.sharingRuns(canRun: canRun), gates: gates)
     }
 }

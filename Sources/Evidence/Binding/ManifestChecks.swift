@@ -57,6 +57,14 @@ package struct ManifestChecks: Sendable {
         (try? node(drill: drill, case: name)?.anyMapping()["healsItself"]) != nil
     }
 
+    /// The entries of a drill and of one of its cases; nil if there is no such case.
+    package func entries(drill: String, case name: String) -> (drill: YAMLMapping, case: YAMLMapping)? {
+        guard let outer = try? manifest["drills"]?.anyMapping()[drill]?.anyMapping(),
+            let inner = try? node(drill: drill, case: name)?.anyMapping()
+        else { return nil }
+        return (outer, inner)
+    }
+
     private func node(drill: String, case name: String) -> YAMLNode? {
         let cases = try? manifest["drills"]?.anyMapping()[drill]?.anyMapping()["cases"]?.list()
         return cases?.first { (try? $0.anyMapping()["name"]?.string()) == name }

@@ -1,6 +1,6 @@
 public import Foundation
 
-/// A case that a run left out because its provider lacks a capability; it has no verdict.
+/// A case that a run left out because its provider lacks a capability, or a variant that does not apply.
 ///
 /// These are kept in the run's `not-run.json`. The chain does not cover that file: it can only say that something was
 /// not drilled, and the gate asks for a verdict either way.
@@ -21,6 +21,10 @@ public struct SkippedCase: Codable, Sendable, Hashable {
     public var missingCapabilities: [String]
     /// The command that runs the case on a provider that has them.
     public var command: String
+    /// For a variant of the bad night that no provider would run, which one it is.
+    package var badNight: Verdict.BadNight?
+    /// Why that variant does not apply.
+    package var reason: String?
 
     /// Describes a case that was not run.
     public init(drill: String, case: String, missingCapabilities: [String], command: String) {
@@ -28,6 +32,11 @@ public struct SkippedCase: Codable, Sendable, Hashable {
         self.case = `case`
         self.missingCapabilities = missingCapabilities
         self.command = command
+    }
+
+    /// Why it has no verdict, or how to get one.
+    package var words: String {
+        reason.map { "not applicable: \($0)" } ?? "not run here; run it with: \(command)"
     }
 
     /// The cases that the run in this folder left out; empty if it left out none.

@@ -63,6 +63,8 @@ public struct Verdict: Codable, Sendable, Equatable {
     /// A verdict with a mutation enters the chain as a control, whatever its run's shelf, so it never counts for the gate
     /// or the map.
     public var mutation: String?
+    /// What was different that night; absent in a plain case.
+    package var badNight: BadNight?
     /// The fault that was injected; null until then.
     @ExplicitNull public var fault: Fault?
     /// The steps that were run, in order.

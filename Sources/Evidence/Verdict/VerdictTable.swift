@@ -8,7 +8,7 @@ extension VerdictList {
         let header = ["CASE", "VERDICT", "LONGEST OUTAGE", "RECOVERY", "LOST"]
         let rows =
             [header] + verdicts.map(Self.cells)
-            + skipped.map { [Self.name($0).withoutControls, "not run", "-", "-", "-"] }
+            + notRun.map { [Self.name($0).withoutControls, "not run", "-", "-", "-"] }
         let widths = Self.widths(of: rows)
         var lines = rows.flatMap { Self.lines($0, widths: widths, color: color) }
         for paragraph in [remarks, providers] where !paragraph.isEmpty {
@@ -17,7 +17,8 @@ extension VerdictList {
         var counts = Verdict.Result.allCases.map { result in
             "\(verdicts.count { $0.result == result }) \(result.rawValue)"
         }
-        if !skipped.isEmpty { counts.append("\(skipped.count) not run") }
+        if !notRun.isEmpty { counts.append("\(notRun.count) not run") }
+        if notRun.count < skipped.count { counts.append("\(skipped.count - notRun.count) not applicable") }
         lines += ["", "run \(run): \(counts.joined(separator: ", "))"]
         if verdicts.contains(where: { $0.mutation != nil }) {
             lines.append("a mutated drill counts for neither the gate nor the map")
@@ -44,7 +45,7 @@ extension VerdictList {
     private var remarks: [String] {
         let reasons = verdicts.filter { $0.result != .passed }
             .map { "\($0.result.rawValue): \(Self.name($0)): \($0.reason)" }
-        let needs = skipped.map {
+        let needs = notRun.map {
             "not run: \(Self.name($0)): needs \($0.missingCapabilities.joined(separator: ", ")); "
                 + "run it with: \($0.command)"
         }
@@ -57,7 +58,20 @@ extension VerdictList {
             let drills = Set(own.map(\.drill)).sorted().joined(separator: ", ")
             return "note: \(own.count == 1 ? Self.name(own[0]) : "\(own.count) cases of \(drills)"): \(note)"
         }
-        return reasons + needs + (notes + warnings).filter { seen.insert($0).inserted }
+        return reasons + needs + inapplicable + (notes + warnings).filter { seen.insert($0).inserted }
+    }
+
+    /// The cases that another provider could run.
+    private var notRun: [SkippedCase] { skipped.filter { $0.reason == nil } }
+
+    /// Why variants do not apply, each reason once.
+    private var inapplicable: [String] {
+        let variants = skipped.filter { $0.reason != nil }
+        return Dictionary(grouping: variants) { [$0.badNight?.variant, $0.reason] }.values.map { own in
+            let drills = Set(own.map(\.drill)).sorted().joined(separator: ", ")
+            let several = "\(own.count) cases of \(drills) [\(own[0].badNight?.variant ?? "")]"
+            return "not applicable: \(own.count == 1 ? Self.name(own[0]) : several): \(own[0].reason ?? "")"
+        }.sorted()
     }
 
     /// Each provider that names limits, with them.

@@ -103,6 +103,11 @@ struct Promotion {
                 checks: configurationOfHead.profiles.compactMapValues(\.checks),
                 requiresSignature: requiresSignature)
         }
+        if configuration.policy.badNightMustPass {
+            gate.badNight = try NightJudge(
+                of: configuration.map.rows, checks: configurationOfHead.profiles.compactMapValues(\.checks),
+                section: rows.section(of:case:))
+        }
         (self.lab, self.configuration, self.clones, self.keys, self.keysOfBase) = (
             lab, configuration, clones, keys, keysOfBase
         )

@@ -54,11 +54,16 @@ struct Policy: Sendable {
     let checks: [String: [ChangeClass: [String]]]
     /// Whether each case of a manifest must once have failed with an empty section.
     let emptySectionMustFail: Bool
+    /// Whether each variant of the bad night that applies to a case must have passed too.
+    let badNightMustPass: Bool
 
     init(_ node: YAMLNode) throws(YAMLError) {
-        let fields = try node.mapping(keys: ["maxAgeDays", "grants", "checks", "emptySectionMustFail"])
+        let fields = try node.mapping(keys: [
+            "maxAgeDays", "grants", "checks", "emptySectionMustFail", "badNightMustPass",
+        ])
         maxAgeDays = try fields.require("maxAgeDays").int(in: 1...366)
         emptySectionMustFail = try fields["emptySectionMustFail"]?.bool() ?? false
+        badNightMustPass = try fields["badNightMustPass"]?.bool() ?? false
         grants = try (fields["grants"]?.list() ?? []).map(Grant.init)
         var checks: [String: [ChangeClass: [String]]] = [:]
         for profile in try fields["checks"]?.entries() ?? [] {

@@ -28,6 +28,8 @@ struct DrillFinding: Sendable {
         var obstacles: [Obstacle]
         /// What speaks against a verdict that counts all the same.
         var warning: String?
+        /// Whether it is a variant of the bad night.
+        var isVariant = false
     }
 
     let profile: String

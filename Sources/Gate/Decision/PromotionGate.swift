@@ -29,6 +29,8 @@ struct PromotionGate: Sendable {
     var profiles: [String: ProfileDigests] = [:]
     /// What looks for each case's control; nil unless the policy asks for them.
     var controls: ControlJudge?
+    /// What looks for the variants of each case; nil unless the policy asks for them.
+    var badNight: NightJudge?
     /// The files that have changed since a verdict, for the words of a refusal.
     var changedFiles: @Sendable (ProvenVerdict) -> [String] = { _ in [] }
 
@@ -130,7 +132,7 @@ struct PromotionGate: Sendable {
                     var found = judge.finding(row, name, for: Set(classes))
                     if let obstacle = controls?.obstacle(row, name) { found.obstacles.append(obstacle) }
                     return found
-                })
+                } + (badNight?.findings(of: row) { judge.finding($0, $1, for: Set(classes)) } ?? []))
         }
         var chosen: [(row: RecoveryMap.Row, classes: [ChangeClass])] = []
         for changeClass in classes.sorted() {

@@ -26,10 +26,12 @@ enum Supply {
             // Where there is a choice, `drillctl use` may have made another profile the default.
             let other = Set(configuration.standIns.keys) == ["lab"] ? "" : " PROFILE=\(profile)"
             let signed = own.contains { !$0.cases(needing: [.sign]).isEmpty }
+            let isBadNight = own.contains { $0.missing.contains(where: \.isVariant) }
             let command =
                 configuration.usersProfiles[profile] == nil
-                ? "make drill FILTER='\(names)'\(other)"
+                ? "make drill FILTER='\(names)'\(other)\(isBadNight ? " BAD_NIGHT=1" : "")"
                 : "drillctl run \(own.map(\.drill).joined(separator: " ")) --profile \(profile)"
+                    + (isBadNight ? " --bad-night" : "")
             lines.append("commit everything, then: \(command)\(signed ? withKey : "")")
             if configuration.manifestProfiles.contains(profile), own.contains(where: { $0.section != nil }) {
                 lines.append(
@@ -63,7 +65,7 @@ enum Supply {
     private static func control(for drill: DrillFinding) -> String {
         let names = drill.cases(needing: [.control, .signControl]).map(\.name)
         let cases =
-            names.count == drill.cases.count
+            names.count == drill.cases.count { !$0.isVariant }
             ? [] : names.map { " --case '\($0.replacing("'", with: #"'\''"#))'" }
         return
             "commit everything, then: drillctl mutate \(drill.drill) --only empty --new --profile \(drill.profile)"

@@ -13,6 +13,7 @@ actor RunbookDrills {
     /// The runbook as it was at the start, or when all that had been edited last passed.
     private var settled: Runbook?
     private var work: Task<Void, Never>?
+    private let spare = SpareLab()
 
     init(settled: Runbook?, fixture: DrillFixture, report: @escaping @Sendable (WatchEvent) -> Void) {
         (self.settled, self.fixture, self.report) = (settled, fixture, report)
@@ -26,7 +27,7 @@ actor RunbookDrills {
         work = Task { [work] in
             await work?.value
             do {
-                try await follow(save, in: profile, isQuiet: isQuiet)
+                if try await follow(save, in: profile, isQuiet: isQuiet) { await prepareSpare(for: profile) }
             } catch {
                 if !Task.isCancelled { report(WatchEvent(save.files, .invalid(of: error), since: save.time)) }
             }
@@ -37,9 +38,29 @@ actor RunbookDrills {
     func stop() async {
         work?.cancel()
         await work?.value
+        await spare.discard()
     }
 
-    private func follow(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) async throws {
+    /// Restores the sandbox for the next saved section, if the host has room.
+    func prepareSpare(for profile: any Profile) async {
+        guard !profile.drills.isEmpty, !Task.isCancelled,
+            let builder = try? await environment(of: profile, say: { _ in }).builder()
+        else { return }
+        await spare.prepare(fixture.checkpoint, by: builder)
+    }
+
+    /// Ends that sandbox, since what is deployed in it is out of date.
+    func discardSpare() async { await spare.discard() }
+
+    private func environment(of profile: any Profile, say: @escaping @Sendable (String) -> Void) throws
+        -> DrillEnvironment
+    {
+        let first = fixture.environment
+        return try DrillEnvironment(checkout: first.checkout, profile: profile, provider: first.provider, say: say)
+    }
+
+    /// Returns whether it has drilled a case.
+    private func follow(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) async throws -> Bool {
         let environment = fixture.environment
         let runbook = try profile.runbook()
         let rows = try RecoveryMap(contentsOf: environment.checkout.recoveryMap).rows(profile: profile.name)
@@ -73,6 +94,7 @@ actor RunbookDrills {
             allPassed = try await drill(one, of: profile, savedAt: save.time) && allPassed
         }
         if allPassed { settled = runbook }
+        return !cases.isEmpty
     }
 
     /// Drills a case from the checkpoint that the standing lab began with, and returns whether it passed.
@@ -82,22 +104,20 @@ actor RunbookDrills {
         async throws -> Bool
     {
         let first = fixture.environment
-        func environment(say: @escaping @Sendable (String) -> Void) throws -> DrillEnvironment {
-            try DrillEnvironment(
-                checkout: first.checkout, profile: profile, provider: first.provider, say: say)
-        }
         func redact(_ text: String) -> String {
             (try? fixture.redactor())?.redact(text) ?? "see its evidence"
         }
         do {
-            let builder = try await environment(say: first.say).builder()
-            if let obstacle = try await builder.obstacle() {
+            let builder = try await environment(of: profile, say: first.say).builder()
+            if await !spare.isThere, let obstacle = try await builder.obstacle() {
                 throw DrillError(
                     "there is no room for a second sandbox", lastSeen: obstacle,
                     next: "stop `drillctl watch`, then run `drillctl run \(one.drill)`")
             }
-            let beside = DrillFixture(
-                environment: try environment { _ in }, builder: builder, checkpoint: fixture.checkpoint)
+            var beside = DrillFixture(
+                environment: try environment(of: profile) { _ in }, builder: builder,
+                checkpoint: fixture.checkpoint)
+            beside.spare = spare
             // The gate takes nothing from this shelf. Each drill is a run, since a run is bound to one text.
             let outcome = try await beside.run(one, in: CurrentRun(.controls))
             try Task.checkCancellation()

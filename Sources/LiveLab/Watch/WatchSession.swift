@@ -47,6 +47,7 @@ package final class WatchSession {
         sandbox = try await Self.open(fixture, purpose: purpose)
         guard let gitOps = profile.gitOps else {
             report(WatchEvent(sandbox.id, .ready(profile: profile.name), since: began))
+            await drills.prepareSpare(for: profile)
             return
         }
         let skipped = gitOps.skipped.isEmpty ? "" : " except \(gitOps.skipped.joined(separator: ", "))"
@@ -110,7 +111,10 @@ package final class WatchSession {
             report(
                 WatchEvent(profile.manifestFile, .note("\(words); restart `drillctl watch` to apply them")))
         }
-        if !needs.forLab.isEmpty { await queue.take(.init(files: needs.forLab, time: save.time), to: lab) }
+        if !needs.forLab.isEmpty {
+            await queue.take(.init(files: needs.forLab, time: save.time), to: lab)
+            if profile.gitOps != nil { await drills.discardSpare() }
+        }
         if !needs.forRunbook.isEmpty {
             await drills.take(
                 .init(files: needs.forRunbook, time: save.time), in: profile,

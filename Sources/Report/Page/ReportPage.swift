@@ -30,6 +30,7 @@ struct ReportPage {
     let sharedNotes: [SharedNote]
     let neverBegun: [String]
     let notRun: [Absent]
+    let badNight: NightTable?
     /// What makes verdicts worthless whatever they say; shown above the cases.
     let alerts: [String]
     /// The one-line warning that the lab is not prod; nil if nothing is known to differ.
@@ -84,12 +85,16 @@ struct ReportPage {
             run.skipped.compactMap { one in
                 let key = AskedCase(
                     profile: run.record?.profile ?? "unknown", drill: one.drill, case: one.case)
-                guard listed.insert(key).inserted else { return nil }
+                guard one.reason == nil, listed.insert(key).inserted else { return nil }
                 return Absent(
                     absentName: name(key), missing: one.missingCapabilities.joined(separator: ", "),
                     command: one.command)
             }
         }
+        badNight = NightTable(
+            attendance.counting.sorted().map { (found[$0].verdict, all[$0].anchor) },
+            skipped: runs.flatMap { run in run.skipped.map { ($0, run.record?.profile ?? "unknown") } },
+            naming: name)
         showsProvider = Set(found.map(\.verdict.sandbox.provider)).subtracting(["unknown"]).count > 1
         let results = verdicts.map(\.result) + attendance.neverBegun.map { _ in .unproven }
         neverBegun = attendance.neverBegun.map(name)

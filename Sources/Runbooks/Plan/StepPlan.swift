@@ -376,7 +376,7 @@ struct StepPlan: Sendable {
             role: rule.manual == nil ? item.role : .human, item: item.item,
             line: manualLines[line] ?? item.line,
             block: block, expectedExits: item.expectedExits, manual: rule.manual,
-            watch: rule.watch ?? rules.settings.watchTime)
+            watch: rule.watch ?? rules.settings.watchTime, once: rule.once)
         let comments = block.map { Remark.comments(in: $0, wording: rules.wording) } ?? []
         entries.append(Entry(step: step, rule: rule, prompts: prompts, line: line, comments: comments))
     }

@@ -23,7 +23,7 @@ struct StepRule: Sendable, Hashable {
         let origin: Origin
     }
 
-    static let keys = ["run", "cases", "on", "manual", "watch", "accept"]
+    static let keys = ["run", "cases", "on", "manual", "watch", "accept", "once"]
     /// The findings in which the check may be wrong; the others have a setting that says what is meant.
     private static let acceptable: [Finding.Kind] = [
         .missingProgram, .unknownHost, .unsetVariable, .needsPerson, .endless, .background, .syntax, .prompt,
@@ -39,6 +39,8 @@ struct StepRule: Sendable, Hashable {
     var watch: Duration?
     /// The kinds of findings that are only notes here.
     var accept: Set<Finding.Kind> = []
+    /// Why an operator who starts over does not repeat it.
+    var once: String?
 
     /// Whether the author has said if this part is played, so that nothing has to be guessed from its words.
     var decides: Bool { run != nil || cases != nil || manual != nil }
@@ -50,7 +52,8 @@ struct StepRule: Sendable, Hashable {
     func overridden(by inner: StepRule) -> StepRule {
         StepRule(
             run: inner.run ?? run, cases: inner.cases ?? cases, on: inner.on ?? on,
-            manual: inner.manual ?? manual, watch: inner.watch ?? watch, accept: accept.union(inner.accept))
+            manual: inner.manual ?? manual, watch: inner.watch ?? watch, accept: accept.union(inner.accept),
+            once: inner.once ?? once)
     }
 
     /// The rule in a fixed spelling, for a section's digest.
@@ -59,6 +62,7 @@ struct StepRule: Sendable, Hashable {
             run.map { "run \($0.rawValue)" }, cases.map { "cases \($0.sorted().map(\.delimited).joined())" },
             on.map { "on \($0)" }, manual?.canonical, watch.map { "watch \($0.components.seconds)" },
             accept.isEmpty ? nil : "accept \(accept.map(\.rawValue).sorted().joined(separator: " "))",
+            once.map { "once \($0.delimited)" },
         ].compactMap(\.self).joined(separator: "; ")
     }
 }
@@ -70,6 +74,7 @@ extension StepRule {
         on = try fields["on"].map(HostAlias.destination)
         manual = try fields["manual"].map(ManualStep.init)
         watch = try fields["watch"].map(Self.watch)
+        once = try fields["once"]?.reason()
         for node in fields["accept"]?.oneOrMany() ?? [] {
             let name = try node.choice("finding", among: Self.acceptable.map(\.rawValue))
             accept.formUnion(Self.acceptable.filter { $0.rawValue == name })
@@ -104,7 +109,7 @@ extension StepRule.Anchored {
         guard rule != StepRule() else {
             throw node.error("say what to do with it, using one of \(StepRule.keys.joined(separator: ", "))")
         }
-        if subject == .command, rule.on != nil || rule.manual != nil || rule.watch != nil {
+        if subject == .command, rule.on != nil || rule.manual != nil || rule.watch != nil || rule.once != nil {
             throw node.error(
                 "a `command` takes only `run`, `cases` or `accept`; name its `block` for the rest")
         }

@@ -1,7 +1,7 @@
 /// Tells a step that is there for the reader from one that changes something for no reason.
 ///
-/// It takes whatever it does not know for a change. That only words a finding: whether a step is needed is decided by
-/// drilling without it.
+/// It takes whatever it does not know for a change, which costs a bad night one more run at worst. Whether a step is
+/// needed is decided by drilling without it.
 package enum ReadOnlyCommands {
     private static let programs: Set = [
         "[", "cat", "cd", "cmp", "curl", "cut", "date", "df", "diff", "du", "echo", "getent", "grep", "head",

@@ -29,11 +29,12 @@ struct GameDayCommand: AsyncParsableCommand {
             not run.
 
             Examples:
-              $ drillctl gameday
+              $ drillctl gameday --bad-night
               $ drillctl gameday --profile cluster --new
             """)
 
     @Flag(help: "Start over instead of resuming an unfinished game day.") var new = false
+    @Flag(help: "Also run each case when it is found late, started over and struck twice.") var badNight = false
     @Option(help: ArgumentHelp("Only the drills of this profile.", valueName: "name")) var profile: String?
     @OptionGroup var output: OutputChoice
 
@@ -53,9 +54,10 @@ struct GameDayCommand: AsyncParsableCommand {
         if await Commit(of: checkout).dirty {
             tell("uncommitted changes: the gate will ignore this game day unless you commit first")
         }
-        let plan = try plan(of: checkout)
+        var plan = try plan(of: checkout)
         let shelf = GameDayShelf(of: store)
         let profiles = try plan.profiles.map { try checkout.profile(named: $0) }
+        if badNight { plan.variants = try Self.variants(of: profiles, in: checkout) }
         let binding = try await GameDayBinding(of: checkout, plan: plan, profiles: profiles)
         let last = new ? try? shelf.latest() : try shelf.latest()
         let start = try GameDayStart(after: last, binding: binding, isNew: new)
@@ -106,6 +108,19 @@ struct GameDayCommand: AsyncParsableCommand {
         if let profile { _ = try checkout.folder(ofProfile: profile) }
         let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows
         return GameDayPlan(rows.filter { profile == nil || $0.profile == profile })
+    }
+
+    /// The variants of all cases, by profile; a case that needs VMs starts over for no other one.
+    private static func variants(of profiles: [any Profile], in checkout: Checkout) throws -> [String: [DrillCase]] {
+        var selection = Selection()
+        selection.isBadNight = true
+        return try profiles.reduce(into: [:]) { variants, profile in
+            let usual = Providers.all.first { $0.name == profile.defaultProvider }
+            let chosen = try selection.choose(from: profile, in: checkout) { one in
+                usual.map { one.missing(from: $0).isEmpty } ?? true
+            }
+            variants[profile.name] = chosen.cases.filter { $0.variant != nil }
+        }
     }
 
     /// Runs another command of this program; returns false if its answer is no.

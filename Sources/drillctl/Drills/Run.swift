@@ -12,6 +12,10 @@ struct Run: AsyncParsableCommand {
             allow. A case that the provider does not support is listed as not run. With KEEP=1, the lab of a \
             case that did not pass is kept so that you can inspect it.
 
+            --bad-night adds harder variants of each case, each with a verdict of its own: the backup runs \
+            once more after the fault, the operator starts over after a step, or the fault comes again after \
+            the recovery. --case can then name a single variant.
+
             Exits 0 when every case that ran passed or nothing is stale, 1 when a case did not pass, 2 when \
             no case could start.
 
@@ -20,6 +24,7 @@ struct Run: AsyncParsableCommand {
               $ drillctl run NodeKill --case pi2
               $ drillctl run Canary Idempotence
               $ drillctl run --stale
+              $ drillctl run DatabaseDrop --bad-night --case 'found late'
             """)
 
     @Argument(help: "The drills and gates; all if none is named. `drillctl explain` lists them.") var drills:
@@ -28,11 +33,14 @@ struct Run: AsyncParsableCommand {
     @OptionGroup var cases: CaseChoice
     @Flag(help: "Only the first case of each drill.") var oneEach = false
     @Flag(help: "Only the drills that have not passed since their section was edited.") var stale = false
+    @Flag(help: "Also run each case when it is found late, started over and struck twice.") var badNight = false
     @OptionGroup var choice: ProfileChoice
     @OptionGroup var output: OutputChoice
 
     var selection: Selection {
-        Selection(drills: drills, cases: cases.texts, isStale: stale, isOneEach: oneEach)
+        var selection = Selection(drills: drills, cases: cases.texts, isStale: stale, isOneEach: oneEach)
+        selection.isBadNight = badNight
+        return selection
     }
 
     func run() async throws {

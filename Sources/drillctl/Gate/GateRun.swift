@@ -5,6 +5,7 @@ import Evidence
 import Foundation
 import Gate
 import Machines
+import Runbooks
 
 /// What `gate --run` has `apply`, `mutate` and `run` do, in their order.
 struct GateRun {
@@ -122,19 +123,20 @@ struct GateRun {
     {
         let names = items.filter { $0.kind == .fidelityGate }.map(\.name)
         let gates = names.isEmpty ? [] : try Selection(drills: names).choose(from: environment.profile).gates
-        return Runner(
-            Selection.Chosen(cases: try cases(of: items, in: environment), gates: gates), in: environment)
+        let cases = try cases(of: items, in: environment).sharingRuns { environment.skipping($0) == nil }
+        return Runner(Selection.Chosen(cases: cases, gates: gates), in: environment)
     }
 
     private static func cases(of items: [Shortfall.Item], in environment: DrillEnvironment) throws
         -> [DrillCase]
     {
         try items.filter { [.drill, .control].contains($0.kind) }.map { item in
-            guard
-                let one = try environment.profile.drill(named: item.name).cases.first(where: {
-                    $0.name == item.case
-                })
-            else {
+            var all = try environment.profile.drill(named: item.name).cases
+            if !all.map(\.name).contains(item.case) {
+                all = try all.withVariants(
+                    in: environment.profile, by: RecoveryMap(contentsOf: environment.checkout.recoveryMap))
+            }
+            guard let one = all.first(where: { $0.name == item.case }) else {
                 throw DrillError(
                     "RECOVERY_MAP.md has a case \"\(item.case)\" that drill \(item.name) lacks",
                     next: "drillctl map check")

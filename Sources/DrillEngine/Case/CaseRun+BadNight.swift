@@ -1,0 +1,74 @@
+import Evidence
+import Runbooks
+
+/// Which of a case's recoveries a ``CaseRun`` is.
+enum Round { case only, first, second }
+
+/// What the variants of the bad night add to a case.
+extension CaseRun {
+    /// Found late: the backup runs once more while the damage is there, and may fail.
+    func backUpTheDamage() async throws {
+        guard plan.variant?.kind == .foundLate, let backup else { return }
+        say("taking a backup of the damaged lab")
+        do {
+            try await backup.of.take()
+            record("backup after the fault", holds: true, seen: "it succeeded")
+        } catch {
+            try Task.checkCancellation()
+            record("backup after the fault", holds: true, seen: "it failed, as it may: \(shown("\(error)".brief))")
+        }
+    }
+
+    /// Started over: follows the section up to a step, and then from its beginning in a new shell.
+    ///
+    /// - Returns: What each step printed.
+    func followStartingOver(at place: NightVariant.Interruption) async throws -> [String] {
+        let (before, after, notRepeated) = plan.section.interrupted(at: place)
+        let said = try await follow(before)
+        say("the shell is gone, and the operator starts over")
+        for step in notRepeated {
+            noteOwnWords("\(after.file):\(step.line) was not repeated: \(step.once ?? "")")
+        }
+        return try await said + follow(after)
+    }
+
+    /// Struck twice: has the first round break and recover the lab, and takes over what that has seen of it.
+    ///
+    /// The lab is compared with its state before the first fault, since a section may replace what it has left itself.
+    func recoverOnce(from scenario: Scenario, in first: CaseRun) async throws {
+        var ending: (any Error)?
+        do { try await first.playFirstRound(of: scenario) } catch { ending = error }
+        await first.stopProbing()
+        await first.clients.abandon()
+        (firstSurvey, history, verdict.steps) = await (first.firstSurvey, first.history, first.verdict.steps)
+        if case DrillEnding.failed(let reason)? = ending {
+            throw DrillEnding.failed("after the first fault, \(reason)")
+        }
+        if let ending { throw ending }
+        say("the same fault comes again")
+    }
+
+    /// The plain case judges the same recovery, so this one is only waited for.
+    private func playFirstRound(of scenario: Scenario) async throws {
+        try await steadyState(of: scenario)
+        try await inject(scenario.fault)
+        try await confirm()
+        try await followSection(of: scenario)
+        try await settle()
+        try await clients.end()
+        if let error = try await backUpAgain() {
+            throw DrillEnding.failed("the backup no longer works: \(error)")
+        }
+    }
+}
+
+extension DrillPlan {
+    /// A verdict whose reason begins with what was different that night.
+    func namingVariant(in verdict: Verdict) -> Verdict {
+        guard let variant, !verdict.reason.hasPrefix(Verdict.wasCutOff) else { return verdict }
+        let place = variant.interruption.map { " (line \($0.line))" } ?? ""
+        var verdict = verdict
+        verdict.reason = "\(variant.words)\(place): \(verdict.reason)"
+        return verdict
+    }
+}

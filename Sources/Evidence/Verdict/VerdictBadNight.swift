@@ -1,0 +1,15 @@
+extension Verdict {
+    /// Says that a case is a variant of another one.
+    package struct BadNight: Codable, Sendable, Hashable {
+        /// The name of the plain case.
+        package var of: String
+        /// `found late`, `started over` or `struck twice`.
+        package var variant: String
+        /// How many steps were done when the operator started over.
+        package var afterStep: Int?
+
+        package init(of: String, variant: String, afterStep: Int? = nil) {
+            (self.of, self.variant, self.afterStep) = (of, variant, afterStep)
+        }
+    }
+}
