@@ -240,6 +240,7 @@ if let only = Context.environment["DRILLS_ONLY"] {
         package.targets.removeAll { !needed.contains($0.name) }
         package.products.removeAll { !needed.contains($0.name) }
     } else if !["", "0"].contains(only) {
-        fatalError("DRILLS_ONLY=\(only) is neither 1 nor the name of a module that has tests, such as Runbooks")
+        fatalError(
+            "DRILLS_ONLY=\(only) is neither 1 nor the name of a module that has tests, such as Runbooks")
     }
 }

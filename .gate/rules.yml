@@ -58,7 +58,7 @@ rules:
   - paths: ["Fixtures/*/CLUSTER_RECOVERY.md", "Fixtures/*/human.yml", "Fixtures/*/offsite/**"]
     classes: [recovery]
     why: the runbook, its human, and the copies that it restores from
-  - paths: ["Fixtures/NO_RUNBOOK.md", "Fixtures/one-node/**", "Fixtures/*/profile.yml", "Fixtures/*/tools.lock", "Fixtures/*/*.md", "Fixtures/*/hooks/**", "Fixtures/*/faults/**", "Fixtures/*/stores/**"]
+  - paths: ["Fixtures/NO_RUNBOOK.md", "Fixtures/one-node/**", "Fixtures/three-nodes/**", "Fixtures/*/profile.yml", "Fixtures/*/tools.lock", "Fixtures/*/*.md", "Fixtures/*/hooks/**", "Fixtures/*/faults/**", "Fixtures/*/stores/**"]
     classes: [recovery]
     why: a profile's manifest, with its tools, faults, health checks and store clients
   - paths: ["Fixtures/*/gates/**", "Fixtures/*/changes/**"]

@@ -129,6 +129,7 @@ actor ContainerMachine: DisklessMachine {
         let name: String, address: String, hardwareAddress: String, isPluggedIn: Bool
         let hosts: String, cgroup: String, smallDisks: [String]
         let hardware: Hardware?
+        let shared: SharedDisk?
 
         struct Hardware: Encodable { let memoryMB: Int, cpus: Int }
     }
@@ -163,7 +164,8 @@ actor ContainerMachine: DisklessMachine {
             layers: files.layers, disk: files.disk, plain: files.plain, name: name, address: spec.address,
             hardwareAddress: spec.hardwareAddress, isPluggedIn: isPluggedIn, hosts: site.plan.hostsFile,
             cgroup: cgroup["system"].path, smallDisks: smallDisks.folders,
-            hardware: site.plan.hasStockServers ? .init(memoryMB: spec.memoryMB, cpus: spec.cpus) : nil)
+            hardware: site.plan.hasStockServers ? .init(memoryMB: spec.memoryMB, cpus: spec.cpus) : nil,
+            shared: SharedDisk(at: site))
         return try smallDisks.entering
             + scripts.machine(verb, String(decoding: JSONEncoder().encode(boot), as: UTF8.self))
     }
@@ -256,11 +258,14 @@ actor ContainerMachine: DisklessMachine {
     // MARK: Disks
 
     func writtenMB() async throws -> Int {
+        // The shared disk counts for each machine, as a replica would.
+        let disks = [files.disk, SharedDisk(at: site)?.disk].compactMap(\.self)
         // du fails if a file is deleted while it counts, and prints its sum all the same.
         let said = try await site.namespace.runSupervisor(
-            ["/usr/bin/du", "--summarize", "--block-size=1M", files.disk], title: ["du", name],
+            ["/usr/bin/du", "--summarize", "--total", "--block-size=1M"] + disks, title: ["du", name],
             deadline: .seconds(120))
-        guard let sum = Int(said.text.prefix(while: \.isNumber)) else {
+        guard let sum = said.text.split(separator: "\n").last.flatMap({ Int($0.prefix(while: \.isNumber)) })
+        else {
             throw MachineError("\(name): its files cannot be measured", lastSeen: said.lastWords)
         }
         return sum

@@ -53,7 +53,8 @@ public struct ContainerMachines: Provider {
 
     /// Whether the plays are still those of the checkpoint.
     public func isCurrent(_ checkpoint: Checkpoint, for builder: CheckpointBuilder) throws -> Bool {
-        try Self.key(over: checkpoint.runtime.image, for: builder).digest == checkpoint.entry.key
+        try Self.key(over: checkpoint.runtime.image, for: builder).digest
+            == checkpoint.description.digests["plays"]
     }
 
     /// Boots machines from the image's files.

@@ -52,6 +52,10 @@ struct ContainerRuntime: Runtime {
         try SandboxFolder.note(emptyTree: cgroup(of: layout.id).path, in: layout.statusFolder)
     }
 
+    func prepare(_ site: Site, from source: BootSource) async throws {
+        try await SharedDisk(at: site)?.restore(from: source.stages.last?.path, at: site)
+    }
+
     /// A machine that is still off.
     func machine(_ spec: MachineSpec, at site: Site) -> ContainerMachine {
         ContainerMachine(
@@ -83,5 +87,6 @@ struct ContainerRuntime: Runtime {
             }
             try await group.waitForAll()
         }
+        try await SharedDisk(at: site)?.freeze(into: folder, at: site)
     }
 }

@@ -14,6 +14,8 @@ struct IsolationProof {
     let bridge: (ports: [String], own: String)
     /// What ``probe`` printed in the machine.
     let probed: String
+    /// The host's folder that all machines of the sandbox may have mounted, if the lab has one.
+    var sharedDisk: String?
 
     /// Prints what root must not find: a word for its kind, then what it is.
     static let probe = """
@@ -39,7 +41,7 @@ struct IsolationProof {
             ("network", cables, "no network card; its cable ends at the sandbox's bridge"),
             (
                 "files of the host", hostMounts + found("file"),
-                "none but its own disk and six harmless devices"
+                "none but its own \(sharedDisk == nil ? "disk" : "disks") and six harmless devices"
             ),
             ("kernel settings of the host", found("setting"), "none that can be written"),
             (
@@ -86,9 +88,11 @@ struct IsolationProof {
     private var hostMounts: [String] {
         let mounts = MountEntry.all(of: "\(process)")
         guard !mounts.isEmpty else { return ["its mounts cannot be read"] }
-        let (own, hosts) = (MountedPath(of: disk), Set(MountEntry.all(of: "self").map(\.device)))
+        let own = [disk, sharedDisk].compactMap { $0.flatMap(MountedPath.init(of:)) }
+        let hosts = Set(MountEntry.all(of: "self").map(\.device))
         return mounts.filter { mount in
-            if let own, mount.device == own.device, "\(mount.root)/".hasPrefix("\(own.path)/") {
+            if own.contains(where: { mount.device == $0.device && "\(mount.root)/".hasPrefix("\($0.path)/") })
+            {
                 return false
             }
             if Self.devices.contains(mount.root), mount.type.hasSuffix("tmpfs") { return false }
@@ -118,7 +122,8 @@ extension ContainerMachine: SharedKernelMachine {
             String($0.prefix { $0 != "@" && $0 != " " })
         }
         let proof = IsolationProof(
-            process: systemd, disk: files.disk, bridge: (names, name), probed: probed.stdout)
+            process: systemd, disk: files.disk, bridge: (names, name), probed: probed.stdout,
+            sharedDisk: SharedDisk(at: site)?.disk)
         let seconds = (ContinuousClock.now - started) / .seconds(1)
         return proof.findings.map { check, wrong, otherwise in
             BoundaryProof.Check(

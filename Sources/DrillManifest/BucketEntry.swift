@@ -16,9 +16,11 @@ extension ProfileManifest {
         private static let usualKey = "stand-in"
 
         /// The program that serves them.
+        ///
+        /// Versions 4.12 to 4.20 can begin to use a whole core while they are idle (SeaweedFS, issue 9045).
         static func server() throws -> Tool {
             let entry = """
-                conda: seaweedfs=4.18
+                conda: seaweedfs=4.09
                 for: operator
                 programs: weed
                 arm64:

@@ -3,42 +3,64 @@ import StrictYAML
 
 /// A lab that comes with the program, which a manifest names under `base` and adds to.
 package struct BuiltInBase: Sendable {
-    /// The only one so far.
+    /// The one with a single machine, whose folder has the files of both.
     package static let oneNode = "one-node"
+    package static let threeNodes = "three-nodes"
+    /// The names of the machines of each.
+    package static let machines = [oneNode: ["pi1"], threeNodes: ["pi1", "pi2", "pi3"]]
+    /// Where the nodes have the volumes of claims.
+    package static let volumes = "/mnt/volumes"
     /// The host's folder with its files, and with those of `cluster`, which it shares.
     package static var fixtures: String { "\(Installation.folder)/Fixtures" }
 
     /// The keys that only the base has: its checkpoint is the same for every project.
-    private static let reserved = ["image", "provision", "ansible"]
+    private static let reserved = ["image", "ansible"]
 
+    package let name: String
     private let own: YAMLMapping
+    private let common: YAMLMapping
     private let cluster: YAMLMapping
 
     /// The base of a manifest; nil if it names none.
     init?(namedIn manifest: YAMLMapping) throws {
         guard manifest["base"] != nil || manifest["gitops"] != nil else { return nil }
-        let name = try manifest.require("base").choice("base", among: [Self.oneNode])
+        name = try manifest.require("base").choice("base", among: Self.machines.keys)
         for node in Self.reserved.compactMap({ manifest[$0] }) {
-            throw node.error("the base `\(name)` builds the machine; put your own steps under `afterBoot`")
-        }
-        if let machines = manifest["machines"] {
-            let aliases = try machines.mapping(keys: ["pi1"]).require("pi1").anyMapping()["aliases"]
-            guard try aliases?.oneOrMany().contains(where: { try $0.string() == "pi1.home" }) == true else {
-                throw machines.error("the base's machine needs `pi1.home` among its `aliases`")
-            }
+            throw node.error("the base `\(name)` builds the machines; put your own steps under `provision`")
         }
         own = try YAMLNode(contentsOf: "\(Self.fixtures)/\(name)/base.yml").anyMapping()
+        common = try YAMLNode(contentsOf: "\(Self.fixtures)/\(Self.oneNode)/base.yml").anyMapping()
         cluster = try YAMLNode(contentsOf: "\(Self.fixtures)/cluster/\(ProfileManifest.fileName)")
             .anyMapping()
     }
 
     /// Its value for a key of a manifest.
-    subscript(key: String) -> YAMLNode? { key == "image" ? cluster[key] : own[key] }
+    subscript(key: String) -> YAMLNode? { key == "image" ? cluster[key] : own[key] ?? common[key] }
+
+    /// Its machines, with a manifest's entries in place of its own.
+    func machines(replacedBy node: YAMLNode?, schema: ProfileManifest.Version) throws
+        -> [ProfileManifest.MachineEntry]
+    {
+        let usual = try ProfileManifest.MachineEntry.all(in: own.require("machines"), schema: schema)
+        guard let node else { return usual }
+        let written = try ProfileManifest.MachineEntry.all(in: node, schema: schema)
+        for (entry, machine) in zip(try node.entries(), written) {
+            guard usual.map(\.name).contains(machine.name) else {
+                let more = name == Self.oneNode ? "; for pi2 and pi3, write `base: \(Self.threeNodes)`" : ""
+                throw entry.keyNode.error(
+                    "the base `\(name)` has only \(usual.map(\.name).joined(separator: ", "))\(more)")
+            }
+            guard machine.name != "pi1" || machine.aliases.contains("pi1.home") else {
+                throw node.error("the base's machine needs `pi1.home` among its `aliases`")
+            }
+        }
+        return usual.map { one in written.first { $0.name == one.name } ?? one }
+    }
 
     /// Its tools; a bare name stands for `cluster`'s entry.
     func tools() throws -> [ProfileManifest.Tool] {
         let shared = try cluster.require("tools").list().map(ProfileManifest.Tool.init)
-        return try own.require("tools").list().flatMap { node in
+        return try common.require("tools").list().flatMap { node in
             guard !node.isMapping else { return [try ProfileManifest.Tool(node)] }
             let name = try node.choice("tool", among: shared.map(\.name))
             return shared.filter { $0.name == name }
@@ -49,7 +71,7 @@ package struct BuiltInBase: Sendable {
     func completing(_ side: ProfileManifest.OperatorSide, files: ProfileFiles) throws
         -> ProfileManifest.OperatorSide
     {
-        let base = try ProfileManifest.OperatorSide(own.require("operator"), files: files)
+        let base = try ProfileManifest.OperatorSide(common.require("operator"), files: files)
         var side = side
         side.environment.merge(base.environment) { written, _ in written }
         side.forwards = base.forwards + side.forwards

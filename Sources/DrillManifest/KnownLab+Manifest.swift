@@ -5,10 +5,15 @@ extension KnownLab {
     /// Adds what a manifest says; a file with a `runbook` key alone says nothing.
     mutating func read(_ manifest: YAMLMapping, in folder: String) throws {
         guard let number = try manifest["schema"]?.int(),
-            let schema = ProfileManifest.Version(rawValue: number),
-            let entries = manifest["machines"]
+            let schema = ProfileManifest.Version(rawValue: number)
         else { return }
-        for machine in try ProfileManifest.MachineEntry.all(in: entries, schema: schema) {
+        for name in try manifest["base"].flatMap({ BuiltInBase.machines[try $0.string()] }) ?? [] {
+            (machines[name], machines["\(name).home"]) = (name, name)
+        }
+        let entries = try manifest["machines"].map {
+            try ProfileManifest.MachineEntry.all(in: $0, schema: schema)
+        }
+        for machine in entries ?? [] {
             for name in [machine.name] + machine.aliases { machines[name] = machine.name }
         }
         startsInRepository = try manifest["root"]?.string() == "../.." && schema.startsInRepository

@@ -91,6 +91,9 @@ extension ProfileManifest {
         /// Whether the base stands in for the Vault Secrets Operator, and fails for a `vaultAuthRef` that leads nowhere.
         package var followsVaultSecrets: Bool { self >= .four }
 
+        /// Whether the base's Vault unseals itself at each start if the project does not use it.
+        package var unsealsUnusedVault: Bool { self >= .four }
+
         /// Whether a manifest may name a built-in `base`, and have drills without a runbook.
         var mayLeavePartsOut: Bool { self >= .three }
     }

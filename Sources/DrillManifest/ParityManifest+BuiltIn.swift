@@ -1,20 +1,30 @@
 /// The stand-ins that a key of the manifest brings. Verdicts name them although `parity.yml` need not.
 extension ParityManifest.Component {
     package static let buckets = builtIn(
-        "buckets", prod: "your off-site storage", here: "SeaweedFS in the sandbox", version: "4.18",
+        "buckets", prod: "your off-site storage", here: "SeaweedFS in the sandbox", version: "4.09",
         reason: "no sandbox reaches production's buckets",
         cannotShow: [
             "what production's buckets contain", "their permissions and retention", "the time of a download",
         ])
 
     package static let postgres = builtIn(
-        "PostgreSQL beside the cluster", prod: "your database server", here: "PostgreSQL on the node",
+        "PostgreSQL beside the cluster", prod: "your database server", here: "PostgreSQL on a node",
         version: "16",
-        reason: "the base has one machine", cannotShow: ["your server's settings, extensions and data"])
+        reason: "the base has no machine beside its nodes",
+        cannotShow: ["your server's settings, extensions and data"])
+
+    package static let movingVolumes = builtIn(
+        "volumes that follow their pods", prod: "your replicated storage, such as Longhorn",
+        here: "a folder that all nodes share", version: "1",
+        reason: "replicated storage needs block devices, which containers do not have",
+        cannotShow: [
+            "the time that a volume needs to attach", "the loss or the rebuild of a replica",
+            "that only one node writes to a volume",
+        ])
 
     /// The one with this name, if it is built in.
     package static func builtIn(named name: String) -> Self? {
-        [buckets, postgres].first { $0.component == name }
+        [buckets, postgres, movingVolumes].first { $0.component == name }
     }
 
     private static func builtIn(

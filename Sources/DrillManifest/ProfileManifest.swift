@@ -41,6 +41,10 @@ public struct ProfileManifest: Sendable {
     public let ansible: Ansible
     /// The steps that turn blank machines into the lab.
     public let provision: [YAMLNode]
+    /// With a built-in base, the manifest's own `provision`, which runs once after the first deployment.
+    package let afterDeployment: [YAMLNode]
+    /// The name of its built-in base; nil if it builds its own lab.
+    package let base: String?
     /// The actions that bring the lab back after a cold boot, before any fault.
     public let afterBoot: [YAMLNode]
     /// The operator's side.
@@ -99,6 +103,7 @@ public struct ProfileManifest: Sendable {
         let files = try ProfileFiles(ofProfile: folder, root: keys["root"])
         (self.folder, self.files, self.document) = (folder, files, document)
         let base = try BuiltInBase(namedIn: keys)
+        self.base = base?.name
         gitOps = try base.map { _ in try keys.require("gitops") }
         if base != nil, !schema.mayLeavePartsOut {
             throw number.error("a `base` needs schema 3")
@@ -112,8 +117,9 @@ public struct ProfileManifest: Sendable {
         }
         provider = try keys["provider"]?.choice("provider", among: Self.providers) ?? Self.providers[0]
         production = try Production(values("production").last ?? keys.require("production"))
-        machines = try MachineEntry.all(
-            in: values("machines").last ?? keys.require("machines"), schema: schema)
+        machines =
+            try base?.machines(replacedBy: keys["machines"], schema: schema)
+            ?? MachineEntry.all(in: keys.require("machines"), schema: schema)
         image = try values("image").last.map(Image.init) ?? Image()
         postgresHosts = try Self.postgresHosts(in: gitOps)
         let taken = machines.flatMap { [$0.name] + $0.aliases + $0.replaces } + (postgresHosts ?? [])
@@ -124,7 +130,8 @@ public struct ProfileManifest: Sendable {
         downloads = try keys["downloads"].map { [production, schema] in
             try DownloadsEntry($0, production: production, schema: schema)
         }
-        provision = values("provision").flatMap { $0.oneOrMany() }
+        provision = values("provision").first?.oneOrMany() ?? []
+        afterDeployment = values("provision").dropFirst().flatMap { $0.oneOrMany() }
         afterBoot = values("afterBoot").flatMap { $0.oneOrMany() }
         let side = try keys["operator"].map { try OperatorSide($0, files: files) } ?? OperatorSide()
         operatorSide = try base?.completing(side, files: files) ?? side
@@ -156,7 +163,10 @@ public struct ProfileManifest: Sendable {
         func text(_ names: String...) -> String {
             (names + optional).map { "\($0): \(keys[$0]?.canonicalText ?? "")" }.joined(separator: "\n")
         }
-        provisioningKeys = text("machines", "image", "tools", "provision", "afterBoot", "operator")
+        provisioningKeys =
+            base == nil
+            ? text("machines", "image", "tools", "provision", "afterBoot", "operator")
+            : text("base", "machines", "tools", "afterBoot")
         machineKeys = text("machines", "image", "tools", "operator")
     }
 

@@ -15,7 +15,9 @@ extension JUnitSuite {
                 seconds: verdict.finished?.date.timeIntervalSince(verdict.started.date))
         }
         for one in list.skipped {
-            add(one.case, of: "\(profile).\(one.drill)", .skipped, reasons: [one.reason ?? "run it with: \(one.command)"])
+            add(
+                one.case, of: "\(profile).\(one.drill)", .skipped,
+                reasons: [one.reason ?? "run it with: \(one.command)"])
         }
         for (drill, name) in missing { add(name, of: "\(profile).\(drill)", .error, reasons: ["no verdict"]) }
     }

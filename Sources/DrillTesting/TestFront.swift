@@ -2,6 +2,7 @@ import DrillKit
 import DrillRunner
 import Evidence
 import Foundation
+import Machines
 
 /// The runner of `swift test`, whose suites call the cases one by one.
 enum TestFront {
@@ -30,7 +31,10 @@ enum TestFront {
     /// Says what a `swift test` without any choice is about to do, since that takes long.
     private static func announceAll() {
         let choosing = ["--filter", "--skip=", "--list-tests"]
-        guard !CommandLine.arguments.contains(where: { $0 == "--skip" || choosing.contains(where: $0.hasPrefix) }),
+        guard
+            !CommandLine.arguments.contains(where: {
+                $0 == "--skip" || choosing.contains(where: $0.hasPrefix)
+            }),
             Settings.current.cases == nil, let runner = try? runner
         else { return }
         let environment = runner.environment

@@ -29,6 +29,9 @@ package struct GameDayBoard: Sendable {
         return attempts.answer.map { attempts[$0] }
     }
 
+    /// The names of those cases that have neither passed nor failed.
+    func unanswered(among cases: [AskedCase]) -> [String] { cases.filter { !hasAnswer($0) }.map(\.name) }
+
     /// Whether a case has passed or failed.
     func hasAnswer(_ one: AskedCase) -> Bool {
         (verdict(of: one)?.result ?? .unproven) != .unproven

@@ -1,4 +1,5 @@
 import Evidence
+import Report
 import Runbooks
 
 /// The summary at the end of a game day: one line for each section.

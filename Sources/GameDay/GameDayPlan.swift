@@ -33,7 +33,9 @@ package struct GameDayPlan: Sendable {
     }
 
     func variants(in row: RecoveryMap.Row) -> [DrillCase] {
-        variants[row.profile, default: []].filter { $0.drill == row.drill && row.cases.contains($0.plain.name) }
+        variants[row.profile, default: []].filter {
+            $0.drill == row.drill && row.cases.contains($0.plain.name)
+        }
     }
 
     /// The profiles, in order.

@@ -62,7 +62,7 @@ package struct GameDaySession: Sendable {
                     + (ahead.map { "; about \($0.asTime) to go" } ?? ""))
             let isClean = try await drill(left, of: row, on: state)
             board = try GameDayBoard(state, in: store)
-            let unanswered = asked.filter { !board.hasAnswer($0) }.map(\.name)
+            let unanswered = board.unanswered(among: asked)
             if !unanswered.isEmpty {
                 say("\(title): neither passed nor failed: \(unanswered.joined(separator: "; "))")
             } else if !isClean {

@@ -159,7 +159,7 @@ package struct NewProject: Sendable {
     }
 
     /// The runbook that the user has named, or else the pages that may be one, the likeliest first.
-    private func runbooks(named: String?, among pages: [String]) throws -> (
+    func runbooks(named: String?, among pages: [String]) throws -> (
         found: [RunbookChoice], skipped: [String]
     ) {
         if let path = try named.map(relative) {
@@ -203,7 +203,8 @@ package struct NewProject: Sendable {
     func refuseToOverwrite() throws {
         let unedited = try DraftRecord(of: name, in: tree).unedited
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(tree.folder)/\(folder)")) ?? []
-        let own = names.filter { !unedited.contains("\(folder)/\($0)") }.sorted()
+        // No draft writes images, and a user may save his before the first.
+        let own = names.filter { !unedited.contains("\(folder)/\($0)") && $0 != GitOps.imagesFolder }.sorted()
         guard !own.isEmpty else { return }
         throw DrillError(
             "\(folder) already exists and contains your own \(own.inWords), so it was not changed",
@@ -244,6 +245,7 @@ package struct NewProject: Sendable {
             } catch let error as CocoaError where error.code == .fileWriteFileExists {
                 guard path == "RECOVERY_MAP.md" else { continue }
                 let rows = text.split(separator: "\n").filter { $0.hasPrefix("| \(name) |") }
+                guard !rows.isEmpty else { continue }
                 result.notes +=
                     ["RECOVERY_MAP.md was not changed; add these rows to its tables:"] + rows.map(String.init)
             }

@@ -57,5 +57,5 @@ struct ItemComparison {
 
 extension LabSurvey.Item {
     /// Whether its name says that its program makes the rows again.
-    var isCache: Bool { name.lowercased().contains("cache") }
+    var isCache: Bool { kind == .table && name.lowercased().contains("cache") }
 }

@@ -20,6 +20,8 @@ package struct SurveyComparison: Sendable {
     package let unread: [String]
     /// How many were compared, by the noun for them, such as `table` or `row`.
     package private(set) var compared: [String: Int] = [:]
+    /// The databases and volumes that were hit, if none of them had a row or a file.
+    package private(set) var emptyData: [String] = []
     /// The items that were read before and could not be read now, so that they may be lost.
     private var unreadable: [LabSurvey.Item] = []
     private let allowed: Declarations
@@ -72,6 +74,7 @@ package struct SurveyComparison: Sendable {
         }
         findSecondPrimaries(from: before, to: after)
         findUnreadFiles(in: before)
+        findEmptyData(in: before, impact)
         (differences, unseen) = (differences.mostTellingFirst, unseen.mostTellingFirst)
     }
 
@@ -106,7 +109,7 @@ package struct SurveyComparison: Sendable {
         if old.isExtra, old.kind == .file, old.trace?.isOpen == true || impact.hasChangedBeforeFault(old) {
             comparison.ignoring.aspects.formUnion(Self.content)
         }
-        if learned?.lastingRows != nil, old.isCache { comparison.ignoring.aspects.insert(.rows) }
+        if learned != nil, old.isCache { comparison.ignoring.aspects.insert(.rows) }
         if comparison.ignoring != .init() { churning.append(old.id) }
         let all = comparison.changes
         guard !all.isEmpty else { return account(for: comparison, impact) }
@@ -190,6 +193,21 @@ package struct SurveyComparison: Sendable {
         for one in before.unread where one.kinds.contains(.file) && !one.kinds.contains(.workload) {
             add(Finding(item: .init(.machine, one.place, in: one.place), doubt: .unknown(one.reason)))
         }
+    }
+
+    private mutating func findEmptyData(in before: LabSurvey, _ impact: Impact) {
+        let hit = before.items.filter {
+            !$0.isExtra && [.database, .volume, .folder].contains($0.kind) && $0.within.isEmpty
+                && impact.hasHit($0)
+        }
+        let ids = Set(hit.map(\.id))
+        let hasData = before.items.contains { item in
+            let isData =
+                item.count ?? 0 > 0
+                || item.server == nil && ([.file, .repository].contains(item.kind) || item.isWhole)
+            return isData && !item.isConfiguration && ids.contains(item.parentID ?? item.id)
+        }
+        if !hasData { emptyData = hit.map(\.label) }
     }
 
     private mutating func add(_ finding: Finding) {

@@ -54,11 +54,33 @@ struct GitOpsTests {
         #expect(full.builtInStandIns.map(\.component) == ["buckets", "PostgreSQL beside the cluster"])
     }
 
+    @Test func `one line gives three nodes, with PostgreSQL on the second`() throws {
+        let own = "\n  postgres: {hosts: db.home}\nmachines: {pi1: {aliases: pi1.home, memory: 8GiB}}"
+        let three = try load((Self.manifest + own).replacing("one-node", with: "three-nodes"))
+        #expect(three.plan.machines.map(\.memoryMB) == [8192, 2048, 2048])
+        #expect(three.plan.wildcards == ["db.home": "10.77.0.2"])
+        #expect(three.builtInStandIns.last?.component == "volumes that follow their pods")
+    }
+
+    @Test func `old data and manual steps need no other base`() throws {
+        let own = try load(Self.manifest + "\nprovision: {run: make}\noperator: {manualSteps: root.yaml}")
+        #expect(ProvisioningInputs(of: own).settings == ProvisioningInputs(of: try load()).settings)
+        #expect(own.afterDeployment.map(\.script) == ["make"] && own.provisioners.count == 1)
+    }
+
     @Test(arguments: [
         ("buckets: s3://copies", "", "profile.yml:7: buckets: expected an endpoint and a bucket's name"),
         ("buckets: https://pi1.home/copies", "", "profile.yml:7: buckets: `pi1.home` leads to a machine"),
         ("  postgres: {hosts: 'db:5432'}", "", "profile.yml:7: gitops.postgres.hosts: expected a host name"),
-        ("provision: {run: make}", "", "profile.yml:7: provision: the base `one-node` builds the machine"),
+        ("image: {user: me}", "", "profile.yml:7: image: the base `one-node` builds the machines"),
+        (
+            "machines: {pi2: {}}", "",
+            "profile.yml:7: machines.pi2: the base `one-node` has only pi1; for pi2 and pi3, write `base: three-nodes`"
+        ),
+        (
+            "drills: {Lost: {cases: [{name: a, inject: {use: longhorn.delete-objects}}]}}", "",
+            "profile.yml:7: drills.Lost.cases.inject.use: the base `one-node` has no Longhorn"
+        ),
         (
             "  skip: {Longhorn: big}", "",
             "profile.yml:7: gitops.skip.Longhorn: expected an Application's name"

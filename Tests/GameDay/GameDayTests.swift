@@ -123,23 +123,27 @@ import Testing
             }
         }
         try run("pi1", [nil], of: state.id)
-        #expect(try GameDayBoard(state, in: store).unanswered(in: row) == ["pi1", "pi2"])
+        #expect(
+            try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases) == ["pi1", "pi2"])
         // Its process died after it had written the verdict, and before the chain had it.
         let begun = try #require(try store.verdicts().cases.first)
         var verdict = begun.verdict
         (verdict.result, verdict.finished) = (.passed, .now)
         try EvidenceJSON.pretty.encode(verdict).write(to: begun.folder.appending(path: "verdict.json"))
-        #expect(try GameDayBoard(state, in: store).unanswered(in: row) == ["pi1", "pi2"])
+        #expect(
+            try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases) == ["pi1", "pi2"])
         try run("pi1", [.passed], of: state.id)
         try run("pi2", [.passed], of: "another")
         // Edits that were undone before the end of the game day.
         try run("pi2", [.passed], of: state.id, commit: "another")
         try run("pi2", [.passed], of: state.id, runbook: "another")
         try run("pi2", [.passed], of: state.id, plays: "another")
-        #expect(try GameDayBoard(state, in: store).unanswered(in: row) == ["pi2"])
+        #expect(try GameDayBoard(state, in: store).unanswered(among: GameDayPlan([row]).cases) == ["pi2"])
         try run("pi2", [.failed, .unproven], of: state.id)
         let board = try GameDayBoard(state, in: store)
-        #expect(board.unanswered(in: row).isEmpty, "a failed case is not asked until it passes")
+        #expect(
+            board.unanswered(among: GameDayPlan([row]).cases).isEmpty,
+            "a failed case is not asked until it passes")
         #expect(board.runs.count == 3)
         let closing = GameDayClosing(try Self.plan(), board)
         #expect(closing.lines[0] == ["lab", "Down", "failed", "1 of 2 passed", "- of 15 min 00 s"])

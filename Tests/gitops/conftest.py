@@ -76,7 +76,7 @@ class Project:
             process.wait(120)
 
 
-def make_project(folder, world):
+def make_project(folder, world, base="one-node"):
     for name in ("factory", "tools", "webapp"):
         shutil.copytree(LAB / name, folder / name)
         origin = f"https://gitea.acme.test/acme-org/{name}"
@@ -84,6 +84,7 @@ def make_project(folder, world):
     project = Project(folder / "factory", world)
     # These two download tools and packages, which the world does not have.
     project.said = shell(f"{DRILLCTL} init 2>&1", project.top)
+    project.edit(MANIFEST, "base: one-node", f"base: {base}")
     shell(f"{DRILLCTL} checkpoint", project.top)
     project.write("drills/sandbox/world.pem", (world.folder / "ca.pem").read_text())
     project.edit(MANIFEST, "gitops:\n", "gitops:\n  authorities: drills/sandbox/world.pem\n")

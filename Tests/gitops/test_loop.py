@@ -51,7 +51,7 @@ def test_every_application_is_healthy_or_skipped(project, watch):
     assert len(rows) == 11
     assert [row.split() for row in rows if row.split()[1:] != ["Synced", "Healthy"]] == [["outward"]]
     assert "connector" not in project.on_node("kubectl get deployments --namespace=tools")
-    assert project.page("s.acme.test") == "hello from shortener"
+    assert project.as_operator("curl -sS https://s.acme.test") == "hello from shortener"
     assert project.on_node("curl -s 10.77.0.1:8081 10.77.0.1:8082") == "hello from edge\nhello from edge"
 
 
@@ -146,8 +146,9 @@ def test_the_app_writes_with_a_leased_login_and_the_job_backs_that_up(project, w
     assert logins.startswith("v-kubernet-webapp-")
     project.on_node("kubectl create job now --namespace=tools --from=cronjob/offsite")
     project.on_node("kubectl wait job/now --namespace=tools --for=condition=Complete --timeout=1m")
-    download = "curl -sS --aws-sigv4 aws:amz:auto:s3 https://storage.vendor.test/acme-backup/orders -u stand-in:"
-    assert project.as_operator(f"{download}stand-in") == project.on_node(f"{download}stand-in") == logins
+    download = "curl -sS --aws-sigv4 aws:amz:auto:s3 https://storage.vendor.test/acme-backup/webapp.sql -u stand-in:"
+    dump = project.as_operator(f"{download}stand-in")
+    assert logins in dump and dump == project.on_node(f"{download}stand-in")
     assert "SignatureDoesNotMatch" in project.on_node(f"{download}wrong")
     assert project.world.lines("sink") == []
 

@@ -16,7 +16,8 @@ def test_a_destroyed_machine_is_restored_from_the_bucket(project):
     project.drillctl("run")
     case = project.cases()["destroyed"]
     assert case["result"] == "passed", case.said
-    assert {one["component"]: one["standIn"] for one in case["substitutions"]}["buckets"].startswith("SeaweedFS")
+    stand_ins = {one["component"]: one["standIn"] for one in case["sandbox"]["substitutions"]}
+    assert stand_ins["buckets"].startswith("SeaweedFS")
 
 
 def test_it_fails_if_only_that_machine_had_the_password(project):

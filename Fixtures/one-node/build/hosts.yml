@@ -2,8 +2,9 @@
 all:
   children:
     raspberries:
+      vars: {ansible_user: pi, pod_images: [pause], host_ports: true}
       hosts:
-        pi1: {ansible_user: pi, pod_network: 10.42.1.0/24, pod_images: [pause], host_ports: true}
+        pi1: {address: 10.77.0.1, pod_network: 10.42.1.0/24}
     control_plane:
       hosts: {pi1: {}}
     postgres: {}

@@ -1,9 +1,9 @@
 ---
-# Builds the base on a blank machine. Nothing of a project is in it, so all projects share one checkpoint.
+# Builds the base on blank machines. Nothing of a project is in it, so all projects share one checkpoint.
 - name: Keys and certificates
   ansible.builtin.import_playbook: ../../cluster/plays/secrets.yml
 
-- name: What the base adds to a node
+- name: What the base adds to the nodes
   hosts: pi1
   become: true
   gather_facts: false
@@ -14,7 +14,7 @@
   tasks:
     - name: Install its files
       # The module `copy` takes half a second for each file.
-      ansible.builtin.command: bash {{ playbook_dir }}/install.sh
+      ansible.builtin.command: bash {{ playbook_dir }}/install.sh {{ groups.raspberries | join(' ') }}
       delegate_to: localhost
       become: false
       changed_when: true
@@ -30,8 +30,8 @@
       recovery_drills.guard.refuse_prod:
       tags: always
   tasks:
-    - name: Wait until the node is Ready
-      ansible.builtin.command: kubectl wait node/pi1 --for=condition=Ready
+    - name: Wait until the nodes are Ready
+      ansible.builtin.command: kubectl wait nodes {{ groups.raspberries | join(' ') }} --for=condition=Ready
       register: node
       until: node.rc == 0
       retries: 30

@@ -4,7 +4,9 @@ import DrillManifest
 import Foundation
 import Machines
 
-/// The S3 server of one sandbox (docs/buckets.md). It runs beside the machines, so no fault of theirs reaches it.
+/// The S3 server of one sandbox (docs/buckets.md).
+///
+/// It runs beside the machines, so no fault of theirs reaches it.
 struct BucketServer: Sendable {
     /// The address to which the endpoints lead.
     static let address = "\(LabPlan.subnet).252"

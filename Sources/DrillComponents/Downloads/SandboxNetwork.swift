@@ -12,13 +12,29 @@ actor SandboxNetwork: SiteService {
     private(set) var resolver: Resolver?
     private(set) var proxy: DownloadProxy?
     private(set) var buckets: BucketServer?
+    private var names: (downloads: [String], ingress: [String]) = ([], [])
 
     init(at site: Site) { self.site = site }
 
     /// Has the resolver, if the lab has one, answer for these download hosts too.
     func resolve(_ downloads: [String]) async throws {
+        names.downloads = downloads
+        try await updateResolver()
+    }
+
+    /// Has it lead these hosts to the first machine, unless they lead somewhere else.
+    func resolve(ingress hosts: [String]) async throws {
+        names.ingress = hosts
+        try await updateResolver()
+    }
+
+    private func updateResolver() async throws {
         guard site.plan.hasResolver else { return }
-        let configuration = Resolver.configuration(for: site.plan, downloads: downloads)
+        var plan = site.plan
+        for host in names.ingress where !names.downloads.contains(host) && plan.hosts[host] == nil {
+            plan.wildcards[host] = plan.wildcards[host] ?? plan.machines[0].address
+        }
+        let configuration = Resolver.configuration(for: plan, downloads: names.downloads)
         // Clients may be at work, and would notice a new start.
         guard configuration != resolver?.configuration else { return }
         await resolver?.stop()

@@ -17,6 +17,8 @@ package struct GitOps: Sendable {
         let hasFailed: Bool
         /// What was or would be pruned, and pages that their app does not know.
         package let notes: [String]
+        /// The hosts of the Ingresses.
+        let hosts: [String]
     }
 
     package static let standInsFile = "stand-ins.yml"
@@ -27,7 +29,7 @@ package struct GitOps: Sendable {
     /// Whether a restored lab is for `watch`, which deploys by itself, since it must go on if that fails.
     @TaskLocal package static var isWatched = false
 
-    private static var programs: String { "\(Installation.folder)/Sources/Python/gitops" }
+    static var programs: String { "\(Installation.folder)/Sources/Python/gitops" }
 
     /// What the operator's side sees of the base.
     package static var mounts: [Mount] {
@@ -40,7 +42,7 @@ package struct GitOps: Sendable {
     static var provisioningInputs: [String: String] {
         let fixtures =
             ["base.yml", "build"].map { "\(BuiltInBase.oneNode)/\($0)" } + [
-                "cluster/plays", "cluster/bootstrap",
+                "\(BuiltInBase.threeNodes)/base.yml", "cluster/plays", "cluster/bootstrap",
             ]
         return Dictionary(
             uniqueKeysWithValues: fixtures.map { ($0, "\(BuiltInBase.fixtures)/\($0)") }
@@ -65,6 +67,9 @@ package struct GitOps: Sendable {
     /// The names of the Applications that are not deployed.
     package var skipped: [String] { settings.skip.keys.sorted() }
 
+    /// Whether the project has anything in the base's Vault.
+    package var usesVault: Bool { settings.usesVault }
+
     /// The host's paths of the user's image archives.
     package var archives: [String] {
         ((try? FileManager.default.contentsOfDirectory(atPath: images)) ?? []).filter { $0.hasSuffix(".tar") }
@@ -86,7 +91,10 @@ package struct GitOps: Sendable {
             ["deploy"], input: String(decoding: encoder.encode(settings), as: UTF8.self), in: testbed)
     }
 
-    /// Waits until every Application is healthy.
+    /// Leaves on the machines what `deploy` needs in a sandbox that is restored from them.
+    func save(in testbed: Testbed) async throws { _ = try await run(["save"], in: testbed) }
+
+    /// Waits until every Application is healthy, and has the hosts of their Ingresses lead to the cluster.
     ///
     /// - Parameters:
     ///   - grace: How long an error may last; with nil, even rejected manifests have until the timeout.
@@ -103,6 +111,7 @@ package struct GitOps: Sendable {
             let limits = [grace ?? turn, min(turn, timeout)].map { "\($0 / .seconds(1))" }
             let findings = try await JSONDecoder().decode(
                 Findings.self, from: Data(run(["follow"] + limits, in: testbed).utf8))
+            try await testbed.sandbox.network.resolve(ingress: findings.hosts)
             guard !findings.problems.isEmpty else { return findings }
             guard .now < deadline, grace == nil || !findings.hasFailed else {
                 throw Unhealthy([(findings.problems + findings.notes).joined(separator: "\n")])

@@ -1,10 +1,13 @@
+import Boundary
 import DrillEngine
 import DrillManifest
 import Machines
 
-/// The built-in base, which gets a project only after each restore, so that an edit never costs a build.
-struct GitOpsLab: ServedLab {
-    /// The machine, with only the probes that need no Application.
+/// The built-in base, which gets a project only after a restore, so that an edit never builds the machines again.
+///
+/// On a lab that was saved with its deployment, that leaves only the differences to do.
+struct GitOpsLab: ServedLab, DeployedLab {
+    /// The machines, with only the probes that need no Application.
     let base: ManifestLab
     let profile: ManifestProfile
     let gitOps: GitOps
@@ -29,6 +32,10 @@ struct GitOpsLab: ServedLab {
     }
 
     func handOver(_ sandbox: Sandbox) async throws {
+        let authorities = PublicAuthorities(sandbox: sandbox.folder)
+        try await authorities.collect()
+        // It signs the certificate of the Ingresses.
+        try await authorities.include(SharedPath("\(sandbox.safe)/ca.pem").text(), as: "lab")
         let (testbed, settle) = (try profile.testbed(in: sandbox), profile.manifest.settle)
         for machine in sandbox.machines.keys {
             try await sandbox.network.buckets?.introduce(to: machine, in: testbed)
@@ -37,6 +44,7 @@ struct GitOpsLab: ServedLab {
         try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) { testbed in
             do {
                 try await Deployment(gitOps: gitOps, settle: settle).provision(testbed, progress: progress)
+                try await profile.provisionOnce(in: sandbox, progress: progress)
                 _ = try await HealthCheck(probes: profile.health.probes.filter { $0.name != GitOps.probe })
                     .wait(in: testbed, within: settle * testbed.slowdown)
             } catch let error where error is Unhealthy || error is NotYet {
@@ -45,6 +53,15 @@ struct GitOpsLab: ServedLab {
                     next: "run `drillctl watch`, which keeps the lab while you fix it")
             }
         }
+    }
+
+    func addDeployedInputs(to key: inout CacheKey) throws {
+        try profile.addDeployedInputs(to: &key)
+        try key.add("programs", folder: GitOps.programs, except: "reading")
+    }
+
+    func prepareToSave(_ sandbox: Sandbox) async throws {
+        try await gitOps.save(in: profile.testbed(in: sandbox))
     }
 }
 

@@ -30,11 +30,15 @@ struct GitOpsSettings: Sendable, Encodable {
     let vaultService: String
     /// The OpenTofu roots, and the folders of Vault's policies.
     let applied: [String]
+    let nodes: [String]
+    let postgresNode: String
     let postgresHosts: [String]?
     /// The sandbox's addresses, by those in production that they replace.
     let addresses: [String: String]
     let followsSecrets: Bool
     let standIns: StandIns
+    let usesVault: Bool
+    let unsealsItself: Bool
 
     /// Decodes the key of the profile in a folder.
     init(_ node: YAMLNode, of manifest: ProfileManifest, in folder: String, files: ProfileFiles) throws {
@@ -70,12 +74,16 @@ struct GitOpsSettings: Sendable, Encodable {
             try vault?["service"]?.string(matching: /[a-z0-9-]+\/[a-z0-9-]+/, "NAMESPACE/NAME") ?? ""
         applied = try paths(keys["postgres"]?.anyMapping()["apply"]) + paths(vault?["apply"])
         (postgresHosts, addresses) = (manifest.postgresHosts, manifest.addressesInFiles)
+        nodes = manifest.machines.map(\.name)
+        postgresNode = nodes[manifest.postgresMachine]
         followsSecrets = manifest.version.followsVaultSecrets
         let file = "\(folder.dropFirst(files.folder.count + 1))/\(GitOps.standInsFile)"
         standIns = try StandIns(
             tree.paths.contains(file) && !tree.isLink(file)
                 ? YAMLNode(contentsOf: files.hostPath(of: file), name: file)
                 : YAMLNode(parsing: "", file: file))
+        usesVault = vault != nil || !standIns.vault.isEmpty
+        unsealsItself = !usesVault && manifest.version.unsealsUnusedVault
     }
 
     /// The same as a path of `~/lab`, but it may be the top itself.

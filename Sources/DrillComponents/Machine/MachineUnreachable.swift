@@ -6,9 +6,7 @@ import StrictYAML
 struct MachineUnreachable: Probe, Component {
     static let keys = ["target"]
 
-    private let machines: [String]
-
-    init(_ keys: YAMLMapping, _ components: Components) throws { machines = try components.targets(keys) }
+    let machines: [String]
 
     var summary: String { "port 22, from the operator's side and from each running peer" }
 
@@ -45,4 +43,8 @@ struct MachineUnreachable: Probe, Component {
         let askers = vantages.map { $0 ?? "the operator" }.sorted().joined(separator: ", ")
         return "no answer from \(machines.joined(separator: ", ")) to \(askers)"
     }
+}
+
+extension MachineUnreachable {
+    init(_ keys: YAMLMapping, _ components: Components) throws { machines = try components.targets(keys) }
 }

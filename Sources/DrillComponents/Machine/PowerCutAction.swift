@@ -30,6 +30,11 @@ struct PowerCutAction: Action, Component {
         Set((losesUnflushed ? [.volatileDisk] : []) + (clockLag == nil ? [] : [.ownClock]))
     }
 
+    /// What sees it in a case without a `confirm`.
+    var usualConfirmation: ConfirmProbe {
+        ConfirmProbe(probe: MachineUnreachable(machines: machines), within: .seconds(60), readsHistory: false)
+    }
+
     func prepare(in testbed: Testbed) async throws {
         try await testbed.sandbox.everyMachine(machines) { machine in
             if losesUnflushed { try await machine.layOutSentinel() }

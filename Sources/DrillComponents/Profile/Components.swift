@@ -21,6 +21,10 @@ struct Components {
     var replacedAddresses: [String: String] = [:]
     /// If the files are a copy, their original folder, beside which the clones of other repositories are.
     var original: String?
+    /// The name of the built-in base; nil if the manifest builds its own lab.
+    var base: String?
+    /// The user who logs in to the machines.
+    var user = "pi"
 
     static var actions: [String: any (Action & Component).Type] {
         [
@@ -31,6 +35,10 @@ struct Components {
             "machine.destroy": DestroyAction.self,
             "file.damage": FileDamage.self,
             "data.delete": DataDeletion.self,
+            "database.drop": DatabaseDrop.self,
+            "claim.delete": ClaimDeletion.self,
+            "cronjob.run": CronJobRun.self,
+            "vault.seal": VaultSeal.self,
             "disk.fill": DiskFill.self,
             "disk.read-only": DiskReadOnly.self,
             "network.partition": NetworkPartition.self,
@@ -76,7 +84,7 @@ struct Components {
     }
 
     func action(_ node: YAMLNode) throws -> any Action {
-        guard let type = try Self.type(of: node, "action", among: Self.actions) else {
+        guard let type = try self.type(of: node, "action", among: Self.actions) else {
             return try ShellCommand(node.mapping(keys: ShellCommand.keys + ["timeout"]), self)
         }
         return try type.init(node.mapping(keys: type.keys + ["use"]), self)
@@ -84,7 +92,7 @@ struct Components {
 
     /// A probe; `more` are keys of its place in the manifest, which the caller reads.
     func probe(_ node: YAMLNode, more: [String] = []) throws -> any Probe {
-        guard let type = try Self.type(of: node, "probe", among: Self.probes) else {
+        guard let type = try self.type(of: node, "probe", among: Self.probes) else {
             return try ShellCommand(node.mapping(keys: ShellCommand.keys + more), self)
         }
         return try type.init(node.mapping(keys: type.keys + more + ["use"]), self)
@@ -118,9 +126,18 @@ struct Components {
     }
 
     /// The component that a node names; nil for a command, which has no `use`.
-    private static func type<Kind>(of node: YAMLNode, _ what: String, among known: [String: Kind]) throws
-        -> Kind?
-    {
-        try node.anyMapping()["use"].flatMap { known[try $0.choice(what, among: known.keys)] }
+    private func type<Kind>(of node: YAMLNode, _ what: String, among known: [String: Kind]) throws -> Kind? {
+        guard let use = try node.anyMapping()["use"] else { return nil }
+        let name = try use.choice(what, among: known.keys)
+        if let base, let lacking = Self.lackingInBase[String(name.prefix { $0 != "." })] {
+            throw use.error("the base `\(base)` has no \(lacking)")
+        }
+        return known[name]
     }
+
+    /// What a built-in base does not have, by the first word of the components that need it.
+    private static let lackingInBase = [
+        "longhorn": "Longhorn; to lose a volume, write `use: claim.delete`",
+        "container": "Docker; to kill a pod, write `run: kubectl delete pod NAME`",
+    ]
 }

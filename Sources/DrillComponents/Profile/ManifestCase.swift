@@ -29,7 +29,10 @@ struct ManifestCase: Sendable {
         backup = try entry.backup.map(components.action)
         prepare = try entry.prepare.map(components.action)
         inject = try entry.inject.map(components.action)
-        confirm = try inject.flatMap(\.confirmations) + entry.confirm.map { try ConfirmProbe($0, components) }
+        let written = try entry.confirm.map { try ConfirmProbe($0, components) }
+        confirm =
+            inject.flatMap(\.confirmations)
+            + (written.isEmpty ? inject.compactMap { ($0 as? PowerCutAction)?.usualConfirmation } : written)
         guard !confirm.isEmpty else {
             throw entry.inject[0].error("nothing would detect this fault; give the case a `confirm`")
         }

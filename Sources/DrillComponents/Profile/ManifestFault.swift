@@ -14,6 +14,7 @@ final class ManifestFault: RecheckedFault {
     private let earlyDoubt = Mutex<String?>(nil)
     /// Whether a probe or an expectation failed while the fault was there; only `schema: 1` asks.
     private let isSeenOtherwise = Atomic(false)
+    private let hasStruck = Atomic(false)
 
     init(of one: ManifestCase, in system: ManifestSystem) {
         (of, health, schema) = (one, system.profile.health, system.profile.manifest.version)
@@ -33,7 +34,9 @@ final class ManifestFault: RecheckedFault {
             try await action.prepare(in: testbed)
             try await perform(action)
         }
-        for one in of.confirm {
+        // A log still shows an earlier strike, which does no harm if another probe sees the new one.
+        let hasHistory = hasStruck.load(ordering: .relaxed) && !of.confirm.allSatisfy(\.readsHistory)
+        for one in of.confirm where !(hasHistory && one.readsHistory) {
             switch try await one.ask(in: testbed) {
             case .doesNotHold: break
             case .holds(let seen):
@@ -51,6 +54,7 @@ final class ManifestFault: RecheckedFault {
     }
 
     func inject() async throws {
+        hasStruck.store(true, ordering: .relaxed)
         for action in of.inject { try await perform(action) }
     }
 

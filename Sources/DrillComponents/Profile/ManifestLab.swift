@@ -33,6 +33,7 @@ struct ManifestLab: ServedLab, SteppedLab {
         plan.hasStockServers = profile.manifest.version.hasStockServers
         plan.hasStockSSHServer = profile.manifest.version.hasStockSSHServer
         plan.hasResolver = profile.manifest.version.hasResolver
+        if profile.manifest.base == BuiltInBase.threeNodes { plan.sharedFolder = BuiltInBase.volumes }
         for (entry, machine) in zip(entries, machines) {
             for alias in entry.aliases {
                 if alias.hasPrefix("*") {
@@ -56,7 +57,7 @@ struct ManifestLab: ServedLab, SteppedLab {
     func serve(at site: Site) async throws -> any SiteService {
         let network = try await Downloads(of: manifest).serve(at: site)
         // The base's checkpoint is the same for every project, so it is built without a project's buckets.
-        if manifest.gitOps == nil || site.frozen == nil { try await network.serve(manifest.buckets) }
+        if manifest.gitOps == nil || site.isRestored { try await network.serve(manifest.buckets) }
         return network
     }
 

@@ -8,9 +8,12 @@ extension ProfileManifest {
     var serversBeside: [String: String] {
         let pairs =
             buckets.map { ($0.host, BucketServer.address) }
-            + (postgresHosts ?? []).map { ($0, ManifestLab.address(0)) }
+            + (postgresHosts ?? []).map { ($0, ManifestLab.address(postgresMachine)) }
         return Dictionary(pairs) { first, _ in first }
     }
+
+    /// The index of the base's machine with PostgreSQL: the second, as in production, if there is one.
+    var postgresMachine: Int { min(1, machines.count - 1) }
 
     /// Whether a lab that was started from this manifest has the servers that another one asks for.
     package func hasServers(of other: ProfileManifest) -> Bool {
@@ -21,6 +24,7 @@ extension ProfileManifest {
 extension ManifestProfile: StandInProfile {
     package var builtInStandIns: [ParityManifest.Component] {
         (manifest.buckets.isEmpty ? [] : [.buckets]) + (manifest.postgresHosts == nil ? [] : [.postgres])
+            + (plan.sharedFolder == nil ? [] : [.movingVolumes])
     }
 }
 

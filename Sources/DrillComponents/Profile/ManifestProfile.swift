@@ -24,6 +24,7 @@ package struct ManifestProfile: DownloadingProfile {
     let steps: [ProvisioningStep]
     /// All that those steps run, after what makes the machines' further disks.
     let provisioners: [any Provisioner]
+    let afterDeployment: [ShellCommand]
     let afterBoot: [any Action]
     private(set) var health: HealthCheck
     /// The command that prints what explains a failure.
@@ -61,7 +62,7 @@ package struct ManifestProfile: DownloadingProfile {
         let components = Components(
             files: profileFiles, machines: manifest.machines.map(\.name),
             aliases: manifest.machines.flatMap(\.aliases), replacedAddresses: manifest.addressesInFiles,
-            original: original)
+            original: original, base: manifest.base, user: manifest.image.user)
         let withDisks = manifest.machines.filter { !$0.disks.isEmpty }
         let needs = Set(try manifest.needs.map { try $0.choice("capability", of: Capability.self) })
             .union(withDisks.isEmpty ? [] : [.ownKernel])
@@ -71,12 +72,15 @@ package struct ManifestProfile: DownloadingProfile {
         }
         provisioners =
             (withDisks.isEmpty ? [] : [LoopDisks(machines: withDisks)]) + steps.flatMap(\.provisioners)
+        afterDeployment = try manifest.afterDeployment.map {
+            try ShellCommand($0.mapping(keys: ShellCommand.keys + ["timeout"]), components)
+        }
         afterBoot = try manifest.afterBoot.map(components.action)
         health = HealthCheck(probes: try manifest.probes.map { ($0.key, try components.probe($0.value)) })
         baseline = try manifest.baseline.map {
             ($0.key, try ShellCommand($0.value.mapping(keys: ShellCommand.keys), components))
         }
-        stores = try manifest.stores.map { try StoreClientPlan($0, components, user: manifest.image.user) }
+        stores = try manifest.stores.map { try StoreClientPlan($0, components) }
         cases = try manifest.drills.flatMap { drill in
             try drill.cases.map {
                 try ManifestCase(
@@ -215,6 +219,13 @@ package struct ManifestProfile: DownloadingProfile {
                 "the image of profile \(name) is a container image, so it is built only for this host's processor",
                 next: "leave ARCH out")
         }
+        guard plan.sharedFolder == nil || !provider.capabilities.contains(.ownKernel) else {
+            throw DrillError(
+                "the base \(BuiltInBase.threeNodes) runs only on containers, since VMs share no folder",
+                next: "do not set a provider, or write `base: \(BuiltInBase.oneNode)`")
+        }
+        // Otherwise this would show only after the machines have been built.
+        if manifest.downloads != nil { try HostProgram.squid.checkInstalled() }
         try checkInventoriesAreCurrent()
         let tools = try await ToolStore(cache: cache, manifest: manifest).fetch(progress: progress)
         try await operatorSide.ansible.fetch(into: cache, progress: progress)

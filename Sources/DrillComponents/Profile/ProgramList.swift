@@ -88,6 +88,8 @@ extension ManifestProfile: CheckableProfile {
         profile.hosts =
             plan.machines.flatMap { [$0.name, $0.address] } + manifest.machines.flatMap(\.aliases)
             + hostsDuringDrills + beside
+            // Which of them have an Ingress is known only once the charts are deployed.
+            + (gitOps == nil ? [] : manifest.production.names)
         profile.variables = Set(operatorSide.environment.keys)
         profile.stoppingWeight = manifest.version.stoppingWeight
         let programs = cache.flatMap(ProgramList(of: manifest).read)

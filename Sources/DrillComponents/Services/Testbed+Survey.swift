@@ -29,7 +29,9 @@ extension Testbed {
         let ofFiles = zip(machines, answers).map { machine, answer in
             var request = SurveyRequest(
                 [.folders, .claims, .sqlite, .files], in: machine, seconds: seconds, after: first)
-            (request.folders, request.installed) = (manifest.dataFolders[machine] ?? [], manifest.toolFolders)
+            (request.folders, request.installed) = (
+                manifest.dataFolders[machine] ?? [], manifest.installedFolders
+            )
             request.claims = Dictionary(uniqueKeysWithValues: claims.map { ($0.name, $0.about) })
             request.add(answer)
             return request
@@ -84,7 +86,11 @@ extension LabSurvey {
 }
 
 extension ProfileManifest {
-    fileprivate var toolFolders: [String] { tools.filter { !$0.libraries.isEmpty }.map { "/opt/\($0.name)" } }
+    /// The folders of its tools, and those of a built-in base that have caches or are read as claims.
+    fileprivate var installedFolders: [String] {
+        tools.filter { !$0.libraries.isEmpty }.map { "/opt/\($0.name)" }
+            + (base == nil ? [] : [BuiltInBase.volumes, "/var/lib/argocd-redis"])
+    }
 
     /// The address of the first store that is in Vault.
     fileprivate var vaultAddress: String? {
@@ -99,21 +105,6 @@ extension ManifestProfile: SurveyedProfile {
             key.add(name, string: try manifest.document.anyMapping()[name]?.canonicalText ?? "")
         }
         // The base's checkpoint has nothing of what is deployed on it.
-        guard let gitOps, let tree = manifest.files.tree else { return }
-        func name(of path: String) -> String { URL(filePath: path).lastPathComponent }
-        let undeployed = [ProfileManifest.fileName, "parity.yml", manifest.operatorSide.manualSteps]
-            .compactMap { $0.map(name) }
-        for (place, tree) in [("", tree)] + profileFiles.clones.map({ ($0.seed.place, $0.tree) }) {
-            for path in tree.paths
-            where !tree.isLink(path) && !path.hasSuffix(".md") && !path.hasPrefix(".gate/")
-                && !undeployed.contains(name(of: path))
-            {
-                try key.add("\(place)/\(path)", file: "\(tree.folder)/\(path)")
-            }
-        }
-        for archive in gitOps.archives {
-            let saved = try FileManager.default.attributesOfItem(atPath: archive)[.modificationDate]
-            key.add(archive, string: "\(saved ?? "")")
-        }
+        try addDeployedInputs(to: &key)
     }
 }

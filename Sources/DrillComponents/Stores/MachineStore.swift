@@ -1,14 +1,35 @@
 import DrillManifest
 import StrictYAML
 
-/// A store in a database or a folder of a machine, which needs no table, user or open port from the plays.
+/// A store in a database or a folder of the lab, which needs no table, user or open port from the plays.
 ///
-/// Its scripts run there as root, with the server's own client (docs/stores.md).
+/// Its scripts use the server's own client, as root on a machine or inside a pod (docs/stores.md).
 package struct MachineStore: Sendable, Equatable {
+    /// Where its data is.
+    package enum Place: Sendable, Equatable {
+        case machine(String)
+        /// `NAMESPACE/NAME` of a pod or its workload.
+        case pod(String)
+        /// `NAMESPACE/NAME` of a claim, whose files are reached on the node of a pod that has it.
+        case claim(String)
+
+        /// Its key in a manifest, and the value.
+        package var entry: (key: String, name: String) {
+            switch self {
+            case .machine(let name): ("on", name)
+            case .pod(let name): ("pod", name)
+            case .claim(let name): ("claim", name)
+            }
+        }
+    }
+
     package enum Kind: String, CaseIterable, Sendable {
         case postgres, mariadb, sqlite, redis, folder
 
-        /// Its keys beside `use` and `on`.
+        /// The keys that can name its place.
+        var places: [String] { ["on", keys.contains("path") ? "claim" : "pod"] }
+
+        /// Its keys beside `use` and its place.
         package var keys: [String] {
             switch self {
             case .postgres: ["container", "port", "database"]
@@ -20,23 +41,77 @@ package struct MachineStore: Sendable, Equatable {
     }
 
     package let kind: Kind
-    package let machine: String
+    package let place: Place
     /// The values of its kind's keys.
     package let settings: [String: String]
+    /// The user who logs in to the machines.
+    private let user: String
 
-    package init(_ kind: Kind, on machine: String, _ settings: [String: String?]) {
-        (self.kind, self.machine, self.settings) = (kind, machine, settings.compactMapValues(\.self))
+    package init(_ kind: Kind, in place: Place, _ settings: [String: String?], user: String = "pi") {
+        (self.kind, self.place, self.user) = (kind, place, user)
+        self.settings = settings.compactMapValues(\.self)
     }
 
     init(_ kind: Kind, _ keys: YAMLMapping, _ components: Components) throws {
+        let (key, node) = try keys.exactlyOne(of: kind.places)
+        let place: Place =
+            switch key {
+            case "on": .machine(try components.machine(node))
+            case "pod": .pod(try ObjectName(node).description)
+            default: .claim(try ObjectName(node).description)
+            }
         _ = try keys["port"]?.int(in: 1...65535)
-        _ = try keys["path"]?.string(matching: /\/.*/, "an absolute path")
-        let pairs = try kind.keys.map { key in
-            (key, try (["database", "path"].contains(key) ? keys.require(key) : keys[key])?.string())
+        _ = try keys["path"]?.string(
+            matching: key == "on" ? /\/.*/ : /[^\/].*/,
+            key == "on" ? "an absolute path" : "a path inside the claim")
+        let needed = key == "claim" && kind == .folder ? [] : ["database", "path"]
+        let pairs = try kind.keys.map {
+            ($0, try (needed.contains($0) ? keys.require($0) : keys[$0])?.string())
         }
-        self.init(
-            kind, on: try components.machine(keys.require("on")), Dictionary(uniqueKeysWithValues: pairs))
+        self.init(kind, in: place, Dictionary(uniqueKeysWithValues: pairs), user: components.user)
     }
+
+    /// The name of its machine, pod or claim.
+    package var whereabouts: String { place.entry.name }
+
+    /// The machine that runs ``script(_:)``; nil for the operator's side.
+    package var machine: String? { if case .machine(let name) = place { name } else { nil } }
+
+    /// One of its scripts as ``machine`` runs it; its arguments and its input are passed on.
+    package func script(_ script: String) -> String {
+        guard case .claim(let text) = place else { return script }
+        let claim = ObjectName(text)
+        let onNode = #"cd $1; shift; [[ $PWD != *~csi/* ]] || cd mount; "# + script
+        return #"""
+            found=$(\#(claim.kubectl) --request-timeout=5s get pvc,pods --output=json | jq -er --arg claim \#(claim.name) \#(Self.findMount.asShellWord)) ||
+                { echo 'no running pod has the claim \#(claim)' >&2; exit 1; }
+            set -- "'${found#* }'" "$@"
+            \#(Self.ssh(to: #""${found%% *}""#, as: user, onNode))
+            """#
+    }
+
+    /// The command that runs a script as root on a machine, with this script's arguments.
+    static func ssh(to machine: String, as user: String, _ script: String) -> String {
+        // A client stays outside the machine, so that it sees an outage of the network as users do.
+        let options = [
+            "IdentityFile=/safe/\(OperatorSide.ssh)/id_ed25519",
+            "UserKnownHostsFile=/safe/\(OperatorSide.ssh)/known_hosts",
+            "BatchMode=yes", "ConnectTimeout=5", "ServerAliveInterval=2", "ServerAliveCountMax=3",
+            "ControlMaster=auto", "ControlPath=/tmp/store-%C", "ControlPersist=30",
+        ]
+        let remote = "sudo bash -euo pipefail -c \(script.asShellWord) store".asShellWord
+        return
+            #"ssh -F /dev/null -o \#(options.joined(separator: " -o ")) \#(user)@\#(machine) \#(remote) "$@""#
+    }
+
+    /// Prints a node and the pattern of the folder in which it has mounted `$claim`.
+    private static let findMount = #"""
+        (.items[] | select(.kind != "Pod" and .metadata.name == $claim).spec.volumeName) as $volume
+        | first(.items[] | select(.kind == "Pod" and .metadata.deletionTimestamp == null
+            and any(.status.conditions[]?; .type == "Ready" and .status == "True")
+            and any(.spec.volumes[]?; .persistentVolumeClaim.claimName == $claim)))
+        | "\(.spec.nodeName) /var/lib/kubelet/pods/\(.metadata.uid)/volumes/*/\($volume)"
+        """#
 
     /// Makes the table or the file.
     ///
@@ -103,19 +178,25 @@ package struct MachineStore: Sendable, Equatable {
 
     private var file: String { word("path") + "/drill-ledger.txt" }
 
-    private func word(_ key: String) -> String { settings[key, default: ""].asShellWord }
+    /// A folder without a `path` is all of its claim.
+    private func word(_ key: String) -> String { settings[key, default: "."].asShellWord }
 
     private func option(_ flag: String, _ key: String) -> String {
         settings[key] == nil ? "" : " \(flag) \(word(key))"
     }
 
     /// The command that talks to the server; passwords come from where the server itself has them.
-    private var client: String {
-        let place = settings["container"].map {
+    var client: String { "\(entering)sh -c \(clientScript.asShellWord) \(kind.rawValue)" }
+
+    private var entering: String {
+        if case .pod(let text) = place {
+            let pod = ObjectName(text)
+            return "\(pod.kubectl) exec --stdin --quiet \(pod.name)\(option("--container", "container")) -- "
+        }
+        let container = settings["container"].map {
             #""$(command -v docker || echo podman)" exec --interactive \#($0.asShellWord) "#
         }
-        return (place ?? (kind == .postgres ? "cd /; runuser -u postgres -- " : ""))
-            + "sh -c \(clientScript.asShellWord) \(kind.rawValue)"
+        return container ?? (kind == .postgres ? "cd /; runuser -u postgres -- " : "")
     }
 
     private var clientScript: String {
@@ -140,7 +221,7 @@ package struct MachineStore: Sendable, Equatable {
         case .sqlite:
             #"""
             exec python3 -ISc 'import pathlib, sqlite3, sys
-            with sqlite3.connect(pathlib.Path(sys.argv[1]).as_uri() + "?mode=rw", uri=True) as database:
+            with sqlite3.connect(pathlib.Path(sys.argv[1]).absolute().as_uri() + "?mode=rw", uri=True) as database:
                 for row in database.execute(sys.stdin.read()):
                     print(*row, sep="\t")' \#(word("path"))
             """#

@@ -12,16 +12,18 @@ extension StoreClientPlan {
     ]
     private static let sslModes = ["disable", "allow", "prefer", "require", "verify-ca", "verify-full"]
 
-    /// Decodes one entry of a manifest's `stores`; `user` is the one who logs in to machines.
-    init(_ entry: YAMLMapping.Entry, _ components: Components, user: String) throws {
+    /// Decodes one entry of a manifest's `stores`.
+    init(_ entry: YAMLMapping.Entry, _ components: Components) throws {
         let name = try entry.keyNode.string(
             matching: /[a-z][a-z0-9_-]*/, "a name of lowercase letters and digits")
         let written = try entry.value.anyMapping()
         let kind = try written["use"]?.choice(
             "store client", among: Set(Self.clients.keys).union(MachineStore.Kind.allCases.map(\.rawValue)))
-        // Without `on`, PostgreSQL is reached over the network.
-        let local = kind == "postgres" && written["on"] == nil ? nil : kind.flatMap(MachineStore.Kind.init)
-        let own = local.map { $0.keys + ["on"] } ?? kind.flatMap { Self.clients[$0] } ?? ["write", "readAll"]
+        // Without a place, PostgreSQL is reached over the network.
+        let isRemote = kind == "postgres" && written["on"] == nil && written["pod"] == nil
+        let local = isRemote ? nil : kind.flatMap(MachineStore.Kind.init)
+        let own =
+            local.map { $0.keys + $0.places } ?? kind.flatMap { Self.clients[$0] } ?? ["write", "readAll"]
         let keys = try entry.value.mapping(keys: own + ["use", "every", "timeout"])
         func text(_ key: String) throws -> String { try keys.require(key).string() }
         func url() throws -> String {
@@ -32,7 +34,8 @@ extension StoreClientPlan {
         let (client, secretFile): (Client, String?)
         switch (local, kind) {
         case (let local?, _):
-            client = Self.client(of: try MachineStore(local, keys, components), named: name, user: user)
+            client = Self.client(
+                of: try MachineStore(local, keys, components), named: name, user: components.user)
             secretFile = nil
         case (_, "postgres"):
             client = try .postgres(
@@ -51,21 +54,26 @@ extension StoreClientPlan {
         default:
             // The ledger's client sees the profile's folder at this path.
             client = try .commands(
-                write: Self.command(keys.require("write"), components, user: user),
-                readAll: Self.command(keys.require("readAll"), components, user: user),
+                write: Self.command(keys.require("write"), components),
+                readAll: Self.command(keys.require("readAll"), components),
                 folder: "/profile")
             secretFile = nil
         }
         func milliseconds(_ key: String) throws -> Int? {
             try keys[key].map { Int(try $0.duration() / .milliseconds(1)) }
         }
+        // Each such write starts kubectl.
+        let (every, timeout) = written["pod"] == nil && written["claim"] == nil ? (500, 5000) : (2000, 15_000)
         try self.init(
-            name: name, client: client, secretFile: secretFile, interval: milliseconds("every") ?? 500,
-            timeout: milliseconds("timeout") ?? 5000, readTimeout: 20_000)
+            name: name, client: client, secretFile: secretFile, interval: milliseconds("every") ?? every,
+            timeout: milliseconds("timeout") ?? timeout, readTimeout: 20_000)
     }
 
     private static func client(of store: MachineStore, named name: String, user: String) -> Client {
-        func remote(_ script: String) -> String { ssh(to: store.machine, as: user, script) }
+        func remote(_ script: String) -> String {
+            store.machine.map { MachineStore.ssh(to: $0, as: user, script) }
+                ?? #"bash -euo pipefail -c \#(store.script(script).asShellWord) store "$@""#
+        }
         let mark = "/tmp/prepared-\(name)"
         return .commands(
             write:
@@ -74,25 +82,13 @@ extension StoreClientPlan {
     }
 
     /// The text for bash of a script's path, or of a `run` or `script` that may be meant for a machine.
-    private static func command(_ node: YAMLNode, _ components: Components, user: String) throws -> String {
+    private static func command(_ node: YAMLNode, _ components: Components) throws -> String {
         guard node.isMapping else {
             return #"exec bash -euo pipefail \#(try components.files.path(node).asShellWord) "$@""#
         }
         let command = try ShellCommand(node.mapping(keys: ["run", "script", "on"]), components)
-        return command.machine.map { "exec \(ssh(to: $0, as: user, command.script))" } ?? command.script
-    }
-
-    private static func ssh(to machine: String, as user: String, _ script: String) -> String {
-        // A client stays outside the machine, so that it sees an outage of the network as users do.
-        let options = [
-            "IdentityFile=/safe/\(OperatorSide.ssh)/id_ed25519",
-            "UserKnownHostsFile=/safe/\(OperatorSide.ssh)/known_hosts",
-            "BatchMode=yes", "ConnectTimeout=5", "ServerAliveInterval=2", "ServerAliveCountMax=3",
-            "ControlMaster=auto", "ControlPath=/tmp/store-%C", "ControlPersist=30",
-        ]
-        let remote = "sudo bash -euo pipefail -c \(script.asShellWord) store".asShellWord
-        return
-            #"ssh -F /dev/null -o \#(options.joined(separator: " -o ")) \#(user)@\#(machine) \#(remote) "$@""#
+        return command.machine.map { "exec \(MachineStore.ssh(to: $0, as: components.user, command.script))" }
+            ?? command.script
     }
 
     /// The same store on machines that are slower by a factor.

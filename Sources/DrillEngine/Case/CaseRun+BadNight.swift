@@ -15,7 +15,9 @@ extension CaseRun {
             record("backup after the fault", holds: true, seen: "it succeeded")
         } catch {
             try Task.checkCancellation()
-            record("backup after the fault", holds: true, seen: "it failed, as it may: \(shown("\(error)".brief))")
+            record(
+                "backup after the fault", holds: true,
+                seen: "it failed, as it may: \(shown("\(error)".brief))")
         }
     }
 

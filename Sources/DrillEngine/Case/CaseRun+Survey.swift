@@ -54,6 +54,11 @@ extension CaseRun {
             return nil
         }
         if isFirst { warn(of: all, beyond: found) }
+        if isFirst, !all.emptyData.isEmpty {
+            noteOwnWords(
+                "The fault hit only data that was empty before the case: \(all.emptyData.joined(separator: "; ").brief). "
+                    + "To drill with old data, add a step that writes some to `provision`.")
+        }
         guard !found.differences.isEmpty else {
             if !found.unseen.isEmpty {
                 course.doubt = course.doubt ?? "not seen: \(found.unseen.summary)"

@@ -81,7 +81,8 @@ public actor CaseRun {
         learnSecrets = frame.learnSecrets
         (baseline, learned, host) = (draft.baseline, draft.learned, frame.host)
         course = DrillCourse(isByHand: plan.isByHand)
-        clients = try LedgerClients(in: system.sandbox, of: frame.evidence, stores: system.stores, round: round)
+        clients = try LedgerClients(
+            in: system.sandbox, of: frame.evidence, stores: system.stores, round: round)
     }
 
     /// Goes the whole way of a case, from the steady state to the ledger.
@@ -161,7 +162,8 @@ public actor CaseRun {
             throw DrillEnding.unproven("\(fault.kind) on \(fault.target) could not be prepared: \(error)")
         }
         if injected == nil, round != .second { history.beforeFault = await traces() }
-        let moment = try mark(.inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
+        let moment = try mark(
+            .inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
         say("injecting \(fault.kind) on \(fault.target)")
         do {
             try await fault.inject()

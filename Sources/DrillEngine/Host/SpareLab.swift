@@ -14,7 +14,9 @@ package actor SpareLab {
     /// Begins to restore one if the host has room, and returns at once.
     package func prepare(_ checkpoint: Checkpoint, by builder: CheckpointBuilder) async {
         guard (try? await builder.obstacle() == nil) == true, restoring == nil else { return }
-        restoring = Task { try? await builder.restore(checkpoint, purpose: "ready for the next saved section") }
+        restoring = Task {
+            try? await builder.restore(checkpoint, purpose: "ready for the next saved section")
+        }
         givingWay = Task {
             while (try? await Task.sleep(for: .seconds(1))) != nil {
                 if (try? await builder.waiting()) != 0, !Task.isCancelled { await discard() }

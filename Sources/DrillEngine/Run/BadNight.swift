@@ -29,8 +29,11 @@ extension [DrillCase] {
         }
         var seen: Set<DrillCase> = []
         return map { one in
-            guard let other = one.variant?.interruption.flatMap({ first[$0] }), other != one else { return one }
-            let obstacle = "\(other.drill) / \(other.plain.name) follows the same steps, and starts over for it"
+            guard let other = one.variant?.interruption.flatMap({ first[$0] }), other != one else {
+                return one
+            }
+            let obstacle =
+                "\(other.drill) / \(other.plain.name) follows the same steps, and starts over for it"
             return one.with(NightVariant(.startedOver, of: one.plain.name, obstacle: obstacle))
         }.filter { seen.insert($0).inserted }
     }
@@ -38,6 +41,7 @@ extension [DrillCase] {
 
 extension Verdict.BadNight {
     package init(_ variant: NightVariant) {
-        self.init(of: variant.plainCase, variant: variant.kind.rawValue, afterStep: variant.interruption?.done)
+        self.init(
+            of: variant.plainCase, variant: variant.kind.rawValue, afterStep: variant.interruption?.done)
     }
 }

@@ -19,6 +19,8 @@ public struct DrillEnvironment: Sendable {
     public let say: @Sendable (String) -> Void
     /// What the operator has asked for.
     package var settings = Settings.current
+    /// Whether a project on a built-in base is deployed once and saved, and not at each restore.
+    package var savesDeployment = true
 
     /// Opens the caches of this user; nothing is built or started yet.
     public init(
@@ -74,8 +76,9 @@ public struct DrillEnvironment: Sendable {
         }
         do {
             let builder = try await builder(reportingTo: progress)
-            var fixture = DrillFixture(
-                environment: self, builder: builder, checkpoint: try await builder.checkpoint())
+            var checkpoint = try await builder.checkpoint()
+            if savesDeployment { checkpoint = try await builder.deployed(on: checkpoint) }
+            var fixture = DrillFixture(environment: self, builder: builder, checkpoint: checkpoint)
             fixture.preparedAt = commit
             return fixture
         } catch {

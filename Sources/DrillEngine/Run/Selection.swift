@@ -67,7 +67,8 @@ package struct Selection: Sendable {
             all = try CaseSelection.cases(among: all.withVariants(in: profile, by: map()), matching: cases)
             if drills.isEmpty, !cases.isEmpty { gates = [] }
         }
-        let chosen = all.filter { one in !isOneEach || all.first { $0.drill == one.drill }?.plain == one.plain }
+        let chosen = all.filter { one in !isOneEach || all.first { $0.drill == one.drill }?.plain == one.plain
+        }
         return Chosen(cases: chosen.sharingRuns(canRun: canRun), gates: gates)
     }
 }

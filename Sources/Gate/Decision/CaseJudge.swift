@@ -191,7 +191,8 @@ struct CaseJudge {
         return silent
             + verdict.substitutions.flatMap { substitution -> [Obstacle] in
                 let declared = configuration.standIns[profile]?.component(substitution.component)
-                guard let part = declared ?? ParityManifest.Component.builtIn(named: substitution.component) else {
+                guard let part = declared ?? ParityManifest.Component.builtIn(named: substitution.component)
+                else {
                     let words = "\(substitution.words), which parity.yml does not declare"
                     return [.init(words: words, remedy: .faithfulness)]
                 }

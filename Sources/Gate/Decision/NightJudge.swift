@@ -38,7 +38,9 @@ struct NightJudge: Sendable {
             guard let place = variant.interruption else { return found }
             guard seen.insert(place).inserted else { return nil }
             let alike = variants.filter { $0.row.profile == row.profile && $0.variant.interruption == place }
-            if alike.contains(where: { judge($0.row, $0.variant.name).obstacles.isEmpty }) { found.obstacles = [] }
+            if alike.contains(where: { judge($0.row, $0.variant.name).obstacles.isEmpty }) {
+                found.obstacles = []
+            }
             return found
         }
     }

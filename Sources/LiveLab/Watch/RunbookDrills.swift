@@ -56,11 +56,13 @@ actor RunbookDrills {
         -> DrillEnvironment
     {
         let first = fixture.environment
-        return try DrillEnvironment(checkout: first.checkout, profile: profile, provider: first.provider, say: say)
+        return try DrillEnvironment(
+            checkout: first.checkout, profile: profile, provider: first.provider, say: say)
     }
 
     /// Returns whether it has drilled a case.
-    private func follow(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) async throws -> Bool {
+    private func follow(_ save: FileWatcher.Save, in profile: any Profile, isQuiet: Bool) async throws -> Bool
+    {
         let environment = fixture.environment
         let runbook = try profile.runbook()
         let rows = try RecoveryMap(contentsOf: environment.checkout.recoveryMap).rows(profile: profile.name)

@@ -40,6 +40,8 @@ package final class WatchSession {
         self.watcher = watcher
         original = watcher.files.reduce(into: [:]) { $0[$1] = Self.content(of: watcher.path(of: $1)) }
         let runbook = try? profile.runbook()
+        var environment = environment
+        environment.savesDeployment = false
         fixture = try await environment.prepare()
         queue = SaveQueue(grace: grace * environment.provider.slowdown, report: report)
         drills = RunbookDrills(settled: runbook, fixture: fixture, report: report)

@@ -42,7 +42,11 @@ final class WatchedLab: ChangeTarget {
 
     func becomesHealthy(after files: Set<String>, within timeout: Duration) async throws {
         try await redactingErrors {
-            if let gitOps = profile.gitOps { try await follow(gitOps, grace: timeout) }
+            if let gitOps = profile.gitOps {
+                try await follow(gitOps, grace: timeout)
+                let progress = BringUp(timings: fixture.environment.timings, say: fixture.environment.say)
+                try await profile.provisionOnce(in: sandbox, progress: progress)
+            }
             // An edit of the manifest may be one of any probe.
             if files.contains(profile.manifestFile), profile.gitOps == nil {
                 _ = try await profile.system(in: sandbox).becomesHealthy(within: timeout)

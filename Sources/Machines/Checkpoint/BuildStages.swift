@@ -73,13 +73,16 @@ extension CheckpointBuilder {
             await sandbox.close()
             return try await build(with: runtime, from: source, into: folder, by: steps)
         }
-        try await sandbox.closing { sandbox in
-            try await progress.step("shut the machines down") {
-                try await runtime.freeze(
-                    Array(sandbox.machines.values), as: .disks, into: folder, at: sandbox.site)
-            }
-            try await freezeSafe(of: sandbox)
+        try await sandbox.closing { try await freeze($0, with: runtime, into: folder) }
+    }
+
+    /// Shuts the machines down, and freezes their disks and the safe into a folder.
+    func freeze(_ sandbox: Sandbox, with runtime: any Runtime, into folder: String) async throws {
+        try await progress.step("shut the machines down") {
+            try await runtime.freeze(
+                Array(sandbox.machines.values), as: .disks, into: folder, at: sandbox.site)
         }
+        try await freezeSafe(of: sandbox)
     }
 
     /// Boots provisioned machines, waits until the lab is healthy, and freezes it with its memory into a folder.

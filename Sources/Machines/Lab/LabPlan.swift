@@ -34,6 +34,8 @@ public struct LabPlan: Sendable {
     package var isBounded = false
     /// Whether containers get cgroup controllers and are held to their memory, if the host allows that.
     package var limitsContainers = false
+    /// A folder that all machines have with the same files, whichever of them runs; only containers can have one.
+    package var sharedFolder: String?
     /// The ports of machines that the harness reaches through a Unix socket.
     public var forwards: [Forward]
 

@@ -18,6 +18,9 @@ package protocol Runtime: Sendable {
     /// Adds what its machines need to a sandbox's namespace, which has the bridge `br0`.
     func prepare(_ layout: inout NamespaceLayout, for plan: LabPlan, from source: BootSource) throws
 
+    /// Sets up what the machines of a new sandbox share, before any of them starts.
+    func prepare(_ site: Site, from source: BootSource) async throws
+
     /// Starts a machine and waits until it runs commands; nothing that it does changes `source`.
     func start(_ spec: MachineSpec, at site: Site, from source: BootSource) async throws -> any Machine
 
@@ -30,4 +33,7 @@ package protocol Runtime: Sendable {
 extension Runtime {
     /// Those of its provider.
     package func limits(ofCheckpointIn folder: String) -> [String] { provider.limits }
+
+    /// They share nothing.
+    package func prepare(_ site: Site, from source: BootSource) async throws {}
 }

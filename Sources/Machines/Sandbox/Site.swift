@@ -13,8 +13,12 @@ package struct Site: Sendable {
     package let plan: LabPlan
     /// The host's folder for the frozen lab, which is `/frozen` inside; nil unless a checkpoint is being made.
     package let frozen: String?
+    /// Whether its machines start from a checkpoint, and not from a stage on the way to one.
+    package var isRestored = false
 
-    /// The folder of a lab's services, in ``shared``. A checkpoint keeps it under the same name.
+    /// The folder of a lab's services, in ``shared``.
+    ///
+    /// A checkpoint keeps it under the same name.
     package static let kept = "services"
 
     /// The log file of a process of the sandbox.
@@ -57,7 +61,9 @@ package struct Site: Sendable {
         layout.asksResolver = plan.hasResolver
         try request.runtime.prepare(&layout, for: plan, from: request.source)
         let namespace = try await Stages.measure(.namespace) { try await Namespace.open(layout) }
-        return Site(namespace: namespace, folder: folder, plan: plan, frozen: request.freezeInto)
+        var site = Site(namespace: namespace, folder: folder, plan: plan, frozen: request.freezeInto)
+        if case .checkpoint = request.source { site.isRestored = true }
+        return site
     }
 
     /// Copies ``kept`` out of a cache entry, if that has it.

@@ -4,6 +4,7 @@ import DrillEngine
 import DrillManifest
 import Foundation
 import Machines
+import Runbooks
 import Surveys
 
 /// The lab of `drillctl up`, on which `init` tries what it is about to write.
@@ -54,15 +55,36 @@ struct RunningLab: Sendable {
         return printed != nil
     }
 
+    /// The first of some stores that takes a record and gives it back.
+    ///
+    /// - Throws: `NotYet` with the first one's error if none does.
+    func firstThatWorks(of stores: [MachineStore]) async throws -> MachineStore {
+        var failure: NotYet?
+        for store in stores {
+            func command(_ script: String) -> LabCommand {
+                LabCommand("set -- 0; \(store.script(script))", on: store.machine)
+            }
+            do {
+                try await output(of: command(store.prepare))
+                try await output(of: command(store.write), input: "it's a trial\n")
+                if try await output(of: command(store.readAll)).has("0\tit's a trial") { return store }
+            } catch let error as NotYet {
+                failure = failure ?? error
+            }
+        }
+        throw failure ?? NotYet("a record was not read back")
+    }
+
     /// Reads all machines once they have booted.
-    func survey() async throws -> LabSurvey {
+    func survey(
+        with readers: [SurveyRequest.Reader] = [
+            .units, .ports, .containers, .postgres, .mariadb, .folders, .sqlite, .files,
+        ]
+    ) async throws -> LabSurvey {
         try await eventually("the machines have booted", within: .seconds(300), every: .seconds(2)) {
             var parts: [LabSurvey] = []
             for machine in machines {
-                let request = SurveyRequest(
-                    [.units, .ports, .containers, .postgres, .mariadb, .folders, .sqlite, .files],
-                    in: machine,
-                    seconds: 100)
+                let request = SurveyRequest(readers, in: machine, seconds: 100)
                 let command = LabCommand(
                     SurveyRequest.command.map(\.asShellWord).joined(separator: " "), on: machine)
                 let json = try await output(of: command, input: request.input())

@@ -35,7 +35,7 @@ struct TriedLab {
         }
         if triesStores {
             for found in FoundData.all(in: survey, on: lab.machines) { try await addStore(in: found) }
-            for machine in data.map(\.store.machine).distinct { try await findBackups(on: machine) }
+            for machine in data.map(\.store.whereabouts).distinct { try await findBackups(on: machine) }
             gaps += survey.items(.database).filter { !lab.machines.contains($0.place) }.map {
                 "\($0.label) has no store"
             }
@@ -59,7 +59,7 @@ struct TriedLab {
 
     private mutating func addStore(in found: FoundData) async throws {
         let (kind, machine, path) = (
-            found.store.kind, found.store.machine, found.store.settings["path", default: ""]
+            found.store.kind, found.store.whereabouts, found.store.settings["path", default: ""]
         )
         guard !path.hasPrefix("/proc/") else {
             return gaps.append("\(found.name) on \(machine) is in a container, and on no volume")
@@ -69,25 +69,15 @@ struct TriedLab {
         let isOfServer = LabCommand("find \(path.asShellWord) -maxdepth 3 \(names) | grep .", on: machine)
         if kind == .folder, try await lab.succeeds(isOfServer) { return }
         // Redis may listen on the machine's address alone.
-        let byName = MachineStore(kind, on: machine, found.store.settings.merging(["host": machine]) { $1 })
-        var failure: String?
-        for store in [found.store] + (kind == .redis ? [byName] : []) {
-            do {
-                try await lab.output(of: LabCommand(store.prepare, on: machine))
-                try await lab.output(
-                    of: LabCommand("set -- 0; \(store.write)", on: machine), input: "it's a trial\n")
-                guard try await lab.output(of: LabCommand(store.readAll, on: machine)).has("0\tit's a trial")
-                else {
-                    throw NotYet("a record was not read back")
-                }
-                var tried = found
-                tried.store = store
-                return data.append(tried)
-            } catch let error as NotYet {
-                failure = failure ?? "\(error)"
-            }
+        let byName = MachineStore(
+            kind, in: found.store.place, found.store.settings.merging(["host": machine]) { $1 })
+        do {
+            var tried = found
+            tried.store = try await lab.firstThatWorks(of: [found.store] + (kind == .redis ? [byName] : []))
+            data.append(tried)
+        } catch let error as NotYet {
+            gaps.append("\(found.label) has no store: \(error)")
         }
-        gaps.append("\(found.label) has no store: \(failure ?? "")")
     }
 
     /// Prints for each cron job and timer its command, its text with that of the scripts that it names, and a NUL.
@@ -118,7 +108,7 @@ struct TriedLab {
         where job.contains(/backup|dump|\b(restic|borg|rsync|rclone|tar|cp)\b/) {
             let command = LabCommand(String(job.prefix { !$0.isNewline }), on: machine)
             let copied = data.indices.filter {
-                data[$0].store.machine == machine && data[$0].backup == nil
+                data[$0].store.whereabouts == machine && data[$0].backup == nil
                     && data[$0].isCopied(by: String(job))
             }
             guard let first = copied.first else { continue }

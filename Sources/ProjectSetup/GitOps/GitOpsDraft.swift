@@ -6,6 +6,7 @@ struct GitOpsDraft {
     /// The profile's folder.
     let folder: String
     let reading: ApplicationsReading
+    var base = BuiltInBase.oneNode
 
     var manifest: String {
         var gitOps = Self.mapping("repositories", Self.entries(reading.repositories))
@@ -24,8 +25,8 @@ struct GitOpsDraft {
         let lines: [[String]] = [
             [
                 "# yaml-language-server: $schema=profile.schema.json",
-                "# A one-node cluster whose Argo CD deploys your working tree. Start it with `drillctl watch`.",
-                "schema: 4", "root: ../..", "base: \(BuiltInBase.oneNode)",
+                "# A cluster whose Argo CD deploys your working tree. Start it with `drillctl watch`.",
+                "schema: 4", "root: ../..", "base: \(base)  # one-node or three-nodes",
             ],
             Self.mapping("gitops", gitOps),
             reading.buckets.isEmpty
@@ -118,6 +119,7 @@ struct GitOpsDraft {
             line(
                 "these images are production's, so `docker save` yours to \(folder)/\(GitOps.imagesFolder)/NAME.tar",
                 reading.ownImages),
+            ["to draft drills, run `drillctl up`, and then `drillctl init` again"],
         ]
         return NewProject.Result(choices: choices.flatMap(\.self), notes: notes.flatMap(\.self))
     }

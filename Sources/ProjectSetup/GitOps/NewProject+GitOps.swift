@@ -20,8 +20,25 @@ extension NewProject {
     /// Whether there is an Ansible inventory, from which a lab of the user's own machines can be made.
     package func hasInventory() throws -> Bool { try !RepositoryContents(of: tree).inventories.isEmpty }
 
-    /// Describes the repository's Applications on the built-in base.
-    package func describeApplications(say: @escaping @Sendable (String) -> Void) async throws -> Result {
+    /// Drafts the drills of a profile on a built-in base; nil unless it has none yet, and its lab is up.
+    ///
+    /// - Parameter runbook: The host's path of the runbook, if it is not to be searched for.
+    package func draftDrillsForPods(runbook: String?) async throws -> Result? {
+        guard let completion = try ClusterCompletion(of: name, in: tree.folder) else { return nil }
+        let whole = RepositoryContents.Project(
+            folder: "", playbooks: [], configuration: nil, requirements: [])
+        let (found, skipped) = try runbooks(
+            named: runbook, among: RepositoryContents(of: tree).runbooks(of: whole))
+        var result = try await completion.write(runbook: found.first)
+        result.choices.insert(contentsOf: found.prefix(1).map { "runbook: \($0.path)" }, at: 0)
+        result.notes += skipped
+        return result
+    }
+
+    /// Describes the repository's Applications on a built-in base.
+    package func describeApplications(on base: String, say: @escaping @Sendable (String) -> Void) async throws
+        -> Result
+    {
         try refuseToOverwrite()
         let tools = try await GitOps.tools(progress: BringUp(timings: Cache.standard().timings, say: say))
         say("rendering the Applications …")
@@ -34,7 +51,7 @@ extension NewProject {
                     ? "add a file with the root Application that you apply in production, and run this again"
                     : "correct that, and run this again")
         }
-        let draft = GitOpsDraft(folder: folder, reading: reading)
+        let draft = GitOpsDraft(folder: folder, reading: reading, base: base)
         let parity = "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/parity.yml"
         let files = [
             (ProfileManifest.fileName, draft.manifest), (GitOps.standInsFile, draft.standIns),

@@ -2,6 +2,7 @@
 
 deploy                 reads the project's settings as JSON, and gives the lab the project as it is now
 follow GRACE SECONDS   follows the rollout, and prints the findings as JSON
+save                   leaves on the machines what a later `deploy` needs to go on from here
 check                  the probe: fails unless all is healthy now, and changes nothing
 logs                   prints the last lines of the pods that are not ready
 """
@@ -10,9 +11,9 @@ import json
 import sys
 import time
 
-from . import access, images, ingress, leases, servers, status, sync, tofu
+from . import access, images, ingress, leases, node, saved, servers, status, sync, tofu
 from .kube import Failure, Kube, Object, dig, eventually, path_of
-from .project import ARGO, Project, recall, remembered
+from .project import ARGO, Project, if_changed, recall, remembered
 
 
 def look(
@@ -25,9 +26,12 @@ def look(
     findings, pods = status.Findings(), kube.all("v1", "Pod")
     for error in tofu.errors():
         (findings.failing if tofu.UNREACHABLE.search(error) else findings.rejected).append(error)
+    if saved.has_old_status(pods):
+        findings.waiting.append("the pods are starting again")
+        return findings
     wishes = list(access.of_operator(kube, project, findings))
     if helps:
-        findings.waiting += [f"the pods with {name} are starting again" for name in images.adapt(kube, pods)]
+        findings.waiting += [f"the pods with {name} are starting again" for name in images.adapt(kube, project, pods)]
         leases.refresh(kube, project, wishes, findings)
     judged = [item for item in items if not project.skips(item)]
     for item in judged:
@@ -65,8 +69,11 @@ def follow(kube: Kube, project: Project, grace: float, seconds: float) -> None:
         if not findings.problems or has_failed or last_good - began >= seconds:
             break
         time.sleep(min(0.15 + (now - began) / 20, 0.5))
-    images.keep_pulled(kube)
-    json.dump({"problems": findings.problems, "hasFailed": has_failed, "notes": findings.notes}, sys.stdout)
+    images.keep_pulled(kube, project)
+    if hosts := ingress.hosts(kube):
+        if_changed("hosts", hosts, lambda: node.certify(hosts))
+    answer = {"problems": findings.problems, "hasFailed": has_failed, "notes": findings.notes, "hosts": hosts}
+    json.dump(answer, sys.stdout)
 
 
 def check(kube: Kube, project: Project) -> None:
@@ -105,12 +112,15 @@ def main(command: str, *arguments: str) -> None:
         # PyYAML takes as long to import as the other commands take to run.
         from .deploy import deploy
 
+        saved.fetch()
         with remembered("project") as settings:
             settings.clear()
             settings.update(json.load(sys.stdin))
         deploy(Kube(), Project(settings))
     elif command == "follow":
         follow(Kube(), Project(recall("project")), *map(float, arguments))
+    elif command == "save":
+        saved.save(Kube())
     elif command == "check":
         check(Kube(), Project(recall("project")))
     else:

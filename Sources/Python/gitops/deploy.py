@@ -1,28 +1,18 @@
 """Gives the lab the project as it is now. Each part is done only if what it depends on has changed."""
 
-from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
-from . import admission, images, node, objects, postgres, repositories, servers, sync
+from . import admission, images, node, objects, postgres, repositories, servers, sync, vault
 from .kube import Kube, eventually
-from .project import LAB, Project, digest, remembered
+from .project import LAB, Project, if_changed
 
 #: drillctl puts it there if the manifest has `buckets`.
 BUCKETS_AUTHORITY = Path("/etc/ssl/certs/sandbox-buckets.pem")
 
 
-def if_changed(name: str, inputs: Any, step: Callable[[], None]) -> None:
-    with remembered("steps") as done:
-        # A step that fails halfway must run again, also if its inputs go back to what they were.
-        if done.pop(name, None) != digest(inputs):
-            step()
-        done[name] = digest(inputs)
-
-
 def deploy(kube: Kube, project: Project) -> None:
     roots = list(objects.roots(project))
-    if_changed("pulled images", None, images.restore)
+    if_changed("pulled images", None, lambda: images.restore(project))
     loaded = images.load_own(project)
     eventually("Kubernetes is ready", lambda: kube.request("GET", "/readyz"))
     settings = [*objects.of_argo(project), *objects.stand_ins(project), *objects.of_vault(project)]
@@ -34,6 +24,7 @@ def deploy(kube: Kube, project: Project) -> None:
     if project.has_postgres:
         if_changed("postgres", project.postgres_hosts, lambda: postgres.start(project))
     servers.configure(kube, project)
+    if_changed("Vault's key", project.unseals_itself, lambda: vault.leave_key(project.unseals_itself))
     if BUCKETS_AUTHORITY.exists():
         if_changed("buckets", None, lambda: admission.trust_buckets(kube, BUCKETS_AUTHORITY.read_text()))
     if_changed("skip", project.skip, lambda: admission.enforce_skips(kube, project))

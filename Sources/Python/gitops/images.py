@@ -1,5 +1,6 @@
-"""Loads the user's image archives into the node, and keeps pulled images on the host for the next restore."""
+"""Loads the user's image archives into the nodes, and keeps pulled images on the host for the next restore."""
 
+import os
 import platform
 import re
 import shlex
@@ -34,50 +35,59 @@ def repository(name: str) -> str:
     return re.sub(r"(@\w+)?:[^/:]+$", "", name)
 
 
-def command(*arguments: str) -> list[str]:
-    return ["ssh", "pi1", shlex.join(["sudo", "ctr", "--namespace=k8s.io", *arguments])]
+def command(node: str, *arguments: str) -> list[str]:
+    return ["ssh", node, shlex.join(["sudo", "ctr", "--namespace=k8s.io", *arguments])]
 
 
-def ctr(*arguments: str, **options: Any) -> str:
-    return run(*command(*arguments), **options)
+def ctr(node: str, *arguments: str, **options: Any) -> str:
+    return run(*command(node, *arguments), **options)
 
 
-def import_archive(archive: Path) -> list[str]:
-    """Returns the names of its images."""
-    with archive.open("rb") as file:
-        arguments = command("images", "import", f"--platform={PLATFORM}", "-")
-        result = subprocess.run(arguments, stdin=file, capture_output=True, text=True)
-    names = re.findall(r"unpacking (\S+)", result.stdout)
-    if result.returncode and names and large_ids.are_refused(result.stderr):
-        # All its images are stored by now, and the kubelet unpacks the later ones itself.
-        shrink_ids(names[-1])
-    elif result.returncode:
-        raise Failure(" ".join(result.stderr.split()).removeprefix("ctr: "))
+def tag(nodes: list[str], name: str, other: str) -> None:
+    for node in nodes:
+        ctr(node, "images", "tag", "--force", name, other)
+
+
+def import_archive(nodes: list[str], archive: Path) -> list[str]:
+    """Gives each node its images, since a pod may move when nothing can be pulled. Returns their names."""
+    names = []
+    for node in nodes:
+        with archive.open("rb") as file:
+            arguments = command(node, "images", "import", f"--platform={PLATFORM}", "-")
+            result = subprocess.run(arguments, stdin=file, capture_output=True, text=True)
+        names = re.findall(r"unpacking (\S+)", result.stdout)
+        if result.returncode and names and large_ids.are_refused(result.stderr):
+            # All its images are stored by now, and the kubelet unpacks the later ones itself.
+            shrink_ids(names[-1], node, [node])
+        elif result.returncode:
+            raise Failure(" ".join(result.stderr.split()).removeprefix("ctr: "))
     return names
 
 
-def shrink_ids(name: str) -> None:
-    """Replaces an image of the node by a copy that a container machine can unpack and run."""
+def shrink_ids(name: str, source: str, nodes: list[str]) -> None:
+    """Replaces an image by a copy that a container machine can unpack and run."""
     copy = f"sandbox.invalid/small-ids:{digest(name)[:16]}"
     with tempfile.TemporaryFile() as old, tempfile.TemporaryFile() as new:
-        if not export(name, old):
+        if not export(source, name, old):
             raise Failure(f"{name} has ids above 65535, and could not be copied with smaller ones")
         old.seek(0)
         large_ids.copy_image(old, new, copy)
-        new.seek(0)
-        ctr("images", "import", "-", stdin=new)
-    ctr("images", "tag", "--force", copy, name)
+        for node in nodes:
+            new.flush()
+            os.lseek(new.fileno(), 0, os.SEEK_SET)
+            ctr(node, "images", "import", "-", stdin=new)
+    tag(nodes, copy, name)
 
 
-def export(name: str, file: IO[bytes]) -> bool:
-    arguments = command("images", "export", f"--platform={PLATFORM}", "-", name)
+def export(node: str, name: str, file: IO[bytes]) -> bool:
+    arguments = command(node, "images", "export", f"--platform={PLATFORM}", "-", name)
     return subprocess.run(arguments, stdout=file).returncode == 0
 
 
-def restore() -> None:
+def restore(project: Project) -> None:
     for archive in PULLED.glob("*.tar"):
         try:
-            import_archive(archive)
+            import_archive(project.nodes, archive)
         except Failure:
             # The kubelet pulls that image again.
             archive.unlink(missing_ok=True)
@@ -100,7 +110,7 @@ def load_own(project: Project) -> list[str]:
 
 def load(archive: Path, project: Project) -> list[str]:
     try:
-        names = import_archive(archive)
+        names = import_archive(project.nodes, archive)
     except Failure as error:
         raise Failure(f"images/{archive.name} is no archive of `docker save` for {PLATFORM}: {error}") from None
     if not names:
@@ -108,7 +118,7 @@ def load(archive: Path, project: Project) -> list[str]:
     # The lab's copy of a chart has the lab's address in place of a registry's, if PostgreSQL has the same.
     for name in names:
         if project.in_lab(name) != name:
-            ctr("images", "tag", "--force", name, project.in_lab(name))
+            tag(project.nodes, name, project.in_lab(name))
     return [project.in_lab(name) for name in names]
 
 
@@ -128,6 +138,11 @@ def containers(pod: Object) -> Iterator[tuple[str, Object]]:
         yield full_name(container["image"]), next((one for one in states if one["name"] == container["name"]), {})
 
 
+def placed(pods: list[Object]) -> Iterator[tuple[str, str, Object]]:
+    """The node, the image and the status of each container."""
+    return ((pod["spec"].get("nodeName", ""), *one) for pod in pods for one in containers(pod))
+
+
 def replace(kube: Kube, pod: Object) -> None:
     if pod["metadata"].get("ownerReferences"):
         kube.delete(path_of(pod))
@@ -144,14 +159,14 @@ def restart_pods(kube: Kube, loaded: list[str]) -> None:
             replace(kube, pod)
 
 
-def adapt(kube: Kube, pods: list[Object]) -> set[str]:
+def adapt(kube: Kube, project: Project, pods: list[Object]) -> set[str]:
     """Replaces the pods whose image is the user's own but pinned by digest, or has large ids. Returns those images."""
     with remembered("adapted images") as adapted:
         changed = set()
-        for name, state in (one for pod in pods for one in containers(pod)):
+        for node, name, state in placed(pods):
             done = adapted.get(name)
             if not done and "@" in name and name not in own_images() and (own := own_image_for(name)):
-                ctr("images", "tag", "--force", own, name)
+                tag(project.nodes, own, name)
                 adapted[name] = "pinned"
                 changed.add(name)
             elif (
@@ -162,8 +177,8 @@ def adapt(kube: Kube, pods: list[Object]) -> set[str]:
             ):
                 adapted[name] = "shrunk"
                 if is_stuck(state):
-                    ctr("content", "fetch", f"--platform={PLATFORM}", name)
-                shrink_ids(name)
+                    ctr(node, "content", "fetch", f"--platform={PLATFORM}", name)
+                shrink_ids(name, node, project.nodes)
                 changed.add(name)
     for pod in pods:
         if any(name in changed for name, _ in containers(pod)):
@@ -171,21 +186,23 @@ def adapt(kube: Kube, pods: list[Object]) -> set[str]:
     return changed
 
 
-def keep_pulled(kube: Kube) -> None:
+def keep_pulled(kube: Kube, project: Project) -> None:
     own = own_images()
-    for name, state in (one for pod in kube.all("v1", "Pod") for one in containers(pod)):
+    for node, name, state in placed(kube.all("v1", "Pod")):
         archive = PULLED / f"{digest(name)}.tar"
         is_own = name in own or ("@" in name and own_image_for(name))
         if state.get("imageID") and not is_own and not archive.exists():
-            keep(name, archive)
+            keep(node, name, archive)
+            if archive.exists():
+                import_archive([other for other in project.nodes if other != node], archive)
 
 
-def keep(name: str, archive: Path) -> None:
+def keep(node: str, name: str, archive: Path) -> None:
     """Other sandboxes read the folder, so an archive appears complete or not at all."""
     for unfinished in PULLED.glob(f"{archive.stem}.*.part"):
         unfinished.unlink(missing_ok=True)
     part = archive.with_suffix(f".{uuid.uuid4().hex}.part")
     with part.open("wb") as file:
-        is_complete = export(name, file)
+        is_complete = export(node, name, file)
     if is_complete and part.exists():
         part.replace(archive)

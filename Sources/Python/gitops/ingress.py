@@ -10,12 +10,12 @@ from collections.abc import Iterator
 from .kube import NODE, Kube, dig
 
 
-def pages(kube: Kube) -> Iterator[tuple[str, str]]:
+def named_pages(kube: Kube) -> Iterator[tuple[str, str]]:
     """The host and a path of each route."""
     for ingress in kube.all("networking.k8s.io/v1", "Ingress"):
         for rule in ingress["spec"].get("rules", []):
             for route in dig(rule, "http", "paths") or []:
-                yield rule.get("host", "pi1").replace("*", "any"), route.get("path") or "/"
+                yield rule.get("host", "pi1"), route.get("path") or "/"
     for item in kube.all("traefik.io/v1alpha1", "IngressRoute"):
         for route in dig(item, "spec", "routes") or []:
             rule = str(dig(route, "match"))
@@ -24,6 +24,10 @@ def pages(kube: Kube) -> Iterator[tuple[str, str]]:
                 path = re.search(r"Path(?:Prefix)?\(`([^`]+)`", rule)
                 for host in re.findall(r"Host\(`([^`]+)`", rule):
                     yield host, path[1] if path else "/"
+
+
+def hosts(kube: Kube) -> list[str]:
+    return sorted({host for host, _ in named_pages(kube) if re.fullmatch(r"(\*\.)?[\w.-]+\.\w+", host)})
 
 
 def get(host: str, path: str, port: int) -> http.client.HTTPResponse:
@@ -58,7 +62,7 @@ def why_no_route(host: str) -> str:
 def check(kube: Kube) -> tuple[list[str], list[str]]:
     """The pages that fail, and those that the app itself does not know."""
     failures, notes = [], []
-    for host, path in sorted(set(pages(kube))):
+    for host, path in sorted({(host.replace("*", "any"), path) for host, path in named_pages(kube)}):
         try:
             if (code := status(host, path)) is None:
                 failures.append(f"{host}{path} answers 404: {why_no_route(host)}")

@@ -21,7 +21,7 @@ def certificate(hosts: list[str]) -> str:
     names = ",".join(f"{'IP' if is_address(host) else 'DNS'}:{host}" for host in hosts)
     command = (
         "openssl req -config /dev/null -x509 -CA /safe/pki/lab-ca.crt -CAkey /safe/pki/lab-ca.key -subj /CN=lab "
-        "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout - -days 365 -addext"
+        "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout - -days 3650 -addext"
     )
     return run(*command.split(), f"subjectAltName={names}")
 
@@ -66,7 +66,6 @@ def files(project: Project) -> dict[str, str]:
     ]
     return {
         "argocd.env": f"NAMESPACE={project.namespace}",
-        "authorities.crt": "\n".join((LAB / file).read_text() for file in ["/safe/ca.pem", *project.authorities]),
         "git-ports.sh": "\n".join(redirects),
         "hosts": f"127.0.0.1 localhost\n{GIT_ADDRESS} {' '.join(hosts)}",
         "repositories": "\n".join(f"{remote.user} {remote.path}" for remote in remotes),
@@ -75,7 +74,24 @@ def files(project: Project) -> dict[str, str]:
     }
 
 
+def trust(project: Project, node: str) -> None:
+    """Git and containerd read only the bundle. update-ca-certificates would take seconds."""
+    authorities = "\n".join((LAB / file).read_text() for file in ["/safe/ca.pem", *project.authorities])
+    known = "/usr/{share/ca-certificates/mozilla,local/share/ca-certificates}/*.crt"
+    script = f"shopt -s nullglob; awk 1 {known} - >/etc/ssl/certs/ca-certificates.crt"
+    run("ssh", node, f"sudo bash -c {shlex.quote(script)}", input=authorities)
+
+
+def certify(hosts: list[str]) -> None:
+    """Gives Traefik a certificate that the operator trusts, for the hosts of the Ingresses."""
+    pair = dict.fromkeys(["certFile", "keyFile"], certificate(hosts))
+    settings = json.dumps({"tls": {"certificates": [pair]}})
+    run("ssh", "pi1", "sudo install -m 600 /dev/stdin /etc/gitops/traefik/hosts.yml", input=settings)
+
+
 def configure(project: Project) -> None:
+    for node in project.nodes:
+        trust(project, node)
     writing = [f"echo {shlex.quote(text)} >/etc/gitops/{name}" for name, text in files(project).items()]
     script = "\n".join([*writing, Path(__file__).with_name("node.sh").read_text()])
     run("ssh", "pi1", "sudo bash -eu", input=script)

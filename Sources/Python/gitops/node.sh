@@ -2,9 +2,6 @@
 # Runs on the node, after node.py has written the project's files to /etc/gitops.
 cd /etc/gitops || exit
 
-# Git reads only the bundle. update-ca-certificates would take seconds.
-shopt -s nullglob
-awk 1 /usr/{share/ca-certificates/mozilla,local/share/ca-certificates}/*.crt authorities.crt >/etc/ssl/certs/ca-certificates.crt
 sh git-ports.sh
 while read -r user path; do
     id "$user" >/dev/null 2>&1 || useradd --non-unique --uid "$(id -u git)" --home-dir /srv/git --password '*' "$user"

@@ -4,7 +4,7 @@ import hashlib
 import json
 import re
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
@@ -45,6 +45,14 @@ def remembered(name: str) -> Iterator[Object]:
         STATE.mkdir(parents=True, exist_ok=True)
         (STATE / f"{name}.new").write_text(json.dumps(values))
         (STATE / f"{name}.new").replace(STATE / f"{name}.json")
+
+
+def if_changed(name: str, inputs: Any, step: Callable[[], None]) -> None:
+    with remembered("steps") as done:
+        # A step that fails halfway must run again, also if its inputs go back to what they were.
+        if done.pop(name, None) != digest(inputs):
+            step()
+        done[name] = digest(inputs)
 
 
 @dataclass(frozen=True)
@@ -93,9 +101,14 @@ class Project:
         self.vault_service: str = settings["vaultService"]
         #: The OpenTofu roots, and the folders of Vault's policies.
         self.applied: list[str] = settings["applied"]
+        self.nodes: list[str] = settings["nodes"]
+        #: The node with PostgreSQL, and its address.
+        self.postgres_node: str = settings["postgresNode"]
+        self.postgres_address = f"10.77.0.{self.nodes.index(self.postgres_node) + 1}"
         self.has_postgres = "postgresHosts" in settings
         self.postgres_hosts: list[str] = settings.get("postgresHosts", [])
         self.follows_secrets: bool = settings["followsSecrets"]
+        self.unseals_itself: bool = settings["unsealsItself"]
         self.stand_ins: Object = settings["standIns"]
         self.repositories = []
         for url, place in sorted(settings["repositories"].items()):

@@ -1,6 +1,6 @@
 """Stands in for k3s's local-path provisioner and ServiceLB, which neither Debian nor conda-forge has.
 
-It runs on the node. After any error it ends, and systemd starts it again.
+It runs on pi1. With three nodes, all have the same folder of volumes. After any error it ends, and systemd starts it again.
 """
 
 import os
@@ -14,6 +14,7 @@ from pathlib import Path
 from .kube import NODE, Kube, Object, dig, new, path_of
 
 VOLUMES = Path("/mnt/volumes")
+NODES = ["pi1", "pi2", "pi3"]
 NODE_PORTS = {22, 80, 443, 6443, 8200, 10250, 18080}
 
 
@@ -32,7 +33,7 @@ def provide_volume(claim: Object) -> None:
     folder = VOLUMES / f"pvc-{metadata['uid']}"
     folder.mkdir(parents=True, exist_ok=True)
     folder.chmod(0o777)
-    any_node = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "Exists"}]}
+    any_node = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": NODES}]}
     volume = {
         "storageClassName": spec.get("storageClassName", ""),
         "accessModes": spec["accessModes"],

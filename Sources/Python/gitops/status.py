@@ -110,9 +110,9 @@ def pod_error(pod: Object) -> str | None:
     status = pod["status"]
     # A claim or a port becomes available by itself, but the node does not grow.
     if "Insufficient" in (why := why_unscheduled(pod)):
-        return f"its requests do not fit on the node ({why}); give `machines.pi1` more `cpus` or `memory`"
+        return f"its requests do not fit on the node ({why}); give it more `cpus` or `memory` under `machines`"
     if "affinity" in why or "topology" in why:
-        return f"it needs another node than the lab's only one: {why}"
+        return f"no node of the lab suits it: {why}"
     for container in status.get("initContainerStatuses", []) + status.get("containerStatuses", []):
         waiting = dig(container, "state", "waiting") or {}
         ended = dig(container, "state", "terminated") or dig(container, "lastState", "terminated")

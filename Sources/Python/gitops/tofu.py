@@ -95,7 +95,7 @@ class Root:
 
     def run(self, folder: Path, command: str, option: str) -> None:
         variables = {f"TF_VAR_{name}": value for name, value in self.project.stand_ins["variables"].items()}
-        variables |= postgres.LOGIN | {"VAULT_TOKEN": vault.root_token(), "TF_INPUT": "0"}
+        variables |= postgres.login(self.project) | {"VAULT_TOKEN": vault.root_token(), "TF_INPUT": "0"}
         result = subprocess.run(
             ["tofu", command, "-json", option], cwd=folder, env=os.environ | variables, capture_output=True, text=True
         )

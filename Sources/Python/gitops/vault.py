@@ -6,11 +6,22 @@ from pathlib import Path
 from typing import Any
 
 from .kube import NODE, Failure, Kube, Object, dig, eventually
-from .project import LAB, Project
+from .project import LAB, Project, run
+
+
+def keys() -> Object:
+    return dict(json.loads(Path("/safe/cluster-keys.json").read_text()))
 
 
 def root_token() -> str:
-    return str(json.loads(Path("/safe/cluster-keys.json").read_text())["root_token"])
+    return str(keys()["root_token"])
+
+
+def leave_key(is_wanted: bool) -> None:
+    """Gives Vault's unit the key with which it unseals itself at each start, or takes it away."""
+    command = "install -m 600 /dev/stdin" if is_wanted else "rm -f"
+    key = json.dumps({"key": keys()["unseal_keys_b64"][0]})
+    run("ssh", "pi1", f"sudo {command} /etc/gitops/unseal.json", input=key)
 
 
 def request(path: str, body: Object | None = None, token: str | None = None) -> Any:
@@ -46,7 +57,7 @@ def enable_logins() -> None:
 
 def connect_to_cluster(kube: Kube) -> None:
     """The user's own settings name production's cluster."""
-    reviewer = account_token(kube, "kube-system", "vault", expirationSeconds=365 * 86400)
+    reviewer = account_token(kube, "kube-system", "vault", expirationSeconds=3650 * 86400)
     cluster = {"kubernetes_host": f"https://{NODE}:6443", "kubernetes_ca_cert": kube.authority}
     for mount, method in request("sys/auth")["data"].items():
         if method["type"] == "kubernetes":

@@ -57,6 +57,13 @@ class Hardware(TypedDict):
     cpus: int
 
 
+class Shared(TypedDict):
+    """A folder that all machines of a lab have, on a disk that belongs to none of them."""
+
+    disk: str
+    folder: str
+
+
 class Boot(Files):
     """What a machine is, beyond its files."""
 
@@ -68,6 +75,7 @@ class Boot(Files):
     cgroup: str
     smallDisks: list[str]  # file systems of a fixed size
     hardware: NotRequired[Hardware]  # without it, the host's is shown
+    shared: NotRequired[Shared]
 
 
 def check(result: int, what: str) -> None:
@@ -263,6 +271,8 @@ def boot(spec: Boot, is_trial: bool = False) -> NoReturn:
         bind("null", "/dev/kmsg")
         for number in range(len(spec["smallDisks"])):
             bind(f"small{number}", f"/dev/small-disk-{number}")
+        if "shared" in spec:
+            bind(f"shared/plain{spec['shared']['folder']}", spec["shared"]["folder"])
         mount_new("sysfs", "/sys", INERT)
         mount_new("cgroup2", "/sys/fs/cgroup", INERT)
 
@@ -289,6 +299,8 @@ def boot(spec: Boot, is_trial: bool = False) -> NoReturn:
     stage(spec)
     for number, folder in enumerate(spec["smallDisks"]):
         bind(folder, f"small{number}")
+    if "shared" in spec:
+        bind(spec["shared"]["disk"], "shared")
     processes = delegate(spec["cgroup"])
     become_machine_root(NEW_NET, lay_cable)
     unshare(NEW_MOUNT | NEW_PID | NEW_UTS | NEW_IPC)

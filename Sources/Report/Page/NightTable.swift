@@ -32,20 +32,29 @@ struct NightTable {
         _ cases: [(verdict: Verdict, anchor: String)], skipped: [(case: SkippedCase, profile: String)],
         naming name: (AskedCase) -> String
     ) {
-        guard cases.contains(where: { $0.verdict.badNight != nil }) || skipped.contains(where: { $0.case.reason != nil })
+        guard
+            cases.contains(where: { $0.verdict.badNight != nil })
+                || skipped.contains(where: { $0.case.reason != nil })
         else { return nil }
         var marks: [String: [String: [Mark]]] = [:]
-        let inOrder = cases.sorted { $0.verdict.badNight?.afterStep ?? 0 < $1.verdict.badNight?.afterStep ?? 0 }
+        let inOrder = cases.sorted {
+            $0.verdict.badNight?.afterStep ?? 0 < $1.verdict.badNight?.afterStep ?? 0
+        }
         for (verdict, anchor) in inOrder where verdict.kind == nil {
             let night = verdict.badNight
-            let row = AskedCase(profile: verdict.sandbox.profile, drill: verdict.drill, case: night?.of ?? verdict.case)
+            let row = AskedCase(
+                profile: verdict.sandbox.profile, drill: verdict.drill, case: night?.of ?? verdict.case)
             marks[name(row), default: [:]][night?.variant ?? columns[0], default: []].append(
-                Mark(result: verdict.result.rawValue, anchor: anchor, aside: night?.afterStep.map { "after step \($0)" }))
+                Mark(
+                    result: verdict.result.rawValue, anchor: anchor,
+                    aside: night?.afterStep.map { "after step \($0)" }))
         }
         for (one, profile) in skipped {
             guard let night = one.badNight else { continue }
             let row = AskedCase(profile: profile, drill: one.drill, case: night.of)
-            marks[name(row), default: [:]][night.variant] = [Mark(result: nil, anchor: nil, aside: one.reason)]
+            marks[name(row), default: [:]][night.variant] = [
+                Mark(result: nil, anchor: nil, aside: one.reason)
+            ]
         }
         let notRun = [Mark(result: nil, anchor: nil, aside: "not run")]
         rows = marks.sorted { $0.key < $1.key }.map { name, marks in

@@ -68,7 +68,8 @@ struct RunPage {
             let version = seen?.expected.flatMap { here.hasSuffix(" \($0)") ? $0 : nil }
             return StandInRow(
                 part: one.component, inProd: seen?.prod == one.component ? nil : seen?.prod,
-                here: String(here.dropLast(version.map { $0.count + 1 } ?? 0)), version: version, why: one.reason,
+                here: String(here.dropLast(version.map { $0.count + 1 } ?? 0)), version: version,
+                why: one.reason,
                 gaps: one.cannotShow)
         }
         let named = record?.providerLimits ?? []

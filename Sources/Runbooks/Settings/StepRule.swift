@@ -109,7 +109,8 @@ extension StepRule.Anchored {
         guard rule != StepRule() else {
             throw node.error("say what to do with it, using one of \(StepRule.keys.joined(separator: ", "))")
         }
-        if subject == .command, rule.on != nil || rule.manual != nil || rule.watch != nil || rule.once != nil {
+        if subject == .command, rule.on != nil || rule.manual != nil || rule.watch != nil || rule.once != nil
+        {
             throw node.error(
                 "a `command` takes only `run`, `cases` or `accept`; name its `block` for the rest")
         }

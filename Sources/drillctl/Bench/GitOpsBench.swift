@@ -13,10 +13,15 @@ struct GitOpsBench {
 
     func report(runs: Int) async throws -> String {
         let fixture = try await environment.prepare()
-        var (restores, idle) = (Samples(), "")
+        let base = try await fixture.builder.checkpoint()
+        var (deployments, restores, idle) = (Samples(), Samples(), "")
         for number in 1...runs {
             tell("restore \(number) of \(runs) …")
-            let began = ContinuousClock.now
+            var began = ContinuousClock.now
+            let deployed = try await fixture.builder.restore(base, purpose: "bench", use: .visit)
+            deployments.note(began.duration(to: .now))
+            await deployed.close()
+            began = .now
             let sandbox = try await fixture.builder.restore(fixture.checkpoint, purpose: "bench", use: .visit)
             restores.note(began.duration(to: .now))
             let cost: IdleCost? = try await sandbox.closing {
@@ -26,7 +31,11 @@ struct GitOpsBench {
                 idle = "An idle sandbox takes \(hundredths(cost.cores)) cores and \(cost.memoryMB) MiB."
             }
         }
-        let rows = try await [restores.cells("restore to healthy Applications")] + saves(runs)
+        let rows =
+            try await [
+                deployments.cells("restore of the base, and deployment"),
+                restores.cells("restore of the saved lab"),
+            ] + saves(runs)
         return [
             "Profile \(environment.profile.name) on \(environment.provider.name), \(BenchRun.hardware).",
             Table.markdown(["what", "times", "median", "best", "worst"], rows), idle,

@@ -34,7 +34,8 @@ struct GameDayCommand: AsyncParsableCommand {
             """)
 
     @Flag(help: "Start over instead of resuming an unfinished game day.") var new = false
-    @Flag(help: "Also run each case when it is found late, started over and struck twice.") var badNight = false
+    @Flag(help: "Also run each case when it is found late, started over and struck twice.") var badNight =
+        false
     @Option(help: ArgumentHelp("Only the drills of this profile.", valueName: "name")) var profile: String?
     @OptionGroup var output: OutputChoice
 
@@ -57,7 +58,7 @@ struct GameDayCommand: AsyncParsableCommand {
         var plan = try plan(of: checkout)
         let shelf = GameDayShelf(of: store)
         let profiles = try plan.profiles.map { try checkout.profile(named: $0) }
-        if badNight { plan.variants = try Self.variants(of: profiles, in: checkout) }
+        if badNight { plan.variants = try Self.variants(of: plan, in: profiles, of: checkout) }
         let binding = try await GameDayBinding(of: checkout, plan: plan, profiles: profiles)
         let last = new ? try? shelf.latest() : try shelf.latest()
         let start = try GameDayStart(after: last, binding: binding, isNew: new)
@@ -111,10 +112,12 @@ struct GameDayCommand: AsyncParsableCommand {
     }
 
     /// The variants of all cases, by profile; a case that needs VMs starts over for no other one.
-    private static func variants(of profiles: [any Profile], in checkout: Checkout) throws -> [String: [DrillCase]] {
-        var selection = Selection()
-        selection.isBadNight = true
-        return try profiles.reduce(into: [:]) { variants, profile in
+    private static func variants(of plan: GameDayPlan, in profiles: [any Profile], of checkout: Checkout)
+        throws -> [String: [DrillCase]]
+    {
+        try profiles.reduce(into: [:]) { variants, profile in
+            var selection = Selection(drills: plan.cases.filter { $0.profile == profile.name }.map(\.drill))
+            selection.isBadNight = true
             let usual = Providers.all.first { $0.name == profile.defaultProvider }
             let chosen = try selection.choose(from: profile, in: checkout) { one in
                 usual.map { one.missing(from: $0).isEmpty } ?? true

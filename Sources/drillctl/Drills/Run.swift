@@ -33,7 +33,8 @@ struct Run: AsyncParsableCommand {
     @OptionGroup var cases: CaseChoice
     @Flag(help: "Only the first case of each drill.") var oneEach = false
     @Flag(help: "Only the drills that have not passed since their section was edited.") var stale = false
-    @Flag(help: "Also run each case when it is found late, started over and struck twice.") var badNight = false
+    @Flag(help: "Also run each case when it is found late, started over and struck twice.") var badNight =
+        false
     @OptionGroup var choice: ProfileChoice
     @OptionGroup var output: OutputChoice
 

@@ -19,8 +19,9 @@ struct MakeCheckpoint: AsyncParsableCommand {
     @OptionGroup var choice: ProfileChoice
 
     func run() async throws {
-        let environment = try choice.environment()
-        let description = try await Interrupt.guarding("the checkpoint being built") {
+        var environment = try choice.environment()
+        environment.savesDeployment = false
+        let description = try await Interrupt.guarding("the checkpoint being built") { [environment] in
             try await Supervisor.prepare(environment).checkpoint.description
         }
         let facts = [

@@ -16,8 +16,9 @@ struct Init: AsyncParsableCommand {
             signs evidence, unless you have one. After `drillctl up`, run it again: it fills in probes, \
             stores and drills from the running lab.
 
-            In a repository with Argo CD Applications and no inventory, or with --from one-node, it describes a \
-            one-node cluster for `drillctl watch`. It first downloads that cluster's tools, to render your charts.
+            In a repository with Argo CD Applications and no inventory, or with --from one-node or three-nodes, \
+            it describes a cluster for `drillctl watch`. It first downloads that cluster's tools, to render your \
+            charts. After `drillctl up`, a second run drafts probes, stores, backups and drills for your pods.
 
             With --package and --sha256 it also writes the gate's workflow for Gitea or GitHub Actions, here \
             and in each clone that the profile seeds. In an existing project, it writes only these workflows.
@@ -44,7 +45,8 @@ struct Init: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The runbook, in Markdown.", valueName: "path")) var runbook: String?
     @Option(
         help: ArgumentHelp(
-            "Begin with a copy of this built-in profile, or with the base one-node.", valueName: "name"))
+            "Begin with a copy of this built-in profile, or with the base one-node or three-nodes.",
+            valueName: "name"))
     var from: String?
     @Flag(help: "Only regenerate the sandbox's inventory, after production's has changed.") var refresh =
         false
@@ -95,13 +97,23 @@ struct Init: AsyncParsableCommand {
     private func describe() async throws -> String {
         let name = try profile ?? (refresh ? Checkout().chosenProfile() : from ?? "sandbox")
         let project = try NewProject(named: name, around: FileManager.default.currentDirectoryPath)
+        if from == nil, inventory == nil, playbook.isEmpty, !refresh {
+            let drafted = try await Interrupt.guarding("the reading of the lab") { [runbook] in
+                try await project.draftDrillsForPods(runbook: runbook)
+            }
+            if let drafted {
+                show(drafted)
+                return "run"
+            }
+        }
+        let base = from.flatMap { BuiltInBase.machines[$0] == nil ? nil : $0 }
         let isGitOps = from == nil && !describesLab && !refresh && project.hasApplications
-        if try from == BuiltInBase.oneNode || (isGitOps && !project.hasInventory()) {
+        if try base != nil || (isGitOps && !project.hasInventory()) {
             let earlier =
                 (try? Checkout()).flatMap { $0.kind == .repository ? $0.chosenProfile() : nil } ?? name
             show(
                 try await Interrupt.guarding("the rendering") {
-                    try await project.describeApplications(say: tell)
+                    try await project.describeApplications(on: base ?? BuiltInBase.oneNode, say: tell)
                 })
             guard earlier != name else { return "watch" }
             // The first name is the default, and a further profile must not change that.

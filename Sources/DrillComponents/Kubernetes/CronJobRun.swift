@@ -1,0 +1,43 @@
+import DrillEngine
+import StrictYAML
+
+/// `cronjob.run`: runs a CronJob's job now, as its schedule would, and waits until it has succeeded.
+package struct CronJobRun: Action, Component {
+    static let keys = ["cronJob", "timeout"]
+
+    private let cronJob: ObjectName
+    private var timeout = Duration.seconds(120)
+
+    package init(_ name: String) { cronJob = ObjectName(name) }
+
+    init(_ keys: YAMLMapping, _ components: Components) throws {
+        cronJob = try ObjectName(keys.require("cronJob"))
+        timeout = try keys["timeout"]?.duration() ?? timeout
+    }
+
+    var summary: String { "the CronJob \(cronJob)" }
+    var target: String { "the lab" }
+
+    /// The job is removed afterwards, since its pod would keep its claims from being deleted.
+    package var script: String {
+        #"""
+        k() { \#(cronJob.kubectl) "$@"; }
+        job=$(k create job "drill-$RANDOM$RANDOM" --from=cronjob/\#(cronJob.name) --output=name)
+        trap 'k delete "$job" --wait=false >/dev/null' EXIT
+        until ended=$(k get "$job" --output='jsonpath={.status.succeeded}/{.status.failed}'); [ "$ended" != / ]; do
+            [ "$SECONDS" -lt \#(timeout.components.seconds) ] || { echo "its job has not ended after $SECONDS s" >&2; exit 1; }
+            sleep 0.5
+        done
+        [ "${ended%/*}" ] || { echo "its job has failed: $(k logs "$job" --all-containers --tail=1 2>&1)" >&2; exit 1; }
+        """#
+    }
+
+    func perform(in testbed: Testbed) async throws {
+        do {
+            try await testbed.output(
+                of: ["bash", "-euo", "pipefail", "-c", script], timeout: timeout + .seconds(30))
+        } catch let error as NotYet {
+            throw NotYet("\(summary): \(error)")
+        }
+    }
+}

@@ -1,0 +1,36 @@
+/// A lab whose checkpoint is shared, and which gets its own software in ``LabProfile/handOver(_:)``.
+package protocol DeployedLab: LabProfile {
+    /// Adds all that decides what is deployed.
+    func addDeployedInputs(to key: inout CacheKey) throws
+    /// Leaves on the machines what a later hand-over needs, so that it has only the differences to do.
+    func prepareToSave(_ sandbox: Sandbox) async throws
+}
+
+extension CheckpointBuilder {
+    /// The lab as it is after its deployment on a shared checkpoint: found in the cache, or built.
+    ///
+    /// Any other lab keeps its checkpoint, and so does one on VMs, which deploys at each restore.
+    package func deployed(on base: Checkpoint) async throws -> Checkpoint {
+        guard let lab = profile as? any DeployedLab, base.description.strength == .disks else { return base }
+        var key = CacheKey()
+        try key.add("base", file: base.entry.manifest)
+        try lab.addDeployedInputs(to: &key)
+        let entry = try await cache.entry(
+            kind: "checkpoint", key: key, progress: progress.note, timings: progress.timings
+        ) { folder in
+            progress.note("deploying the project once; later sandboxes start from the deployed lab")
+            let source = BootSource.checkpoint(base, .disks)
+            try await boot(base.runtime, from: source, freezeInto: folder).closing { sandbox in
+                try await lab.awaken(sandbox, progress: progress)
+                try await lab.verifyHealthy(sandbox, deadline: .seconds(120))
+                try await lab.handOver(sandbox)
+                try await lab.prepareToSave(sandbox)
+                try await freeze(sandbox, with: base.runtime, into: folder)
+            }
+            try Checkpoint.describe(
+                folder, strength: .disks, provider: provider,
+                digests: base.description.digests.merging(["checkpoint": key.digest]) { $1 })
+        }
+        return try Checkpoint(entry, over: [base.entry], runtime: base.runtime)
+    }
+}
