@@ -114,8 +114,10 @@ runbook:
     - {heading: A commit is bad, cases: [a commit that renders and breaks the app, a renamed claim pruned]}
     - {heading: The root Application is gone, cases: the root Application deleted}
     - {prose: If the CA was replaced, cases: the CA replaced}
-    - {prose: If it was pi2, cases: ["pi2's disk, with PostgreSQL, Gitea and their dumps"]}
-    - {prose: If it was pi3, cases: ["pi3's disk, with Vault's data and the documents"]}
+    - prose: If it was pi2
+      cases: ["pi2's disk, with PostgreSQL, Gitea and their dumps"]
+      once: &only-once A second restore would discard what was written since the first.
+    - {prose: If it was pi3, cases: ["pi3's disk, with Vault's data and the documents"], once: *only-once}
     - prose: Go to the machines
       under: A machine is down
       cases: ["pi1, the only control plane", "pi2, with PostgreSQL and Gitea", "pi3, with Vault and the app", "pi3, cut off while it runs"]
@@ -197,10 +199,7 @@ drills:
     skipRestart: &same-machines The section neither rebuilds nor reconfigures a machine.
     cases:
       - name: sealed by an operator
-        inject:
-          name: vault operator seal
-          run: VAULT_TOKEN=$(jq -r .root_token /safe/cluster-keys.json) vault operator seal
-        confirm: {use: vault.sealed}
+        inject: {use: vault.seal}
       - name: its pod deleted
         inject: {run: kubectl -n tools delete pod hashicorp-vault-0}
         confirm: {use: vault.sealed}
@@ -265,10 +264,7 @@ drills:
     cases:
       - name: database dropped
         backup: &dump-postgres {run: systemctl start backup@postgres, on: pi2}
-        inject: &drop-database {run: "psql -c 'DROP DATABASE erp WITH (FORCE)'"}
-        confirm: &database-is-gone
-          name: PostgreSQL says that the database does not exist
-          run: (psql -d erp -c '' 2>&1 || true) | grep 'does not exist'
+        inject: &drop-database {use: database.drop, on: pi2, container: postgres, database: erp}
         allowedLoss: [rows, postgres]
         mustReport: LOST
       - name: one table dropped
@@ -286,7 +282,6 @@ drills:
           - *dump-postgres
           - {name: the newer dump is emptied, on: pi2, run: 'truncate --size=0 "$(ls /mnt/backups/postgres/*/erp.dump | tail -n 1)"'}
         inject: *drop-database
-        confirm: *database-is-gone
         allowedLoss: [rows, postgres]
         mustReport: UNUSABLE
 
@@ -297,21 +292,15 @@ drills:
     cases:
       - name: the app's claim and volume deleted
         backup: &dump-volumes {run: systemctl start backup@volumes, on: pi1}
-        inject: {name: the claim and its volume are deleted, run: bash faults/delete-claims.sh erp}
-        confirm:
-          - &claim-has-moved
-            name: the app's claim is bound to another volume
-            run: bash faults/claim-has-moved.sh erp data
-          - name: the app works, without its oldest document
-            script: faults/app-is-empty.sh
+        inject: {use: claim.delete, claim: erp/data}
+        confirm: &app-is-empty {name: "the app works, without its oldest document", script: faults/app-is-empty.sh}
         keepsWorking: [documents]
       - name: all claims and volumes deleted
         backup: *dump-volumes
-        inject: {name: all claims and their volumes are deleted, run: bash faults/delete-claims.sh erp tools}
+        inject: {use: claim.delete, claim: [erp/data, tools/data-hashicorp-vault-0]}
         confirm:
-          - *claim-has-moved
-          - name: Vault says that it is not initialised
-            run: curl -fsS "$VAULT_ADDR/v1/sys/init" | grep '"initialized":false'
+          name: Vault says that it is not initialised
+          run: curl -fsS "$VAULT_ADDR/v1/sys/init" | grep '"initialized":false'
       - name: a document damaged on disk
         backup: {run: systemctl start backup@documents, on: pi3}
         inject:
@@ -333,8 +322,8 @@ drills:
       # Git changes after the snapshot, so Argo CD has one object to prune and one to bring back.
       - name: its log damaged
         backup: &snapshot
-          # The backup runs again after the recovery, and must then leave Git alone.
-          - {run: kubectl -n erp get configmap after-snapshot || bash faults/deliver-notice.sh before-snapshot}
+          # The backup also runs after the fault and after the recovery, and must then leave Git alone.
+          - {run: test -e ~/.delivered || bash faults/deliver-notice.sh before-snapshot && touch ~/.delivered}
           - {run: systemctl start backup@etcd, on: pi1}
         prepare: &change-git {run: bash faults/deliver-notice.sh after-snapshot}
         inject:
@@ -400,7 +389,7 @@ drills:
         inject: {name: a push that renames the app's claim, run: bash faults/push-value.sh claim documents}
         confirm:
           - {use: kubernetes.absent, namespace: erp, objects: pvc/data}
-          - {name: "the app works, without its oldest document", script: faults/app-is-empty.sh}
+          - *app-is-empty
         keepsWorking: *all-stores
       - name: the root Application deleted
         backup: *dump-volumes

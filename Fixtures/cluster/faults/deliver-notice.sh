@@ -7,7 +7,7 @@ git clone --quiet https://gitea.lab.test/lab/erp.git /tmp/erp
 cd /tmp/erp
 kubectl create configmap "$1" --dry-run=client --output=json | jq '.metadata.labels.notice = "true"' >chart/templates/notice.yaml
 git add chart
-git commit --quiet --message "Deliver the notice $1"
+git commit --quiet --allow-empty --message "Deliver the notice $1"
 git push --quiet
 
 kubectl -n argocd annotate application erp --overwrite argocd.argoproj.io/refresh=normal
