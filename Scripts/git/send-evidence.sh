@@ -25,7 +25,22 @@ drill_send_evidence() (
         git update-ref "$ref" "$theirs" "$ours"
     }
 
-    # The push itself may name the branch, as the one below does.
+    # Git does not tell a hook of a dry run. It takes any prefix of a long option, and short options in one word.
+    is_dry_run() {
+        process=$PPID
+        # A program such as husky may be between git and this hook.
+        while words=$(ps -o args= -p "$process" 2>/dev/null); do
+            case "$words " in *git*' push '* | *git-push' '*)
+                printf '%s\n' "${words#*push}" | tr ' ' '\n' | grep -Eq '^(--dr(y(-(r(un?)?)?)?)?$|-[^-o]*n)'
+                return
+                ;;
+            esac
+            process=$(ps -o ppid= -p "$process" | tr -d ' ')
+        done
+        return 1
+    }
+
+    # The push itself may name the branch.
     update=$(printf '%s\n' "$2" | awk -v ref="$ref" '$3 == ref { print $2, $4 }')
     if [ -n "$update" ]; then
         case ${update#* } in *[!0]*) ;; *) exit 0 ;; esac
@@ -36,22 +51,21 @@ drill_send_evidence() (
     fi
 
     git show-ref --quiet --verify "$ref" || exit 0
-    # If the push below is rejected, git calls the hook with no update.
-    [ -z "$(git config drill.sending)" ] || exit 0
-    # Git does not tell a hook of a dry run.
-    case "${1:+$(ps -o args= -p "$PPID" 2>/dev/null)} " in *' --dry-run '* | *' -n '*) exit 0 ;; esac
+    if [ -n "$1" ] && is_dry_run; then exit 0; fi
+    if contains "$fetched" "$ref"; then
+        # A branch that falls behind gets in the way of `git push --all`. That is not worth a question for a password.
+        GIT_TERMINAL_PROMPT=0 SSH_ASKPASS=false SSH_ASKPASS_REQUIRE=force
+        export GIT_TERMINAL_PROMPT SSH_ASKPASS SSH_ASKPASS_REQUIRE
+        catch_up
+        exit 0
+    fi
     # Another clone may push between the fetch and the push.
     for _ in 1 2; do
-        contains "$fetched" "$ref" && break
         catch_up
-        git -c drill.sending=true push --no-follow-tags --recurse-submodules=no "$remote" "$ref:$ref"
+        # The user's own hook is about his push, and runs for that.
+        git push --no-verify --no-follow-tags --recurse-submodules=no "$remote" "$ref:$ref" && exit 0
     done
-    if contains "$fetched" "$ref"; then
-        # A local branch would fall behind, and then get in the way of `git push --all`.
-        git branch --quiet -D "$name" 2>/dev/null
-    else
-        echo "drillctl: the evidence was not sent, so CI cannot see it; the next push tries again" >&2
-    fi
+    echo "drillctl: the evidence was not sent, so CI cannot see it; the next push tries again" >&2
     exit 0
 )
 

@@ -21,10 +21,12 @@ import Testing
             """, says: "removed the rules", "added line 2 to .git/hooks/pre-push", "to undo this",
             "next: git push --set-upstream origin HEAD\n")
         try await one.expect("! git push", says: "has no upstream branch")
-        try await one.sh("git push --dry-run origin HEAD; git init --bare ../fork; git push ../fork HEAD")
+        try await one.sh("for dry in --dry-run --dry -n -nv -fn; do git push $dry origin HEAD; done")
+        try await one.sh("git init --bare ../fork; git push ../fork HEAD")
         #expect(try await one.sh("\(Self.branches); git -C ../fork branch") == "main\n  one\n")
         try await one.sh("git -c push.autoSetupRemote=true push; git rev-parse @{upstream}")
         #expect(try await one.sh(Self.branches) == "drill-evidence\nmain\none\n")
+        try await one.sh("git push origin HEAD drill-evidence; git push origin HEAD drill-evidence")
     }
 
     @Test func `no push rewinds the evidence, or fails because another clone has sent some`() async throws {
@@ -51,14 +53,15 @@ import Testing
         try await one.sh("git -C ../server.git config --unset receive.hideRefs; git push; \(Laptop.ci)")
     }
 
-    @Test func `the user's own hook keeps its input and its veto`() async throws {
+    @Test func `the user's own hook runs once, with its input and its veto`() async throws {
         let one = try await Self.drilled()
         try await one.expect(
             #"""
-            printf '#!/bin/bash -eu\nread -r ref _; echo "$1 gets $ref"; [ -e ../allowed ]\n' >.git/hooks/pre-push
+            printf '#!/bin/bash -eu\nread -r ref _; echo "$1 gets $ref" | tee -a ../calls; [ -e ../allowed ]\n' >.git/hooks/pre-push
             chmod +x .git/hooks/pre-push; drillctl gate --run; ! git push -u origin HEAD:one
             """#, says: "origin gets HEAD")
-        #expect(try await one.sh(Self.branches) == "main\n")
+        #expect(try await one.sh("cat ../calls") == "origin gets HEAD\n")
+        #expect(try await one.sh(Self.branches) == "drill-evidence\nmain\n")
         try await one.sh("touch ../allowed; git push -u origin HEAD; \(Laptop.ci)")
     }
 
