@@ -120,8 +120,8 @@ report-check: build ## install Chromium if it is missing, and look at a report i
 lint: ## run the linters
 	@Scripts/lint.sh
 
-api-check: setup ## compare the public API with each release's
-	@Scripts/api-check.sh
+api-check: setup ## compare the public API with each release's, or with those in RELEASES
+	@Scripts/api-check.sh $(RELEASES)
 
 fmt: ## format the Swift code
 	@swift format --in-place --parallel --recursive Sources Tests Drills Package.swift

@@ -5,7 +5,8 @@
 set -euo pipefail
 
 cd "$(dirname "$0")/.."
-[ $# -gt 0 ] || set -- f6080b7 d273c50 a29ae56
+mapfile -t releases < <(cut -d ' ' -f 1 Scripts/releases.txt)
+[ $# -gt 0 ] || set -- "${releases[@]}"
 # A user's package can import the library's two targets, and all that they depend on.
 importable='DrillTesting|DrillKit|DrillRunner|DrillComponents|DrillEngine|DrillManifest|Operator|QEMUProvider|ContainerProvider'
 importable+='|Machines|Boundary|Evidence|Ledger|Runbooks|StrictYAML'

@@ -58,6 +58,8 @@ if /usr/bin/python3 -c 'import jsonschema, yaml' 2>/dev/null; then
 else
     say "python3-jsonschema is not installed; its check is skipped"
 fi
+say "the version"
+Scripts/version-check.sh || status=1
 say "ruff and mypy"
 Scripts/lint-python.sh || status=1
 exit $status
