@@ -1,6 +1,7 @@
 """Stands in for k3s's local-path provisioner and ServiceLB, which neither Debian nor conda-forge has.
 
-It runs on pi1. With three nodes, all have the same folder of volumes. After any error it ends, and systemd starts it again.
+It runs on pi1. With three nodes, all have the same folder of volumes. After any error it ends, and systemd
+starts it again.
 """
 
 import os
