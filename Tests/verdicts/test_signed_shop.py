@@ -1,4 +1,4 @@
-"""The shop as a29ae56 wrote it, with `schema: 2` and an evidence branch: it verifies, passes and is accepted."""
+"""The shop as a29ae56 wrote it, with `schema: 2` and an evidence branch: it verifies, and passes again."""
 
 import os
 import subprocess
@@ -33,9 +33,11 @@ def test_its_evidence_verifies_with_its_key(shell):
     assert "RedisIsDown" in shell('"$DRILLCTL" verify --json --key .gate/keys/*.pub')
 
 
-def test_its_change_is_accepted_from_the_branch(shell):
+def test_the_gate_reads_its_branch_and_asks_for_a_verdict_of_this_version(shell):
     gate = f'faketime --exclude-monotonic {NEXT_DAY} "$DRILLCTL" gate --require-signature'
-    assert shell(f"rm -r evidence/*; {gate}").startswith("accepted: 1 file of class ansible")
+    said = shell(f"rm -r evidence/*; ! {gate}")
+    assert said.startswith("refused: 1 file of class ansible")
+    assert "since run 20261228T112719Z-c04b these changed: the version of drillctl\n" in said
 
 
 def test_it_still_passes_and_its_trail_goes_on(shell):
