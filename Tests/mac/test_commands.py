@@ -131,7 +131,7 @@ def test_launchds_job_runs_the_game_day_and_stops_it_cleanly(mac):
         gameday.terminate()
         assert gameday.wait(DEADLINE) == 143
     assert (mac.checkout / "evidence/cut-off").exists()
-    assert (mac.checkout / "evidence/gameday.log").read_text().endswith("drillctl gameday\ntorn down\n")
+    assert (mac.checkout / "evidence/gameday.log").read_text().endswith("drillctl gameday --bad-night\ntorn down\n")
 
 
 def test_a_second_command_runs_beside_a_drill_that_writes_evidence(mac):

@@ -37,7 +37,7 @@ def test_after_the_gate_a_plain_push_delivers_the_evidence_and_repeats_the_check
 
     mac.in_vm("git branch --all --list '*drill-evidence'")
     result = mac.run(mac.drillctl, "gate")
-    assert (result.stdout.split(), result.stderr) == (["remotes/origin/drill-evidence"], "")
+    assert (result.stdout.split(), result.stderr) == (["drill-evidence", "remotes/origin/drill-evidence"], "")
 
 
 def test_evidence_that_the_mac_got_meanwhile_is_kept(mac):
