@@ -18,6 +18,10 @@ struct GitOpsTests {
         """
 
     private func load(_ manifest: String = manifest, standIns: String = "") throws -> ManifestProfile {
+        try inProject(standIns: standIns) { try load(manifest, in: $0) }
+    }
+
+    private func inProject<Value>(standIns: String = "", _ body: (URL) throws -> Value) throws -> Value {
         let top = FileManager.default.temporaryDirectory.appending(path: "gitops-\(UUID().uuidString)")
         let folder = top.appending(path: "drills/sandbox")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
@@ -25,6 +29,11 @@ struct GitOpsTests {
         try Data().write(to: top.appending(path: "root.yaml"))
         try Data(standIns.utf8).write(to: folder.appending(path: "stand-ins.yml"))
         _ = try Git(in: top.path).data(["init", "--quiet"])
+        return try body(top)
+    }
+
+    private func load(_ manifest: String, in top: URL) throws -> ManifestProfile {
+        let folder = top.appending(path: "drills/sandbox")
         return try ManifestProfile(
             name: "sandbox",
             manifest: ProfileManifest(YAMLNode(parsing: manifest, file: "profile.yml"), folder: folder.path),
@@ -60,6 +69,30 @@ struct GitOpsTests {
         #expect(three.plan.machines.map(\.memoryMB) == [8192, 2048, 2048])
         #expect(three.plan.wildcards == ["db.home": "10.77.0.2"])
         #expect(three.builtInStandIns.last?.component == "volumes that follow their pods")
+    }
+
+    @Test(arguments: [
+        ("chart/help.md", true), ("chart/link", true), ("drills/sandbox/authority.pem", true),
+        ("CLUSTER_RECOVERY.md", false), ("RECOVERY_MAP.md", false), (".gate/policy.yml", false),
+        ("drills/sandbox/faults/wipe.sh", false), ("drills/sandbox/parity.yml", false),
+    ])
+    func `the saved lab is outdated by any file but the drills' own`(path: String, outdates: Bool) throws {
+        let digests = try inProject { top in
+            let (files, file) = (FileManager.default, top.appending(path: path))
+            try files.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+            return try ["before", "after"].map { text in
+                try? files.removeItem(at: file)
+                if path.hasSuffix("link") {
+                    try files.createSymbolicLink(atPath: file.path, withDestinationPath: text)
+                } else {
+                    try Data(text.utf8).write(to: file)
+                }
+                var key = CacheKey()
+                try load(Self.manifest, in: top).addDeployedInputs(to: &key)
+                return key.digest
+            }
+        }
+        #expect((digests[0] != digests[1]) == outdates)
     }
 
     @Test func `old data and manual steps need no other base`() throws {

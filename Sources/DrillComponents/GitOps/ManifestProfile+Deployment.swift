@@ -3,6 +3,8 @@ import DrillEngine
 import DrillManifest
 import Foundation
 package import Machines
+import Runbooks
+import Runbooks
 import StrictYAML
 
 extension ManifestProfile {
@@ -26,10 +28,9 @@ extension ManifestProfile {
         }
         let steps = afterDeployment.map(\.script).joined(separator: "\n")
         key.add("steps", string: steps)
-        for (place, tree) in [("", tree)] + profileFiles.clones.map({ ($0.seed.place, $0.tree) }) {
-            for path in tree.paths where !tree.isLink(path) && (mayBeDeployed(path) || steps.contains(path)) {
-                try key.add("\(place)/\(path)", file: "\(tree.folder)/\(path)")
-            }
+        try key.add("", files: tree.paths.filter { mayBeDeployed($0) || steps.contains($0) }, of: tree)
+        for clone in profileFiles.clones {
+            try key.add(clone.seed.place, files: clone.tree.paths, of: clone.tree)
         }
         for archive in gitOps.archives.sorted() {
             let saved = try FileManager.default.attributesOfItem(atPath: archive)[.modificationDate]
@@ -37,13 +38,29 @@ extension ManifestProfile {
         }
     }
 
-    /// Of the files below `drills`, only stand-ins and further Applications can be.
+    /// A chart can read any file. So only those are left out that describe the drills, which their author edits all day.
     private func mayBeDeployed(_ path: String) -> Bool {
-        let file = URL(filePath: path)
-        guard file.pathExtension != "md", !path.hasPrefix(".gate/"), path != manifest.operatorSide.manualSteps
-        else { return false }
-        return !path.hasPrefix("drills/")
-            || ["yml", "yaml"].contains(file.pathExtension) && !path.contains("/faults/")
-                && ![ProfileManifest.fileName, "parity.yml"].contains(file.lastPathComponent)
+        let parts = path.split(separator: "/").map(String.init)
+        let isOfProfile =
+            parts.first == "drills"
+            && (parts.contains("faults") || [ProfileManifest.fileName, "parity.yml"].contains(parts.last))
+        return !isOfProfile && parts.first != ".gate"
+            && !["RECOVERY_MAP.md", manifest.runbook.path, manifest.operatorSide.manualSteps].contains(path)
+    }
+}
+
+extension CacheKey {
+    /// Adds some files of a repository; a link counts by its target's name.
+    fileprivate mutating func add(_ name: String, files paths: [String], of tree: WorkingTree) throws {
+        for path in paths {
+            let file = "\(tree.folder)/\(path)"
+            if tree.isLink(path) {
+                add(
+                    "\(name)/\(path)", string: try FileManager.default.destinationOfSymbolicLink(atPath: file)
+                )
+            } else {
+                try add("\(name)/\(path)", file: file)
+            }
+        }
     }
 }
