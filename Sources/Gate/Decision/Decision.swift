@@ -28,6 +28,8 @@ struct DrillFinding: Sendable {
         var obstacles: [Obstacle]
         /// What speaks against a verdict that counts all the same.
         var warning: String?
+        /// Whether it failed when it was last judged with the change's files.
+        var hasFailed = false
         /// Whether it is a variant of the bad night.
         var isVariant = false
     }

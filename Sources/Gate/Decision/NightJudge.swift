@@ -27,7 +27,7 @@ struct NightJudge: Sendable {
 
     /// The state of each variant of a row's cases.
     ///
-    /// Any case that follows the same steps may have started over for the others.
+    /// Any case that follows the same steps may have started over for the others, but not for one that has failed there.
     func findings(
         of row: RecoveryMap.Row, by judge: (RecoveryMap.Row, _ case: String) -> DrillFinding.Case
     ) -> [DrillFinding.Case] {
@@ -35,7 +35,7 @@ struct NightJudge: Sendable {
         return variants.filter { $0.row == row }.compactMap { _, variant in
             var found = judge(row, variant.name)
             found.isVariant = true
-            guard let place = variant.interruption else { return found }
+            guard let place = variant.interruption, !found.hasFailed else { return found }
             guard seen.insert(place).inserted else { return nil }
             let alike = variants.filter { $0.row.profile == row.profile && $0.variant.interruption == place }
             if alike.contains(where: { judge($0.row, $0.variant.name).obstacles.isEmpty }) {

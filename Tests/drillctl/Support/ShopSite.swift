@@ -40,10 +40,12 @@ struct ShopSite {
     /// - Parameters:
     ///   - runbook: What CLUSTER_RECOVERY names.
     ///   - clone: Another checkout to drill, which has its own evidence folder.
+    ///   - variants: Variants of the bad night to drill instead of the plain cases.
     @discardableResult
     func drill(
         _ result: Verdict.Result = .passed, empty: Bool = false, signed: Bool = true, runbook: String = "",
-        in clone: String? = nil, builtFrom: String? = nil, change: (inout Verdict) -> Void = { _ in }
+        in clone: String? = nil, builtFrom: String? = nil, variants: [String] = [],
+        change: (inout Verdict) -> Void = { _ in }
     ) throws -> String {
         let store = clone.map { EvidenceStore.standard(in: $0, environment: [:]) } ?? self.store
         let checkout = try Checkout(from: clone ?? site.repository, environment: [:])
@@ -58,8 +60,11 @@ struct ShopSite {
         record.digests.builtFrom = builtFrom
         let run = try (empty ? store.mutations : store).openRun(
             record, signedBy: signed ? SigningKey(contentsOf: "\(site.program.scratch)/key") : nil)
-        for one in profile.drills.flatMap(\.cases) {
-            var plan = try environment.plan(drill: one.drill, case: one.name)
+        var selection = Selection(cases: variants)
+        selection.isBadNight = !variants.isEmpty
+        for one in try selection.choose(from: profile, in: checkout).cases {
+            var plan = try environment.plan(drill: one.drill, case: one.plain.name)
+            (plan.caseName, plan.variant) = (one.name, one.variant)
             plan.mutation = empty ? Mutation.emptySection.name : nil
             var verdict = plan.naming(Verdict(drill: "", case: ""))
             verdict.sandbox = .init(of: record)
