@@ -61,9 +61,7 @@ actor LastingFaults {
         }
         while let left = kept.first(where: { $0.fault.ending == .manual }) {
             guard let person, .now < began + person else {
-                throw DrillEnding.failed(
-                    "the fault is still there: \(left.words) ends only after a manual step with `does: bring-back`"
-                )
+                throw FaultRemains("\(left.words) ends only after a manual step with `does: bring-back`")
             }
             try await Task.sleep(for: .milliseconds(300))
         }

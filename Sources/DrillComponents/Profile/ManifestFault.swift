@@ -95,12 +95,12 @@ final class ManifestFault: RecheckedFault {
                 doubt = "\(one.probe.summary) gives no answer, so the fault may still be there (\(error))"
             case .holds(let seen):
                 // A component's probe has no history, and no manifest of the first schema could rely on it.
-                if one.probe is OwnProbe { throw DrillEnding.failed("the fault is still there: \(seen)") }
-                let words =
-                    "the fault is still there: \(one.probe.summary) sees: \(seen); "
-                    + "next: if this `confirm` reads a log or a counter, give it `history: true`"
-                guard !schema.faultMustBeGone else { throw DrillEnding.failed(words) }
-                doubt = words
+                if one.probe is OwnProbe { throw FaultRemains(seen) }
+                let remains = FaultRemains(
+                    "\(one.probe.summary) sees: \(seen); "
+                        + "next: if this `confirm` reads a log or a counter, give it `history: true`")
+                guard !schema.faultMustBeGone else { throw remains }
+                doubt = remains.description
             }
         }
         guard let doubt else { return isLate && schema.faultMustBeGone ? .goneLate : .gone }

@@ -11,7 +11,7 @@ extension CaseRun {
         var isHealthy = false
         do {
             var served = try await becomesHealthy()
-            stage = Self.faultIsThere
+            stage = FaultRemains.words
             if fault is any RecheckedFault, !plan.isByHand { say("checking that the fault is gone") }
             if try await awaitEndOfFault() == .goneLate { served = try await becomesHealthy() }
             followed = followed ?? served
@@ -26,14 +26,11 @@ extension CaseRun {
             host.noteExpiredWait(since: (error as? WaitError).map { now - $0.waited.seconds } ?? began)
             let cause = isHealthy ? await lostData().map { "\($0); " } : nil
             throw DrillEnding.failed("\(complaint): \(cause ?? "")\(error)")
-        } catch DrillEnding.failed(let reason) where reason.hasPrefix(Self.faultIsThere) {
-            let cause = await lostData().map { ": \($0);" } ?? ":"
-            throw DrillEnding.failed(
-                reason.replacing("\(Self.faultIsThere):", with: Self.faultIsThere + cause))
+        } catch let error as FaultRemains {
+            let cause = await lostData().map { "\($0); " } ?? ""
+            throw DrillEnding.failed("\(FaultRemains(cause + error.sign))")
         }
     }
-
-    private static let faultIsThere = "the fault is still there"
 
     /// Waits until the fault is gone, and records it if that is not known.
     @discardableResult

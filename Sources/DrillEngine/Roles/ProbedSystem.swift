@@ -46,8 +46,21 @@ package protocol RecheckedFault: FaultInjector {
     /// Waits until the fault is gone.
     ///
     /// - Parameter timeout: A longer wait than the fault's own, for a person who is still at work.
-    /// - Throws: ``DrillEnding`` if it is still there.
+    /// - Throws: ``FaultRemains`` if it is still there.
     func awaitEnd(within timeout: Duration?) async throws -> FaultEnd
+}
+
+/// The fault is still there after the recovery.
+package struct FaultRemains: Error, CustomStringConvertible {
+    /// How that is said.
+    static let words = "the fault is still there"
+
+    /// What shows it.
+    let sign: String
+
+    package init(_ sign: String) { self.sign = sign }
+
+    package var description: String { "\(Self.words): \(sign)" }
 }
 
 /// What was found of a fault after the recovery, if that does not fail the case.
