@@ -5,9 +5,11 @@ set -euo pipefail
 
 git clone --quiet https://gitea.lab.test/lab/erp.git /tmp/erp
 cd /tmp/erp
-kubectl create configmap "$1" --dry-run=client --output=json | jq '.metadata.labels.notice = "true"' >chart/templates/notice.yaml
+# Argo CD does not sync a commit that changes nothing, so the same notice has another time in each delivery.
+kubectl create configmap "$1" --from-literal="at=$(date +%s)" --dry-run=client --output=json |
+    jq '.metadata.labels.notice = "true"' >chart/templates/notice.yaml
 git add chart
-git commit --quiet --allow-empty --message "Deliver the notice $1"
+git commit --quiet --message "Deliver the notice $1"
 git push --quiet
 
 kubectl -n argocd annotate application erp --overwrite argocd.argoproj.io/refresh=normal
