@@ -4,7 +4,6 @@ import DrillManifest
 import Foundation
 package import Machines
 import Runbooks
-import Runbooks
 import StrictYAML
 
 extension ManifestProfile {
@@ -38,7 +37,7 @@ extension ManifestProfile {
         }
     }
 
-    /// A chart can read any file. So only those are left out that describe the drills, which their author edits all day.
+    /// A chart can read any file, so only those are left out that describe the drills.
     private func mayBeDeployed(_ path: String) -> Bool {
         let parts = path.split(separator: "/").map(String.init)
         let isOfProfile =
