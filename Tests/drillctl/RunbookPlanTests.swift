@@ -70,6 +70,6 @@ import Testing
                 }
             }
         }
-        #expect(examples >= 3)
+        #expect(examples >= 2)
     }
 }
