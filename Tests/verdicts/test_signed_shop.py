@@ -47,5 +47,5 @@ def test_the_gate_reads_its_branch_and_asks_for_a_verdict_of_this_version(shell)
     "shell", ["signed-shop.bundle", pytest.param("surveyed-shop.bundle", marks=pytest.mark.slow)], indirect=True
 )
 def test_it_still_passes_and_its_trail_goes_on(shell):
-    script = '"$DRILLCTL" validate; CI=true "$DRILLCTL" run RedisIsDown; "$DRILLCTL" verify'
-    assert "1 passed, 0 failed, 0 unproven" in shell(script)
+    shell(f'faketime --exclude-monotonic {NEXT_DAY} "$DRILLCTL" validate')
+    assert "1 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" run RedisIsDown; "$DRILLCTL" verify')
