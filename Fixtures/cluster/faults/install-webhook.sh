@@ -2,6 +2,9 @@
 # Installs an admission webhook with a common mistake: it fails closed, and does not exempt its own pod.
 set -euo pipefail
 
+# Each rendering has a new certificate, which a running webhook would not read.
+if kubectl get validatingwebhookconfiguration images; then exit; fi
+
 helm template faults/webhook >/tmp/webhook.yaml
 kubectl apply --filename /tmp/webhook.yaml --selector '!configuration'
 kubectl -n admission rollout status deployment/webhook --timeout=10m
