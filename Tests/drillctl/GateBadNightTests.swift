@@ -36,6 +36,8 @@ import Testing
         try shop.drill(variants: ["first case [started over after step 1]"])
         try await shop.expectAccepted()
         let run = try shop.drill(.failed, variants: ["killed [started over after step 1]"])
-        try await shop.expectRefused("missing killed [started over after step 1]", "run \(run) failed")
+        try await shop.expectRefused(
+            "missing killed [started over after step 1]", "run \(run) failed",
+            "--bad-night --case 'killed [started over after step 1]'")
     }
 }

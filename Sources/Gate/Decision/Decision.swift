@@ -32,6 +32,8 @@ struct DrillFinding: Sendable {
         var hasFailed = false
         /// Whether it is a variant of the bad night.
         var isVariant = false
+        /// Whether it must be named to be run, because another case may otherwise start over for it.
+        var needsOwnRun = false
     }
 
     let profile: String

@@ -35,9 +35,11 @@ struct NightJudge: Sendable {
         return variants.filter { $0.row == row }.compactMap { _, variant in
             var found = judge(row, variant.name)
             found.isVariant = true
-            guard let place = variant.interruption, !found.hasFailed else { return found }
-            guard seen.insert(place).inserted else { return nil }
+            guard let place = variant.interruption else { return found }
             let alike = variants.filter { $0.row.profile == row.profile && $0.variant.interruption == place }
+            found.needsOwnRun = found.hasFailed && alike.count > 1
+            guard !found.hasFailed else { return found }
+            guard seen.insert(place).inserted else { return nil }
             if alike.contains(where: { judge($0.row, $0.variant.name).obstacles.isEmpty }) {
                 found.obstacles = []
             }

@@ -33,6 +33,11 @@ enum Supply {
                 : "drillctl run \(own.map(\.drill).joined(separator: " ")) --profile \(profile)"
                     + (isBadNight ? " --bad-night" : "")
             lines.append("commit everything, then: \(command)\(signed ? withKey : "")")
+            lines += own.flatMap { drill in
+                drill.missing.filter(\.needsOwnRun).map {
+                    "also run: drillctl run \(drill.drill) --profile \(profile) --bad-night\(option(for: $0))"
+                }
+            }
             if configuration.manifestProfiles.contains(profile), own.contains(where: { $0.section != nil }) {
                 lines.append(
                     "if that lists a case as not run, also run the command that it names for the case")
@@ -63,13 +68,16 @@ enum Supply {
 
     /// The line that supplies a drill's missing controls; without `--new`, one that does not count might be reused.
     private static func control(for drill: DrillFinding) -> String {
-        let names = drill.cases(needing: [.control, .signControl]).map(\.name)
-        let cases =
-            names.count == drill.cases.count { !$0.isVariant }
-            ? [] : names.map { " --case '\($0.replacing("'", with: #"'\''"#))'" }
+        let lacking = drill.cases(needing: [.control, .signControl])
+        let cases = lacking.count == drill.cases.count { !$0.isVariant } ? [] : lacking.map(option)
         return
             "commit everything, then: drillctl mutate \(drill.drill) --only empty --new --profile \(drill.profile)"
             + cases.joined() + (drill.cases(needing: [.signControl]).isEmpty ? "" : withKey)
+    }
+
+    /// The option that chooses a case, for a shell.
+    private static func option(for one: DrillFinding.Case) -> String {
+        " --case '\(one.name.replacing("'", with: #"'\''"#))'"
     }
 }
 
