@@ -95,6 +95,28 @@ struct GitOpsTests {
         #expect((digests[0] != digests[1]) == outdates)
     }
 
+    @Test func `the saved lab is outdated by a runbook that is deployed, and by a file's mode`() throws {
+        let digests = try inProject { top in
+            func digest(writing text: String, to path: String, mode: Int = 0o644) throws -> String {
+                let file = top.appending(path: path)
+                try Data(text.utf8).write(to: file)
+                try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: file.path)
+                var key = CacheKey()
+                try load(Self.manifest, in: top).addDeployedInputs(to: &key)
+                return key.digest
+            }
+            let generator = "configMapGenerator: [{name: help, files: [CLUSTER_RECOVERY.md]}]"
+            return [
+                try digest(writing: generator, to: "kustomization.yaml"),
+                try digest(writing: "before", to: "CLUSTER_RECOVERY.md"),
+                try digest(writing: "after", to: "CLUSTER_RECOVERY.md"),
+                try digest(writing: "true", to: "seed.sh"),
+                try digest(writing: "true", to: "seed.sh", mode: 0o755),
+            ]
+        }
+        #expect(Set(digests).count == digests.count)
+    }
+
     @Test func `old data and manual steps need no other base`() throws {
         let own = try load(Self.manifest + "\nprovision: {run: make}\noperator: {manualSteps: root.yaml}")
         #expect(ProvisioningInputs(of: own).settings == ProvisioningInputs(of: try load()).settings)

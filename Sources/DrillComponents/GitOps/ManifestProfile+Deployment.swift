@@ -1,6 +1,7 @@
 import Boundary
 import DrillEngine
 import DrillManifest
+import Evidence
 import Foundation
 package import Machines
 import Runbooks
@@ -27,39 +28,16 @@ extension ManifestProfile {
         }
         let steps = afterDeployment.map(\.script).joined(separator: "\n")
         key.add("steps", string: steps)
-        try key.add("", files: tree.paths.filter { mayBeDeployed($0) || steps.contains($0) }, of: tree)
+        let forDrills = ["RECOVERY_MAP.md", manifest.runbook.path, manifest.operatorSide.manualSteps]
+        let files = ProvisioningInputs.labFiles(tree.paths, of: self)
+            .deployed(followedBy: steps, besides: forDrills.compactMap(\.self))
+        try key.add("project", paths: files, in: tree.folder)
         for clone in profileFiles.clones {
-            try key.add(clone.seed.place, files: clone.tree.paths, of: clone.tree)
+            try key.add(clone.seed.place, paths: clone.tree.paths, in: clone.tree.folder)
         }
         for archive in gitOps.archives.sorted() {
             let saved = try FileManager.default.attributesOfItem(atPath: archive)[.modificationDate]
             key.add(archive, string: "\(saved ?? "")")
-        }
-    }
-
-    /// A chart can read any file, so only those are left out that describe the drills.
-    private func mayBeDeployed(_ path: String) -> Bool {
-        let parts = path.split(separator: "/").map(String.init)
-        let isOfProfile =
-            parts.first == "drills"
-            && (parts.contains("faults") || [ProfileManifest.fileName, "parity.yml"].contains(parts.last))
-        return !isOfProfile && parts.first != ".gate"
-            && !["RECOVERY_MAP.md", manifest.runbook.path, manifest.operatorSide.manualSteps].contains(path)
-    }
-}
-
-extension CacheKey {
-    /// Adds some files of a repository; a link counts by its target's name.
-    fileprivate mutating func add(_ name: String, files paths: [String], of tree: WorkingTree) throws {
-        for path in paths {
-            let file = "\(tree.folder)/\(path)"
-            if tree.isLink(path) {
-                add(
-                    "\(name)/\(path)", string: try FileManager.default.destinationOfSymbolicLink(atPath: file)
-                )
-            } else {
-                try add("\(name)/\(path)", file: file)
-            }
         }
     }
 }

@@ -45,7 +45,8 @@ struct ProvisioningInputs {
     /// Whether provisioning could read a file, whose path is relative to the profile's files.
     func includes(_ path: String) -> Bool { rebuilding.includes(path) }
 
-    private static func labFiles(_ paths: [String], of profile: ManifestProfile) -> LabFiles {
+    /// What some files of a profile are to its lab.
+    static func labFiles(_ paths: [String], of profile: ManifestProfile) -> LabFiles {
         let (manifest, top) = (profile.manifest, profile.manifest.files.folder)
         let name = URL(filePath: manifest.folder).standardizedFileURL.lastPathComponent
         let materials =

@@ -36,13 +36,18 @@ public struct CacheKey: Sendable {
         let files = try FolderWalk.files(in: path).filter { file in
             !Self.isLeftByATool(file.path) && !(excluded.map { file.path.hasPrefix("\($0)/") } ?? false)
         }
+        try add(name, paths: files.map(\.path), in: path)
+    }
+
+    /// Adds some files and links of a folder, as if it had no others.
+    package mutating func add(_ name: String, paths: [String], in folder: String) throws {
         var key = CacheKey()
-        for file in files {
-            switch file.kind {
+        for path in paths {
+            switch try FolderWalk.item(path, in: folder)?.kind {
             case .file(let executable):
-                try key.add("\(file.path)\(executable ? "*" : "")", file: "\(path)/\(file.path)")
-            case .link(let target): key.add("\(file.path)@", string: target)
-            case .other: break
+                try key.add("\(path)\(executable ? "*" : "")", file: "\(folder)/\(path)")
+            case .link(let target): key.add("\(path)@", string: target)
+            case .other, nil: break
             }
         }
         inputs[name] = "folder " + key.digest
