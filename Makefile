@@ -8,7 +8,7 @@ else
 
 .DEFAULT_GOAL := help
 .PHONY: help setup build up down test drill controls api-check soak gameday wall-trace report-check lint fmt bench doctor clean
-.PHONY: install dist programs tutorial debian13
+.PHONY: install dist programs tutorial debian13 slices recordings
 
 # From 6.4 on, Swift defaults to another build system, which puts programs and tests elsewhere. Scripts name this one too.
 native := --build-system native
@@ -34,11 +34,14 @@ endif
 drill up bench doctor soak: for := --chosen-profile
 # The tests and the controls are written for profile lab, whatever `drillctl use` has chosen.
 test controls wall-trace report-check: export DRILL_PROFILE := $(or $(DRILL_PROFILE),lab)
-test: for := --tests
+test slices recordings: for := --tests
+slices: for += --dist
 
 # The tests that need no lab are a third of the build. These targets leave them out, until another one has built them.
 ifeq ($(filter-out drill up bench soak gameday,$(MAKECMDGOALS))$(wildcard .build/debug/Modules/GateTests.swiftmodule),)
 export DRILLS_ONLY := 1
+else
+export DRILLS_ONLY ?= 0
 endif
 
 # A switch is 1 or 0 (or not set); Scripts/drill.sh checks its own.
@@ -67,11 +70,8 @@ help: ## print this list
 setup: ## list what this host lacks, then install it
 	@Scripts/setup.sh $(for) $(if $(filter 1,$(ARM64))$(filter arm64,$(DRILL_ARCH)),--arm64)
 
-# The marks have the times at which the last build began and ended, so what is edited during a build counts as newer than the
-# program (BuildAge.swift). Each build has its own first mark, since another one may be waiting for it.
 build: setup ## build everything, tests and drills included
-	@mkdir -p .build; begun=$$(mktemp .build/begun.XXXXXX) && trap 'rm -f "$$begun"' EXIT && \
-	  swift build $(native) --build-tests && mv "$$begun" .build/debug/begun && touch .build/debug/ended
+	@Scripts/build.sh $(filter --chosen-profile,$(for))
 
 up: build ## start the lab and leave it running, for experiments
 	@$(drillctl) up
@@ -82,11 +82,14 @@ down: ## stop and delete that lab
 	  { echo 'down: error: drillctl is not built: make build' >&2; exit 2; }; "$$drillctl" down
 
 test: build ## set up, build, run every test that needs no lab, and check that the isolation tests ran and passed
-	@Scripts/test-python.sh
-	@Scripts/test-guard.sh
-	@Scripts/test-mac.sh
-	@Scripts/test-python.sh Tests/longhorn/runbook
+	@Scripts/pytest
 	@Scripts/test.sh
+
+slices: build ## run all tests that need container machines; CI runs one slice of them
+	@Scripts/pytest -m lab
+
+recordings: build ## run the cases that Tests/Judges replays, and save them again; FILTER chooses by name
+	@Scripts/pytest Tests/verdicts/record.py $(if $(FILTER),-k '$(FILTER)')
 
 drill: build ## set up, build, run the drills, and print their verdicts
 	@Scripts/drill.sh

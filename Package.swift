@@ -9,10 +9,7 @@ let strict: [SwiftSetting] = [
     .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
 ]
 
-let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let subprocess = Target.Dependency.product(name: "Subprocess", package: "swift-subprocess")
-let nio = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
-let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let mustache = Target.Dependency.product(name: "Mustache", package: "swift-mustache")
 let system = Target.Dependency.product(name: "SystemPackage", package: "swift-system")
 let yams = Target.Dependency.product(name: "Yams", package: "Yams")
@@ -52,7 +49,7 @@ func tests(_ module: String, _ dependencies: [Target.Dependency] = []) -> Target
 /// What the engine is made of, and all that is built on it imports.
 let engineParts: [Target.Dependency] = [
     "Runbooks", "Evidence", "Ledger", "Boundary", "Machines", "Operator", "StrictYAML", "DrillManifest",
-    "Surveys",
+    "Surveys", "Judges",
 ]
 
 let package = Package(
@@ -67,8 +64,6 @@ let package = Package(
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
-        .package(url: "https://github.com/apple/swift-crypto", from: "4.5.2"),
-        .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
         .package(url: "https://github.com/apple/swift-system", from: "1.8.1"),
         .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2"),
         .package(url: "https://github.com/jpsim/Yams", from: "6.2.2"),
@@ -85,10 +80,12 @@ let package = Package(
             ]),
         .systemLibrary(
             name: "CPQ", pkgConfig: "libpq", providers: [.apt(["libpq-dev"]), .brew(["libpq"])]),
-        module("Basics", []),
+        .systemLibrary(
+            name: "CCrypto", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"]), .brew(["openssl"])]),
+        module("Basics", ["CCrypto"]),
         module("StrictYAML", [yams]),
         module(
-            "Runbooks", ["Basics", "CCMark", "StrictYAML", crypto],
+            "Runbooks", ["Basics", "CCMark", "StrictYAML"],
             embedding: ["Words/languages.yml", "Check/operator-programs.txt"]),
         module("Ledger", []),
         module(
@@ -101,7 +98,8 @@ let package = Package(
                     "folders", "files", "repositories", "rewritten",
                 ]
             ]),
-        module("Evidence", ["Basics", "Ledger", "StrictYAML", crypto]),
+        module("Evidence", ["Basics", "Ledger", "StrictYAML", "CCrypto"]),
+        module("Judges", ["Evidence", "Ledger", "Runbooks", "Surveys"]),
         module("Gate", ["Runbooks", "Evidence", "StrictYAML", "DrillManifest", argumentParser]),
         module(
             "Report", ["Evidence", "Ledger", mustache],
@@ -111,25 +109,28 @@ let package = Package(
         module(
             "Boundary", ["Basics", "CCurl", subprocess, system],
             python: ["isolation": ["as_root", "probe"]]),
-        module("Machines", ["Boundary", crypto, subprocess]),
+        module("Machines", ["Boundary", "CCrypto", subprocess]),
         module(
             "ContainerProvider", ["Boundary", "Machines"],
             embedding: ["image.sh", "customize.sh", "server.sh", "offers.sh"].map { "Scripts/\($0)" },
             python: ["machines": ["machine", "enter", "archive"]]),
         module(
-            "QEMUProvider", ["Boundary", "Machines", "ContainerProvider", nio, nioPosix],
+            "QEMUProvider", ["Boundary", "Machines", "ContainerProvider"],
             embedding: ["Scripts/kernel.sh", "Scripts/pack.sh"], python: ["machines": ["zeros"]]),
         module(
             "Operator", ["Runbooks", "Boundary", "StrictYAML", subprocess, system], embedding: ["driver.sh"]),
         module("DrillManifest", ["Basics", "Runbooks", "StrictYAML"]),
+        module(
+            "LabTools", ["Boundary", "DrillManifest", "Machines", "StrictYAML", subprocess],
+            python: ["components": ["install"]]),
         module("DrillEngine", engineParts + [subprocess]),
         module(
-            "DrillComponents", engineParts + ["DrillEngine", subprocess],
+            "DrillComponents", engineParts + ["DrillEngine", "LabTools", subprocess],
             embedding: [
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
                 "Downloads/proxy.sh", "Buckets/buckets.sh",
                 "Profile/introduce.sh", "Machine/loop_disk.sh", "OpenTofu/plan.sh",
-            ], python: ["components": ["install", "services", "chain", "disk", "damage", "containers"]]),
+            ], python: ["components": ["services", "chain", "disk", "damage", "containers"]]),
         module(
             "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams],
             python: ["plays": ["read_plays"]]),
@@ -150,6 +151,8 @@ let package = Package(
             swiftSettings: strict + [selfContained], linkerSettings: [selfContainedLink]),
         // Starts whatever runs inside a sandbox.
         .executableTarget(name: "keyless"),
+        .executableTarget(
+            name: "prefetch", dependencies: ["LabTools", "ContainerProvider"], swiftSettings: strict),
         .executableTarget(name: "drill-gate", dependencies: ["Gate", argumentParser], swiftSettings: strict),
         .executableTarget(
             name: "drillctl",
@@ -175,6 +178,10 @@ let package = Package(
         tests("Ledger"),
         tests("Surveys"),
         .testTarget(
+            name: "JudgesTests", dependencies: ["Judges", subprocess, yams], path: "Tests/Judges",
+            exclude: ["Recordings"],
+            swiftSettings: strict),
+        .testTarget(
             name: "ReportTests", dependencies: ["Report", "Evidence", "Ledger", subprocess, system],
             path: "Tests/Report", exclude: ["Fixtures"], swiftSettings: strict),
         .testTarget(
@@ -193,7 +200,7 @@ let package = Package(
             path: "Tests/Boundary", exclude: ["Traces", "Hostile/COUPLINGS.md"], swiftSettings: strict),
         tests("Machines", ["Boundary", "ContainerProvider", subprocess]),
         tests("ContainerProvider", ["Boundary", "Machines", "QEMUProvider"]),
-        tests("QEMUProvider", ["Boundary", "Machines", nio, nioPosix]),
+        tests("QEMUProvider", ["Boundary", "Machines"]),
         tests("Operator", ["Runbooks", "Boundary", "StrictYAML"]),
         tests("GameDay", ["DrillKit", "Evidence", "Runbooks", "Machines"]),
         .testTarget(
@@ -229,8 +236,8 @@ let package = Package(
 }
 
 // SwiftPM links all tests into one program, so some can only be built without the others if those are not there.
-// DRILLS_ONLY is 1 for the drills, or the name of a module for its tests.
-if let only = Context.environment["DRILLS_ONLY"] {
+// DRILLS_ONLY is 1 for the drills, 0 for all, or the name of a module for its tests. Who names a profile means the drills.
+if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_PROFILE"].map({ _ in "1" }) {
     if only == "1" {
         package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true }
     } else if package.targets.contains(where: { $0.name == only + "Tests" }) {

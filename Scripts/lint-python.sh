@@ -22,9 +22,14 @@ mapfile -t files <<<"$names"
 echo "lint-python: ruff and mypy on ${#files[@]} files"
 "$venv/bin/ruff" check --quiet "${files[@]}" || status=1
 "$venv/bin/ruff" format --quiet --check "${files[@]}" || status=1
-# One file at a time, because programs in different folders may have the same name.
+# One folder at a time, because programs in different folders may have the same name.
+declare -A in_folder
 for file in "${files[@]#"$(pwd -P)/"}"; do
     case $file in Tests/* | */tests/* | */test_*.py) continue ;; esac
-    "$venv/bin/mypy" --no-error-summary --cache-dir "$venv/mypy-cache" "$file" || status=1
+    in_folder[$(dirname "$file")]+=" $file"
+done
+for names in "${in_folder[@]}"; do
+    read -ra files <<<"$names"
+    "$venv/bin/mypy" --no-error-summary --cache-dir "$venv/mypy-cache" "${files[@]}" || status=1
 done
 exit $status

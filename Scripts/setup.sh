@@ -54,9 +54,9 @@ fi
 if [ "$(uname -s)" = Darwin ]; then
     say "macOS: the package should build here, and the tests that do not need Linux should run."
     say "macOS: the lab needs Linux namespaces. Run it inside one Linux VM (docs/mac.md); drills fail here."
-    for library in libcurl libcmark-gfm libpq; do
+    for library in libcurl libcmark-gfm libpq libcrypto; do
         pkg-config --exists "$library" 2>/dev/null ||
-            die "$library is missing: brew install pkg-config curl cmark-gfm libpq, and name curl's and libpq's pkgconfig folders in PKG_CONFIG_PATH"
+            die "$library is missing: brew install pkg-config curl cmark-gfm libpq openssl, and name curl's and libpq's pkgconfig folders in PKG_CONFIG_PATH"
     done
     exit 0
 fi
@@ -79,9 +79,9 @@ wanted=(
     # to check runbooks
     shellcheck
 )
-# To build: the C++ headers that swift-crypto compiles against, and the system libraries.
+# To build: the C and C++ runtimes that Swift links with, and the system libraries.
 [ -n "$is_installed" ] || wanted+=(
-    make g++ pkg-config libcurl4-openssl-dev libpq-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libsqlite3-0 libncurses6
+    make g++ pkg-config libcurl4-openssl-dev libpq-dev libssl-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libsqlite3-0 libncurses6
     # brings the libxml2 that Swift's tools need, whose own package is named differently from release to release
     libxml2-utils
     # to install

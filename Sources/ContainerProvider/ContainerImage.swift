@@ -34,16 +34,23 @@ package struct ContainerImage: Sendable {
         }
         try image.check()
         let ids = try SubordinateIDs.current()
-        let maker = LayerMaker(builder: builder, ids: ids)
+        let maker = LayerMaker(cache: builder.cache, progress: builder.progress, ids: ids)
         let debian = try await maker.debian(image)
         var entries = [debian]
-        if image.isStockServer { entries.append(try await maker.server(over: debian)) }
+        if image.isStockServer { entries.append(try await maker.server(of: builder.plan, over: debian)) }
         if image.hasOwnIndex {
             entries.append(try await maker.offers(of: image, over: debian))
         }
         if let folder = image.programs { entries.append(try await maker.programs(in: folder)) }
         self.ids = ids
         self.entries = entries
+    }
+
+    /// Builds only the Debian tree of an image, which is the part that takes long.
+    package static func fetchDebian(of image: DebianImage, into cache: Cache, progress: BringUp) async throws
+    {
+        try image.check()
+        _ = try await LayerMaker(cache: cache, progress: progress, ids: .current()).debian(image)
     }
 
     /// The Debian tree of any lab that this user has built; it has no entries if there is none.
@@ -58,7 +65,8 @@ package struct ContainerImage: Sendable {
     }
 
     private struct LayerMaker {
-        let builder: CheckpointBuilder
+        let cache: Cache
+        let progress: BringUp
         let ids: SubordinateIDs
 
         func debian(_ image: DebianImage) async throws -> CacheEntry {
@@ -71,11 +79,11 @@ package struct ContainerImage: Sendable {
             }
         }
 
-        func server(over debian: CacheEntry) async throws -> CacheEntry {
+        func server(of plan: LabPlan, over debian: CacheEntry) async throws -> CacheEntry {
             try await changes(
                 "server", by: PackageResources.server_sh,
                 [LabPlan.gateway, LabPlan.operatorAddress]
-                    + (builder.plan.hasStockSSHServer ? ["--stock-sshd"] : []),
+                    + (plan.hasStockSSHServer ? ["--stock-sshd"] : []),
                 over: debian,
                 step: "give the image a server's settings")
         }
@@ -125,8 +133,7 @@ package struct ContainerImage: Sendable {
             key.add("inputs", string: inputs)
             key.add("owners", string: "\(ids.firstUser) \(ids.firstGroup)")
             key.add("architecture", string: Architecture.host.rawValue)
-            let progress = builder.progress
-            return try await builder.cache.entry(
+            return try await cache.entry(
                 kind: kind, key: key, progress: progress.note, timings: progress.timings
             ) { staging in
                 let scripts = Scripts(in: staging)

@@ -19,6 +19,8 @@ package struct Settings: Sendable {
     package var holdsFailedLabs: Bool
     /// The game day that runs belong to.
     package var gameDay: String?
+    /// The folder that gets a recording of each case, for the tests of the judges.
+    package var recordings: String?
     /// Whether nobody is there to look at machines that are kept.
     package let isCI: Bool
     /// Whether a terminal may be coloured (no-color.org).

@@ -38,7 +38,7 @@ public enum SourceDigest {
     }
 
     /// SHA-256 of one file's content, 64 lower-case hexadecimal digits.
-    public static func of(content: Data) -> String { SHA256Hex.of(content) }
+    public static func of(content: Data) -> String { content.sha256 }
 
     /// The regular files at a path, relative to the base folder.
     package static func files(at path: String, in base: String) throws -> [String] {

@@ -1,3 +1,5 @@
+import Basics
+
 /// A heading of a runbook with everything under it, nested headings included.
 public struct Section: Sendable, Hashable {
     /// The file's name for messages.
@@ -36,7 +38,7 @@ public struct Section: Sendable, Hashable {
     }
 
     /// The SHA-256 of the UTF-8 source, in lower-case hex.
-    public var sha256: String { source.sha256 }
+    public var sha256: String { source.utf8.sha256 }
 
     /// The steps before the first nested heading.
     var ownSteps: [Step] {

@@ -1,7 +1,7 @@
 import Foundation
 
 /// What is known of a case besides its two surveys.
-package struct CaseHistory: Sendable {
+package struct CaseHistory: Codable, Sendable {
     /// The traces of the files just before the fault, and once it was confirmed, on each machine that answered.
     package var beforeFault = LabSurvey()
     package var afterFault = LabSurvey()

@@ -111,7 +111,7 @@ extension LabSurvey {
     }
 }
 
-extension LabSurvey.Item: Decodable {
+extension LabSurvey.Item: Codable {
     private enum CodingKeys: CodingKey {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
         case trace, server, doubt, isWhole, isExtra

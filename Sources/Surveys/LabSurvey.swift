@@ -1,9 +1,9 @@
 /// One reading of a running lab: what runs in it, and what data it has (docs/survey.md).
 ///
 /// It contains names, counts and checksums, and never a row's or a file's content.
-package struct LabSurvey: Decodable, Sendable, Equatable {
+package struct LabSurvey: Codable, Sendable, Equatable {
     /// Something that a reader has found and could not read.
-    package struct Unread: Decodable, Sendable, Equatable, CustomStringConvertible {
+    package struct Unread: Codable, Sendable, Equatable, CustomStringConvertible {
         package var place: String
         package var what: String
         /// The kinds of item that may be missing in that place because of it.

@@ -1,5 +1,5 @@
 /// What a file system has noted of a file or a folder, which shows that something was touched, and never that it is lost.
-struct Trace: Decodable, Sendable, Equatable {
+struct Trace: Codable, Sendable, Equatable {
     /// A number that is new once it was deleted and made again.
     var born: Int
     /// A number that is new once it was changed in any way; nil for a plain folder.

@@ -4,6 +4,7 @@ import Machines
 import Testing
 
 @testable import DrillComponents
+@testable import LabTools
 
 /// Tools for arm64 from their makers, here from a server on loopback.
 struct MakersReleaseTests {

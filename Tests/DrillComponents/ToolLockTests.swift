@@ -3,6 +3,7 @@ import Foundation
 import Testing
 
 @testable import DrillComponents
+@testable import LabTools
 
 struct ToolLockTests {
     @Test func `a profile without tools gets no file, which would make its tree dirty`() throws {

@@ -1,5 +1,6 @@
 import Evidence
 import Foundation
+import Judges
 import Testing
 
 @testable import DrillEngine

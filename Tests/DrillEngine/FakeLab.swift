@@ -2,6 +2,7 @@ import Boundary
 import DrillManifest
 import Evidence
 import Foundation
+import Judges
 import Ledger
 import Operator
 import Runbooks

@@ -3,6 +3,7 @@ import Testing
 
 @testable import DrillEngine
 @testable import DrillKit
+@testable import Judges
 @testable import Ledger
 
 /// The loss that a section reports must not be smaller than the real one.

@@ -1,3 +1,4 @@
+import Basics
 import Testing
 
 @testable import Runbooks
@@ -27,7 +28,7 @@ import Testing
         #expect(try standard.typed() == ["uptime"])
         #expect(try standard.messages(.notRun).count { $0.contains("ssh pi1 date") } == 1)
         #expect(try !standard.isDrillable())
-        #expect(try standard.section().sha256 == standard.text.sha256)
+        #expect(try standard.section().sha256 == standard.text.utf8.sha256)
     }
 
     @Test(arguments: [

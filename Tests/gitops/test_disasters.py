@@ -3,10 +3,12 @@
 import json
 
 import pytest
-from conftest import DRILLCTL, MANIFEST, make_project
+from gitops_project import DRILLCTL, MANIFEST, make_project
 
 DRILLS = {"VaultSeal", "PowerCut", "NodeKill", "ClaimLoss", "DatabaseDrop"}
 OLD_DATA = "provision: {run: kubectl -n webapp exec deployment/webapp -- sh -c 'echo an old page >/www/old.html'}\n"
+
+pytestmark = pytest.mark.lab(minutes=2)
 
 
 @pytest.fixture(scope="module")
@@ -42,13 +44,11 @@ def test_pods_find_their_volume_on_another_node(drafted):
     assert "volumes that follow their pods" in [one["component"] for one in verdict["sandbox"]["substitutions"]]
 
 
-@pytest.mark.slow
 def test_the_other_disasters(drafted):
     drafted.run(DRILLCTL, "run", *DRILLS - {"NodeKill"})
     assert len(verdicts(drafted)) == 4
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("drill", sorted(DRILLS))
 def test_an_empty_section_fails(drafted, drill):
     drafted.write(MANIFEST, (drafted.top / MANIFEST).read_text().replace("\nsettle: 60s", "") + "\nsettle: 60s")

@@ -3,9 +3,7 @@
 import json
 
 import pytest
-from conftest import COMMIT, DRILLCTL, MANIFEST, make_project
-
-pytestmark = pytest.mark.slow
+from gitops_project import COMMIT, DRILLCTL, MANIFEST, make_project
 
 DRILL = """
 runbook: {path: RECOVERY.md}
@@ -26,6 +24,8 @@ kubectl -n argocd patch application by-hand --type merge --patch '{"operation": 
 ```
 """
 ROW = "| sandbox | The notice is gone | NoticeGone | deleted | gitops, kubernetes, recovery | 5 min | 0 writes |"
+
+pytestmark = pytest.mark.lab(minutes=2)
 
 
 @pytest.fixture(scope="module")

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from conftest import DRILLCTL, MANIFEST
+from gitops_project import DRILLCTL, MANIFEST
 
 VALUES, APP = "../webapp/chart/values.yaml", "../webapp/chart/templates/app.yaml"
 OVERLAY = "../tools/shortener/overlays/prod/kustomization.yaml"
@@ -27,6 +27,8 @@ spec:
       destination: {name: in-cluster, namespace: default}
       syncPolicy: {automated: {}}
 """
+
+pytestmark = pytest.mark.lab(minutes=2)
 
 
 def write_deployment(project, name, *containers):
@@ -77,7 +79,6 @@ def test_a_route_that_traefik_drops_is_not_healthy(project, watch):
     assert "healthy in" in watch.result()
 
 
-@pytest.mark.slow
 def test_pruning_is_named(project, watch):
     project.edit("../tools/by-hand/notice.yaml", "name: notice", "name: renamed")
     project.edit(OVERLAY, "hello from shortener", "new page")
@@ -94,7 +95,6 @@ def test_an_unlisted_registry_is_named_and_then_pulled_from(project, watch):
     assert "healthy in" in watch.result()
 
 
-@pytest.mark.slow
 def test_a_new_archive_replaces_the_pods(project, watch):
     archive = project.top / "drills/sandbox/images/webapp.tar"
     project.world.save_image("gitea.acme.test/acme-org/webapp:latest", archive, Env=["BUILD=2", "PATH=/bin"])
@@ -102,7 +102,6 @@ def test_a_new_archive_replaces_the_pods(project, watch):
     assert "BUILD=2" in project.on_node("kubectl exec --namespace=webapp service/webapp -- env")
 
 
-@pytest.mark.slow
 def test_an_own_image_that_is_pinned_by_digest(project, watch):
     pinned = f"webapp:latest@sha256:{'1' * 64}"
     project.edit(VALUES, "webapp:latest", pinned)
@@ -112,7 +111,6 @@ def test_an_own_image_that_is_pinned_by_digest(project, watch):
     assert "healthy in" in watch.result()
 
 
-@pytest.mark.slow
 def test_images_with_large_ids(project, watch):
     own = "gitea.acme.test/acme-org/large:1"
     project.world.save_image(own, project.top / "drills/sandbox/images/large.tar", ["busybox", "large"], User="100000")
@@ -125,7 +123,6 @@ def test_images_with_large_ids(project, watch):
         assert project.on_node(f"kubectl logs --namespace=tools deployment/large -c {container}") == "only its owner"
 
 
-@pytest.mark.slow
 def test_a_pod_that_does_not_fit_says_so(project, watch):
     container = {"name": "big", "image": "registry.upstream.test/library/busybox:1"}
     write_deployment(project, "big", container | {"resources": {"requests": {"memory": "999Gi"}}})
@@ -134,7 +131,6 @@ def test_a_pod_that_does_not_fit_says_so(project, watch):
     assert "healthy in" in watch.result()
 
 
-@pytest.mark.slow
 def test_a_claim_grows(project, watch):
     project.edit(APP, "50Gi", "60Gi")
     assert "healthy in" in watch.result()
@@ -171,7 +167,6 @@ def test_a_mistake_that_running_pods_would_not_notice(project, watch, file, righ
     assert "healthy in" in watch.result()
 
 
-@pytest.mark.slow
 def test_a_root_that_fails_is_one_line_and_stops_nothing_else(project, watch):
     project.edit(MODULE, "role_name ", "role_nmae ")
     project.edit(VALUES, "greeting: ", "greeting: still ")
@@ -182,7 +177,6 @@ def test_a_root_that_fails_is_one_line_and_stops_nothing_else(project, watch):
     assert project.page("webapp.acme.test").startswith("still ")
 
 
-@pytest.mark.slow
 def test_a_root_that_needs_an_application(project, watch):
     project.edit(VAULT, "192.168.1.202", "pgbouncer.tools")
     project.edit(MANIFEST, "  vault:\n", "  vault:\n    service: tools/vault\n")
@@ -193,7 +187,6 @@ def test_a_root_that_needs_an_application(project, watch):
     assert '"sealed":false' in project.on_node(f"kubectl exec --namespace=webapp deployment/mailer -- {request}")
 
 
-@pytest.mark.slow
 def test_an_application_set_by_ssh_on_another_branch(project, watch):
     url = "ssh://git@gitea.acme.test:2222/Acme-Org/tools.git"
     project.write("../tools/more/one/map.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: by-ssh}}")
@@ -234,7 +227,6 @@ def test_forward_offers_the_hosts_and_the_api(project, watch):
     assert not Path(file).exists()
 
 
-@pytest.mark.slow
 def test_a_restore_keeps_the_edits_and_pulls_nothing(project, watch):
     page, seen = project.page("webapp.acme.test"), len(project.world.lines("requests"))
     project.run(DRILLCTL, "restore")

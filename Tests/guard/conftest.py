@@ -1,19 +1,15 @@
-"""Runs each test with every installation of Ansible that `--ansible` names; Scripts/test-guard.sh names two."""
+"""Runs each test with Debian's ansible-core, and with the one that Tests/requirements.txt pins."""
 
+import sys
 from pathlib import Path
 
 import pytest
 from laptop import Laptop
 
 
-def pytest_addoption(parser):
-    parser.addoption("--ansible", action="append", metavar="NAME=FOLDER", help="a folder with ansible-playbook")
-
-
-def pytest_generate_tests(metafunc):
-    if "ansible" in metafunc.fixturenames:
-        folders = dict(entry.split("=", 1) for entry in metafunc.config.getoption("ansible") or ["debian=/usr/bin"])
-        metafunc.parametrize("ansible", [Path(folder) for folder in folders.values()], ids=list(folders))
+@pytest.fixture(params=[Path("/usr/bin"), Path(sys.executable).parent], ids=["debian", "pypi"])
+def ansible(request):
+    return request.param
 
 
 @pytest.fixture

@@ -2,10 +2,6 @@ import pytest
 from simulated_mac import Mac, own_network
 
 
-def pytest_addoption(parser):
-    parser.addoption("--installed", metavar="PREFIX", help="also run labs, with the drillctl that is installed there")
-
-
 @pytest.fixture
 def network():
     with own_network() as enter:

@@ -1,4 +1,4 @@
-"""The real drillctl and real labs behind the stand-ins: `Scripts/test-mac.sh --installed=PREFIX -k real_program`.
+"""The real drillctl and real labs behind the stand-ins.
 
 The VM has this host's network and cache, since it builds images. The Mac has a network of its own.
 """
@@ -6,6 +6,7 @@ The VM has this host's network and cache, since it builds images. The Mac has a 
 import os
 import re
 import shutil
+import subprocess
 import sys
 import tempfile
 from pathlib import Path
@@ -35,14 +36,21 @@ FAULT = {
     "confirm": {"on": "front", "run": "! : </dev/tcp/store/6379"},
 }
 
+pytestmark = pytest.mark.lab(minutes=2)
+
+
+@pytest.fixture(scope="module")
+def prefix(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("installed")
+    subprocess.run([REPOSITORY / "Scripts/install.sh", Path(os.environ["DRILLCTL"]).parent, folder], check=True)
+    return folder
+
 
 @pytest.fixture
-def mac(request, tmp_path, network):
-    if not (prefix := request.config.getoption("installed")):
-        pytest.skip("needs --installed=PREFIX")
+def mac(prefix, tmp_path, network):
     assert os.getuid() == 0, "only root can go from the Mac's network back to this host's"
     mac = Mac(tmp_path, "limactl", vm_network=["nsenter", f"--target={os.getpid()}", "--net"], network=network)
-    mac.in_vm(f"PATH='{Path(prefix).resolve()}/bin':$PATH; exec drillctl \"$@\"")
+    mac.in_vm(f"PATH='{prefix}/bin':$PATH; exec drillctl \"$@\"")
     shutil.copytree(REPOSITORY / "Examples/shop", mac.checkout / "Examples/shop")
     mac.run("make", "install", "PREFIX=~/.local")
     cache = os.environ.get("DRILL_CACHE", Path.home() / ".cache/recovery-drills")
@@ -89,7 +97,7 @@ def test_the_tutorial(mac):
     assert "cannot download from port" not in output, "another program on this host has the tutorial's port"
 
 
-def test_a_change_in_a_clone_passes_the_gate_and_saves_show_through_forward(mac, request):
+def test_a_change_in_a_clone_passes_the_gate_and_saves_show_through_forward(mac, prefix):
     _, pages = shop_in_two_repositories(mac)
     mac.git(pages, "switch", "--create", "change")
     mac.repository(pages, {"index.html": "Welcome to the new shop\n"})
@@ -101,7 +109,7 @@ def test_a_change_in_a_clone_passes_the_gate_and_saves_show_through_forward(mac,
     # CI is no Mac, and has only what the server has.
     for name, branch in ("shop", "main"), ("pages", "change"):
         mac.git(mac.world, "clone", "--branch", branch, mac.home / f"server/{name}.git", f"ci/{name}")
-    gate = Path(request.config.getoption("installed"), "bin/drill-gate").resolve()
+    gate = prefix / "bin/drill-gate"
     decision = mac.run(gate, "--require-signature", cwd=mac.world / "ci/pages", HOME=str(mac.world)).stdout
     assert "accepted: 1 file of class ansible" in decision
 

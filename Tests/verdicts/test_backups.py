@@ -14,6 +14,8 @@ import pytest
 MARKER = f"customer-{uuid.uuid4()}"
 WITHHELD = "; output is withheld, since it may quote the backup; next: git config drills.backupOutput true"
 
+pytestmark = pytest.mark.lab(minutes=2)
+
 
 def dump(placed=None):
     """What `pg_dump shop | gzip` writes, without its settings and comments."""

@@ -4,11 +4,13 @@ import json
 from pathlib import Path
 
 import pytest
-from conftest import Case
+from user_project import Case
 
 LAB = Path(__file__).parent / "night"
 PROFILE = "drills/box/profile.yml"
 OVER = "started over after step 1"
+
+pytestmark = pytest.mark.lab(minutes=2)
 
 
 def cases(project):
@@ -42,7 +44,6 @@ def test_each_variant_finds_its_own_mistake(new_project):
     assert (project.folder / "RECOVERY_MAP.md").read_text().count("| passed |") == 4
 
 
-@pytest.mark.slow
 def test_a_step_may_be_marked_and_a_drill_exempted(new_project):
     project = new_project(LAB)
     marked = "{path: RECOVERY.md, steps: [{block: mkdir /tmp/restore, once: It makes a folder.}]}"
@@ -56,7 +57,6 @@ def test_a_step_may_be_marked_and_a_drill_exempted(new_project):
     assert "[struck twice]: it is exempt: The disk has room for one restore." in printed
 
 
-@pytest.mark.slow
 def test_a_game_day_has_them_too(new_project):
     project = new_project(LAB)
     rows = (project.folder / "RECOVERY_MAP.md").read_text().splitlines(keepends=True)

@@ -5,8 +5,9 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.lab(minutes=2)
 
-@pytest.mark.slow
+
 def test_a_healthy_lab_waits_until_the_person_is_done(new_project):
     project = new_project(Path(__file__).parent / "lab")
     with project.start("break", "Start", "--case", "stopped", stdin=subprocess.PIPE) as run:

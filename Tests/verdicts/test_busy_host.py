@@ -15,6 +15,8 @@ STEP = "ssh box sudo /opt/scripts/start.sh"
 WORK = "for n in $(seq 40); do sleep 0.1; done"
 LOAD = f"for n in $(seq {12 * len(os.sched_getaffinity(0))}); do timeout 9 sh -c 'while :; do :; done' & done; wait"
 
+pytestmark = pytest.mark.lab(minutes=2)
+
 
 def drill(new_project, step, meanwhile, timeout="8s"):
     """Runs a case with this step, and calls `meanwhile` with the run's process when the step has begun."""
@@ -58,17 +60,14 @@ def test_a_write_that_it_has_lost_before_still_fails(new_project):
     assert drill(new_project, f"ssh box sudo rm /var/lib/notes/1; {WORK}", pause).startswith("failed: ")
 
 
-@pytest.mark.slow
 def test_so_does_a_wrong_command(new_project):
     assert drill(new_project, f"{WORK}; false", pause, timeout="1m").startswith("failed: RECOVERY.md:8: exit status 1")
 
 
-@pytest.mark.slow
 def test_the_load_of_other_programs_is_an_excuse(new_project):
     said = drill(new_project, "sleep 20", lambda _: subprocess.run(["bash", "-c", LOAD]))
     assert said.startswith("unproven: the time ran out while this host was busy with other work")
 
 
-@pytest.mark.slow
 def test_the_sandboxs_own_load_is_not(new_project):
     assert drill(new_project, LOAD, None).startswith("failed: RECOVERY.md:8: did not end within 8")

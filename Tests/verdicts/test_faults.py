@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.lab(minutes=2)
+
 
 @pytest.fixture(scope="module")
 def project(new_project):

@@ -6,10 +6,10 @@ from xml.etree import ElementTree
 
 import pytest
 
-pytestmark = pytest.mark.slow
-
 MANIFEST = "drills/sandbox/profile.yml"
 OWN_PROBE = "  mine: {run: ssh box true}  # Keep this.\n"
+
+pytestmark = pytest.mark.lab(minutes=2)
 
 
 @pytest.fixture(scope="module")

@@ -4,6 +4,10 @@ import re
 import signal
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.lab(minutes=2)
+
 
 def test_a_stopped_game_day_goes_on_and_repeats_no_verdict(new_project):
     project = new_project(Path(__file__).parent / "faults")

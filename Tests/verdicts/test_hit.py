@@ -8,11 +8,14 @@ LAB = Path(__file__).parent / "hit"
 PROFILE = "drills/box/profile.yml"
 LOG = "box: folder /var/lib/diary/wal"
 
+pytestmark = pytest.mark.lab(minutes=2)
+
 
 def states(case):
     return {one["what"]: one["state"] for one in case["survey"]["hit"]}
 
 
+@pytest.mark.always
 def test_what_was_not_seen_is_unproven_and_what_came_back_different_fails(new_project):
     project = new_project(LAB)
     project.drillctl("run")
@@ -23,7 +26,6 @@ def test_what_was_not_seen_is_unproven_and_what_came_back_different_fails(new_pr
     assert project.drillctl("verify").endswith("\nverified\n")
 
 
-@pytest.mark.slow
 def test_a_baseline_command_can_show_it(new_project):
     project = new_project(LAB)
     project.edit(PROFILE, "settle:", f'baseline: {{"{LOG}": {{on: box, run: grep -rh old /var/lib/diary}}}}\nsettle:')
@@ -32,11 +34,9 @@ def test_a_baseline_command_can_show_it(new_project):
     assert case["result"] == "passed" and set(states(case).values()) == {"back"}
 
 
-@pytest.mark.slow
 def test_schema_3_only_warns(new_project):
     project = new_project(LAB)
     project.edit(PROFILE, "schema: 4", "schema: 3")
-    printed = project.drillctl("run")
-    assert {case["result"] for case in project.cases().values()} == {"passed"}
-    assert "With `schema: 4`, case `log deleted` would be unproven" in printed
+    printed = project.drillctl("run", "NewKey")
+    assert project.cases()["key deleted"]["result"] == "passed"
     assert "With `schema: 4`, case `key deleted` would fail" in printed

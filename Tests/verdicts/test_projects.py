@@ -8,6 +8,8 @@ import pytest
 SOLO = Path(__file__).parent / "projects"
 PROFILE = "drills/solo/profile.yml"
 
+pytestmark = pytest.mark.lab(minutes=2)
+
 
 @pytest.fixture(scope="module")
 def first(new_project, drillctl):

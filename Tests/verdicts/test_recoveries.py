@@ -1,4 +1,4 @@
-"""Recoveries that go wrong in ways that no probe sees, on the three machines of the folder `club`."""
+"""Recoveries on the three machines of the folder `club`. Those that only the judges fail are in Tests/Judges."""
 
 import base64
 import gzip
@@ -9,11 +9,8 @@ import pytest
 
 CLUB = Path(__file__).parent / "club"
 PROFILE = "drills/sandbox/profile.yml"
-DATA = "data: {app: /srv/album}\nsettle:"
 
-
-def slow(*values):
-    return pytest.param(*values, marks=pytest.mark.slow)
+pytestmark = pytest.mark.lab(minutes=2)
 
 
 def add_to_case(project, name, *lines):
@@ -32,19 +29,11 @@ def follow(project, wrong, drill):
 @pytest.mark.parametrize(
     ("wrong", "drill", "words"),
     [
-        ("01", "DatabaseGone", ["db: sequence members_id_seq is behind: it was at 500"]),
         ("02", "DatabaseGone", ["the backup no longer works", "had owner club, has postgres"]),
-        slow("02b", "DatabaseGone", ["permission denied"]),
-        slow("03", "DatabaseGone", ["db: unit cron.service no longer runs"]),
-        slow("04", "DatabaseGone", ["duplicated"]),
-        ("05", "DatabaseGone", ["db: table members had 500 rows, has "]),
-        slow("06", "DatabaseGone", ["older than the backup"]),
-        slow("07", "DatabaseGone", ["db: table members has other values of name in 500 of its 500 rows"]),
-        slow("11", "NotesGone", ["older than the backup"]),
+        ("02b", "DatabaseGone", ["permission denied"]),
         ("12", "NoStart", ["the recovery does not survive a boot", "502"]),
-        slow("13", "PrimaryDead", ["nas: server PostgreSQL was a standby, and is a second primary beside db"]),
-        slow("14", "DiskDead", [":13: ", "No key file for repository"]),
-        slow("15", "ReadOnly", [":11: ", 'ERROR:  relation "memebers" does not exist']),
+        ("14", "DiskDead", [":13: ", "No key file for repository"]),
+        ("15", "ReadOnly", [":11: ", 'ERROR:  relation "memebers" does not exist']),
     ],
 )
 def test_a_wrong_runbook_fails_without_a_line_from_the_author(new_project, wrong, drill, words):
@@ -53,16 +42,6 @@ def test_a_wrong_runbook_fails_without_a_line_from_the_author(new_project, wrong
     assert "Mitglied" not in (case.folder / "verdict.json").read_text()
 
 
-@pytest.mark.slow
-def test_an_incremental_backup_alone_fails_after_a_full_one_in_the_same_sandbox(new_project):
-    project = new_project(CLUB)
-    project.edit(PROFILE, "settle:", DATA)
-    backup = "folder deleted\n        backup: {on: app, run: "
-    project.edit(PROFILE, backup, f"{backup}backup-album full && ")
-    assert follow(project, "08", "PhotosGone")["result"] == "failed"
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "command"),
     [
@@ -77,45 +56,16 @@ def test_what_only_the_author_can_know_takes_one_line(new_project, wrong, comman
     assert said.startswith("failed: ") and "expectation 1" in said
 
 
-@pytest.mark.slow
-def test_an_older_schema_only_warns(new_project):
-    project = new_project(CLUB)
-    project.edit(PROFILE, "schema: 3", "schema: 2")
-    # This schema's sshd refuses a user without a password.
-    project.edit("site.yml", "useradd ", "useradd --password '*' ")
-    case = follow(project, "05", "DatabaseGone")
-    assert case["result"] == "passed" and case["checks"] is None
-    assert "warning: DatabaseGone: With `schema: 3`, case `dropped` would fail: db: table" in project.printed
-
-
-@pytest.mark.slow
-def test_a_restore_that_discards_writes_fails_until_the_case_says_so(new_project):
+def test_the_right_runbook_passes(new_project):
     project = new_project(CLUB)
     project.drillctl("run", "BadUpgrade")
-    assert "newer than the fault, and the case has no `discards: [rows]`" in project.cases()["payments zeroed"].said
-
-
-@pytest.mark.parametrize(
-    "drills", ["BadUpgrade", slow("DatabaseGone PhotosGone NotesGone NoStart PrimaryDead DiskDead ReadOnly")]
-)
-def test_the_right_runbook_passes(new_project, drills):
-    project = new_project(CLUB)
-    add_to_case(project, "payments zeroed", "discards: [rows]")
-    add_to_case(project, "deleted while open", "discards: [notes]")
-    add_to_case(project, "power cut", "allowedLoss: [rows]")
-    row = "power cut | ansible, recovery | 15 min |"
-    project.edit("RECOVERY_MAP.md", f"{row} 0 writes", f"{row} 5 s")
-    project.drillctl("run", *drills.split())
-    cases = project.cases().values()
-    assert {case["drill"] for case in cases} == set(drills.split())
-    for case in cases:
-        assert case["result"] == "passed", case.said
-        assert case["survey"]["compared"]["row"] > 7000 and not case["survey"]["notRead"]
-        assert case["checks"][-1]["name"] == "restart after the recovery"
+    (case,) = project.cases().values()
+    assert case["result"] == "passed", case.said
+    assert case["survey"]["compared"]["row"] > 7000 and not case["survey"]["notRead"]
+    assert case["checks"][-1]["name"] == "restart after the recovery"
     assert project.drillctl("verify").endswith("\nverified\n")
 
 
-@pytest.mark.slow
 def test_a_real_dump_may_replace_a_stores_table(new_project, tmp_path):
     rows = b"INSERT INTO members(name) VALUES ('a secret'); INSERT INTO payments(cents) VALUES (1);"
     (tmp_path / "club-1.sql.gz").write_bytes(gzip.compress((CLUB / "files/schema.sql").read_bytes() + rows))
@@ -131,7 +81,6 @@ def test_a_real_dump_may_replace_a_stores_table(new_project, tmp_path):
     assert not any("a secret" in file.read_text() for file in case.folder.iterdir())
 
 
-@pytest.mark.slow
 def test_a_real_restic_repository_is_restored_from_a_folder_or_an_archive(new_project, tmp_path):
     project = new_project(CLUB)
     backup = """set -e; cd /srv/album; export RESTIC_PASSWORD=example RESTIC_REPOSITORY=/var/tmp/restic

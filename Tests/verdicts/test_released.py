@@ -1,8 +1,5 @@
 """The shop's project as d273c50 wrote it, with `schema: 1`: it still passes, and its wrong verdicts are corrected."""
 
-import functools
-import threading
-from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
@@ -26,17 +23,7 @@ CASES = {
     "Missing": (STOP_FOR_A_WHILE, DOWN, "```sh\nrestart-redis\n```"),
 }
 
-
-@pytest.fixture(scope="module", autouse=True)
-def release(tmp_path_factory):
-    """Serves the file that the shop's play downloads."""
-    folder = tmp_path_factory.mktemp("release")
-    (folder / "index.html").write_text("Welcome to the shop\n")
-    handler = functools.partial(SimpleHTTPRequestHandler, directory=folder)
-    with ThreadingHTTPServer(("127.0.0.1", 8123), handler) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        yield
-        server.shutdown()
+pytestmark = [pytest.mark.lab(minutes=2), pytest.mark.usefixtures("release")]
 
 
 def test_it_still_passes(new_project):

@@ -8,6 +8,8 @@ import pytest
 STEPS = Path(__file__).parent / "steps"
 SHOW = "ssh box cat /srv/build /srv/base/motd /srv/policy; cat ~/build; ssh box stat -c %i /var/lib/containerd/*/*"
 
+pytestmark = pytest.mark.lab(minutes=2)
+
 
 @pytest.fixture
 def project(new_project):
@@ -44,7 +46,7 @@ def test_an_edit_repeats_only_the_steps_that_can_read_it(project):
     "task",
     [
         "copy: {src: policies, dest: /srv}",
-        pytest.param("debug: {msg: \"{{ lookup('file', 'policies/app.hcl') }}\"}", marks=pytest.mark.slow),
+        "debug: {msg: \"{{ lookup('file', 'policies/app.hcl') }}\"}",
     ],
 )
 def test_a_step_cannot_read_what_it_has_not_declared(project, task):

@@ -6,11 +6,12 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from test_released import release  # noqa: F401
 
 RELEASED = Path(__file__).parent.parent / "released"
 #: Verdicts count for 40 days, so the gate is asked on the day after the newest of these.
 NEXT_DAY = "2026-12-31"
+
+pytestmark = [pytest.mark.lab(minutes=2), pytest.mark.usefixtures("release")]
 
 
 @pytest.fixture(params=["signed-shop.bundle", "surveyed-shop.bundle"])
@@ -42,10 +43,6 @@ def test_the_gate_reads_its_branch_and_asks_for_a_verdict_of_this_version(shell)
     assert re.search(r"since run \S+ these changed: the version of drillctl\n", said)
 
 
-# CI has time to drill only one of them.
-@pytest.mark.parametrize(
-    "shell", ["signed-shop.bundle", pytest.param("surveyed-shop.bundle", marks=pytest.mark.slow)], indirect=True
-)
 def test_it_still_passes_and_its_trail_goes_on(shell):
     shell(f'faketime --exclude-monotonic {NEXT_DAY} "$DRILLCTL" validate')
     assert "1 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" run RedisIsDown; "$DRILLCTL" verify')

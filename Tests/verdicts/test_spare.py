@@ -8,9 +8,10 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.slow
 LAB = Path(__file__).parent / "night"
 SPARE = "ready for the next saved section"
+
+pytestmark = pytest.mark.lab(minutes=2)
 
 
 def wait_for(find):

@@ -8,6 +8,8 @@ import pytest
 
 HERE = Path(__file__).parent
 
+pytestmark = pytest.mark.lab(minutes=2)
+
 
 @pytest.mark.skipif(os.getuid() != 0, reason="newuidmap does not work under an ordinary user's strace")
 def test_nothing_outside_the_sandbox_speaks_ip(new_project, tmp_path):

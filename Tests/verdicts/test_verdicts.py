@@ -6,6 +6,8 @@ import pytest
 
 LAB = Path(__file__).parent / "lab"
 
+pytestmark = pytest.mark.lab(minutes=2)
+
 
 @pytest.fixture(scope="module")
 def project(new_project):

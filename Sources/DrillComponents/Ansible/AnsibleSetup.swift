@@ -1,6 +1,7 @@
 import Boundary
 import DrillManifest
 import Foundation
+import LabTools
 import Machines
 
 /// The operator's Ansible: the version that a manifest names, with its roles and collections.

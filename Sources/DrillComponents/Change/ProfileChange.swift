@@ -1,6 +1,7 @@
 package import DrillEngine
 package import DrillManifest
 import Foundation
+import LabTools
 package import Machines
 
 /// What a working tree has changed in a profile, or in a clone that it seeds, since a base revision.

@@ -2,6 +2,7 @@ package import Boundary
 package import DrillEngine
 import DrillManifest
 import Foundation
+import LabTools
 package import Machines
 import StrictYAML
 

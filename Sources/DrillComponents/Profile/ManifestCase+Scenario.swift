@@ -1,6 +1,7 @@
 import Boundary
 import DrillEngine
 import DrillManifest
+import Judges
 
 extension ManifestCase {
     /// Adds the case's rules, and what its components and real backups need, to a scenario.

@@ -2,6 +2,7 @@ package import Boundary
 package import DrillEngine
 package import DrillManifest
 import Foundation
+import LabTools
 import Ledger
 package import Machines
 package import Operator
@@ -231,12 +232,7 @@ package struct ManifestProfile: DownloadingProfile {
         try await operatorSide.ansible.fetch(into: cache, progress: progress)
         let snapshot = try await manifest.files.tree?.snapshot(
             in: cache, replacing: manifest.addressesInFiles, with: profileFiles.clones)
-        // An image always has an ordinary user, also where the operator logs in as root.
-        let user = manifest.image.user == "root" ? "admin" : manifest.image.user
-        var image = DebianImage(
-            suite: manifest.image.debian, packages: manifest.image.packages, user: user,
-            programs: tools.machines)
-        (image.isStockServer, image.offers) = (manifest.version.hasStockServers, manifest.image.offers)
+        let image = DebianImage(of: manifest, programs: tools.machines)
         return CheckpointBuilder(
             profile: lab(with: snapshot, progress: progress), provider: provider, image: image, cache: cache,
             runs: runs,

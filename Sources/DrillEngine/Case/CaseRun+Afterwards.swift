@@ -1,5 +1,6 @@
 import Boundary
 import Evidence
+import Judges
 import Machines
 
 /// What follows a recovery, outside its time: the lab must be as it was, be backed up again, and survive a boot.

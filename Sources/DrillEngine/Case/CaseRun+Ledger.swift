@@ -1,21 +1,22 @@
 import Evidence
 import Foundation
+import Judges
 import Ledger
 import Runbooks
 
 extension CaseRun {
     /// Reads every write back from every store and compares it with what was sent; then checks that the recovery lasts.
     ///
-    /// No acknowledged write may be missing, changed or there twice, and nothing may be there that was refused or never
-    /// sent. If the fault destroyed the only copy of a store, the last seconds that its backups concede may be gone.
+    /// No acknowledged write may be missing, unless the fault destroyed its only copy and the case allows that.
     public func checkLedger() async throws {
         stage = "the check of the clients' writes failed"
         say("reading every write back")
         try await clients.end()
-        let read = try await clients.readBack()
-        let accounts = try enter(read)
-        if let note = noteOnLoss() ?? noteOnCalm(accounts) { verdict.notes = [note] + (verdict.notes ?? []) }
-        try judge(accounts, of: read)
+        let ruling = try await enter(clients.readBack())
+        if let note = noteOnLoss() ?? noteOnCalm(ruling.accounts) {
+            verdict.notes = [note] + (verdict.notes ?? [])
+        }
+        try obey(ruling)
         try await staysHealthy()
         try await checkAfterwards()
     }
@@ -30,13 +31,13 @@ extension CaseRun {
             _ = try? enter(LedgerJournal(contentsOf: clients.journal.path))
             throw error
         }
-        try judge(enter(read), of: read)
+        try obey(enter(read))
     }
 
     /// Reads back the stores that still answer, for a case that has ended before its ledger was checked.
     func readBackWhatAnswers() async {
         guard system is any ProbedSystem, confirmed != nil, verdict.ledger.lost == nil,
-            let read = await clients.readBackBrokenLab(), let accounts = try? enter(read)
+            let read = await clients.readBackBrokenLab(), let accounts = try? enter(read).accounts
         else { return }
         // A section that was cut short may not have restored its stores yet.
         let restoring = course.isFollowed ? [] : Set(verdict.ledger.concededSeconds.keys)
@@ -46,77 +47,23 @@ extension CaseRun {
     }
 
     /// Judges each store's last reading, and enters that in the verdict.
-    private func enter(_ read: LedgerJournal) throws -> [LedgerAccount] {
-        // What a restart loses later is never allowed.
-        if verdict.ledger.lost == nil {
-            let ends = read.accounts().reduce(into: [String: Double]()) { ends, one in
-                ends[one.store] = allowedLoss(of: one.store)?.end(
-                    of: read.writes(one.judgement.lost, of: one.store))
-            }
-            verdict.ledger.concededUntil = ends.isEmpty ? nil : ends
-        }
-        let accounts = read.accounts(
-            since: injected ?? 0, conceding: verdict.ledger.concessions(from: injected, until: confirmed))
-        try verdict.take(accounts, recordingIn: evidence.journal)
-        return accounts
+    private func enter(_ read: LedgerJournal) throws -> LedgerJudge.Ruling {
+        var judge = LedgerJudge(of: verdict.ledger, budget: plan.row.lossBudget, stores: clients.stores)
+        (judge.injected, judge.confirmed, judge.followed) = (injected, confirmed, followed ?? now)
+        (judge.slowStores, judge.discards) = (system.stores.slow, rules?.discards)
+        (judge.mayExceedBudget, judge.reportedLoss) = (mayExceedBudget, reportedLoss)
+        try record(.ledger(judge: judge, journal: String(contentsOf: clients.journal, encoding: .utf8)))
+        let ruling = judge.ruling(on: read)
+        verdict.ledger = ruling.ledger
+        try verdict.take(ruling.accounts, recordingIn: evidence.journal)
+        return ruling
     }
 
-    private func allowedLoss(of store: String) -> AllowedLoss? {
-        guard let rules, let injected, let confirmed else { return nil }
-        return AllowedLoss(
-            store: store, injected: injected, confirmed: confirmed, followed: followed ?? now,
-            since: verdict.ledger.concededSeconds[store].flatMap { $0 > 0 ? injected - $0 : nil },
-            discards: rules.discards.contains(store))
-    }
-
-    /// What is wrong with the stores: their losses in words, and all else.
-    private func complaints(about accounts: [LedgerAccount], of read: LedgerJournal) -> (
-        losses: [String], others: [String]
-    ) {
-        accounts.reduce(into: ([], [])) { found, account in
-            var account = account
-            let lost = read.writes(account.judgement.unconceded, of: account.store)
-            if !lost.isEmpty, let allowed = allowedLoss(of: account.store) {
-                found.losses.append(allowed.words(for: lost))
-                account.judgement.lost = []
-            }
-            if let other = account.complaint { found.others.append(other) }
-        }
-    }
-
-    private func judge(_ accounts: [LedgerAccount], of read: LedgerJournal) throws {
-        course.isLedgerSound = accounts.allSatisfy { $0.judgement.isSound == true }
-        let (losses, others) = complaints(about: accounts, of: read)
-        let complaints = (losses + others).joined(separator: "; ")
-        guard !accounts.contains(where: { $0.judgement.isSound == false }) else {
-            // These words quote nothing, so a case with real backups may say them too.
-            if let loss = losses.first { stage = "the restore has replaced a store's data: \(loss)" }
-            throw DrillEnding.failed(complaints)
-        }
-        if let reportedLoss, let complaint = accounts.lossBeyond(reported: reportedLoss) {
-            throw DrillEnding.failed(complaint)
-        }
-        guard accounts.count == clients.stores.count, complaints.isEmpty else {
-            throw DrillEnding.unproven("the ledger cannot be judged: \(complaints)")
-        }
-        let gone = accounts.filter { $0.outage == nil }.map(\.store)
-        guard injected == nil || gone.isEmpty else {
-            let words =
-                "stopped accepting writes again after the lab was healthy: \(gone.joined(separator: ", "))"
-            throw system.stores.slow.isSuperset(of: gone) ? DrillEnding.unproven(words) : .failed(words)
-        }
-        guard !mayExceedBudget || verdict.ledger.lost != 0 else {
-            throw DrillEnding.unproven("no write was lost, so there was no loss to report")
-        }
-        let discarded = (verdict.ledger.concededUntil ?? [:]).filter {
-            rules?.discards.contains($0.key) == true
-        }
-        .mapValues { max(0, $0 - (injected ?? 0)) }
-        if !mayExceedBudget, let excess = plan.row.lossBudget.excess(of: verdict.ledger, discarded: discarded)
-        {
-            stage = excess
-            throw DrillEnding.failed(excess)
-        }
+    private func obey(_ ruling: LedgerJudge.Ruling) throws {
+        course.isLedgerSound = ruling.accounts.allSatisfy { $0.judgement.isSound == true }
+        guard let objection = ruling.objection else { return }
+        stage = objection.withoutOutput ?? stage
+        throw DrillEnding(objection)
     }
 
     /// Says that "nothing was lost" may mean little; nil if a store has noticed the fault.
@@ -137,12 +84,5 @@ extension CaseRun {
         else { return nil }
         return "What was written since the last backup is lost. Here that backup was \(age.asTime) old. "
             + "Production takes one every \(interval), so there up to \(interval) of writes would be lost."
-    }
-}
-
-extension LedgerJournal {
-    fileprivate func writes(_ numbers: [Int], of store: String) -> [WriteHistory.Write] {
-        let numbers = Set(numbers)
-        return stores[store]?.history.writes.filter { numbers.contains($0.number) } ?? []
     }
 }

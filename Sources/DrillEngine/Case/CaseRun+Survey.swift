@@ -1,4 +1,5 @@
 import Evidence
+import Judges
 import Machines
 import Runbooks
 import Surveys
@@ -40,41 +41,29 @@ extension CaseRun {
         let began = now
         // A warning is not worth a long wait, and a person has said that he is done.
         let longest = Duration.seconds(rules.areEnforced ? 120 : 5) * system.sandbox.provider.slowdown
+        let judge = judge(of: before, by: rules)
         var all = SurveyComparison(from: LabSurvey(), to: LabSurvey())
-        let (_, found) = try await system.survey(
+        let (after, found) = try await system.survey(
             untilLike: before, withData: surveysData, within: min(plan.settling, longest)
         ) {
-            all = compare(before, with: $0, by: rules)
-            return rules.accountsForDamage ? all : all.withoutExtras
+            all = judge.compare($0)
+            return judge.counted(of: all)
         }
-        let isFirst = verdict.survey == nil
+        try record(.survey(judge: judge, after: after))
+        let (ruling, isFirst) = (judge.ruling(on: all), verdict.survey == nil)
         record(found, of: all, seconds: verdict.survey?.seconds ?? seconds + now - began)
-        guard rules.areEnforced else {
-            if !found.differences.isEmpty { warn("With `schema: 3`", "fail", found.differences, of: found) }
-            return nil
-        }
-        if isFirst { warn(of: all, beyond: found) }
-        if isFirst, !all.emptyData.isEmpty {
+        if isFirst, !ruling.warnings.isEmpty { verdict.warnings = (verdict.warnings ?? []) + ruling.warnings }
+        if isFirst, rules.areEnforced, !all.emptyData.isEmpty {
             noteOwnWords(
                 "The fault hit only data that was empty before the case: \(all.emptyData.joined(separator: "; ").brief). "
                     + "To drill with old data, add a step that writes some to `provision`.")
         }
-        guard !found.differences.isEmpty else {
-            if !found.unseen.isEmpty {
-                course.doubt = course.doubt ?? "not seen: \(found.unseen.summary)"
-                noteOwnWords(found.advice)
-            }
-            guard found.isIncomplete else { return nil }
-            throw DrillEnding.unproven(
-                "what was read before the fault cannot be read now: \(found.unread.joined(separator: "; "))")
-        }
-        noteOwnWords(found.advice)
-        if let doubt = learned.doubt, rules.skipRestart == nil {
-            throw DrillEnding.unproven(
-                "\(found.differences.summary); it is not known what changes by itself in this lab: \(doubt)")
-        }
+        if let advice = ruling.advice { noteOwnWords(advice) }
+        course.doubt = course.doubt ?? ruling.doubt
+        guard let objection = ruling.objection else { return nil }
+        guard objection.result == .failed else { throw DrillEnding(objection) }
         if found.mayAllPass { host.noteExpiredWait(since: began) }
-        return found.differences.summary
+        return objection.reason
     }
 
     /// The data that has become less, as a hint at why a store takes no writes; nil if there is none.
@@ -82,41 +71,17 @@ extension CaseRun {
         guard let rules, rules.areEnforced, surveysData, let (before, _) = firstSurvey,
             let after = try? await (system as? any SurveyedSystem)?.survey(withData: true, after: before)
         else { return nil }
-        let losses = compare(before, with: after, by: rules).differences.filter(\.hasShrunk)
+        let losses = judge(of: before, by: rules).compare(after).differences.filter(\.hasShrunk)
         return losses.isEmpty ? nil : losses.summary
     }
 
-    private func compare(_ before: LabSurvey, with after: LabSurvey, by rules: RecoveryRules)
-        -> SurveyComparison
-    {
+    private func judge(of before: LabSurvey, by rules: RecoveryRules) -> SurveyJudge {
         var history = history
         history.destroyed = rules.destroyed
         history.commands = (rules.faultCommands + (plan.isByHand ? [] : [plan.section.source])).joined(
             separator: "\n")
-        return SurveyComparison(
-            from: before, to: after, churn: learned.churn, allowing: rules.mayDiffer,
-            baselines: rules.baselines,
-            history: history)
-    }
-
-    /// Warns of new file times, and of what only `schema: 4` would count.
-    private func warn(of all: SurveyComparison, beyond found: SurveyComparison) {
-        if found.differences.isEmpty, !all.differences.isEmpty {
-            warn("With `schema: 4`", "fail", all.differences, of: all)
-        } else if found.differences.isEmpty, found.unseen.isEmpty, !all.unseen.isEmpty {
-            warn("With `schema: 4`", "be unproven", all.unseen, of: all)
-        }
-        guard !all.foldersWithNewTimes.isEmpty else { return }
-        let folders = all.foldersWithNewTimes.joined(separator: "; ").brief
-        verdict.warn(
-            "In case `\(plan.caseName)`, files came back with new times of modification: \(folders). "
-                + "If a program reads those times, as a mail server does, restore them too.")
-    }
-
-    private func warn(
-        _ when: String, _ result: String, _ findings: [SurveyComparison.Finding], of found: SurveyComparison
-    ) {
-        verdict.warn("\(when), case `\(plan.caseName)` would \(result): \(findings.summary). \(found.advice)")
+        return SurveyJudge(
+            ofCase: plan.caseName, rules: rules, before: before, history: history, learned: learned)
     }
 
     private func record(_ found: SurveyComparison, of all: SurveyComparison, seconds: Double) {
@@ -142,20 +107,6 @@ extension CaseRun {
             "These are so large that only counts or sizes were compared: \(survey.onlyCounted.joined(separator: "; ").brief)."
         )
     }
-}
-
-extension SurveyComparison {
-    fileprivate var advice: String {
-        guard differences.isEmpty else {
-            return "If the differences from before the fault are intended, add to the case: \(declaration)"
-        }
-        return (check.map { "To check what was not seen, add to the manifest: \($0). " } ?? "")
-            + "If it may be lost, add to the case: \(declaration)"
-    }
-}
-
-extension Verdict {
-    fileprivate mutating func warn(_ sentence: String) { warnings = (warnings ?? []) + [sentence] }
 }
 
 extension Verdict.Survey.Hit {

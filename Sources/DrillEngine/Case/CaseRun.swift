@@ -1,6 +1,7 @@
 import Boundary
 import Evidence
 import Foundation
+import Judges
 import Surveys
 
 /// One case of a drill as it runs: steady state, fault, confirmation, section, settling, ledger, verdict.
@@ -64,6 +65,8 @@ public actor CaseRun {
     var stage: String?
     /// The verdict's notes in that case.
     var notesWithoutOutput: [String]?
+    /// What the judges were given so far, if that is recorded.
+    var recording = Recording()
 
     init(
         system: any SystemUnderTest, plan: DrillPlan, in frame: CaseFrame, draft: VerdictDraft,

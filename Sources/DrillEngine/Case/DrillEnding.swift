@@ -1,4 +1,5 @@
 import Evidence
+import Judges
 
 /// How a drill can end before its last line.
 public enum DrillEnding: Error, CustomStringConvertible {
@@ -7,6 +8,10 @@ public enum DrillEnding: Error, CustomStringConvertible {
     /// The drill proved nothing: the fault did not take effect, the lab was not healthy, or a [HUMAN] item could not be
     /// played.
     case unproven(String)
+
+    init(_ objection: Objection) {
+        self = objection.result == .failed ? .failed(objection.reason) : .unproven(objection.reason)
+    }
 
     /// The reason, without the result.
     public var description: String {

@@ -39,6 +39,8 @@ public struct DrillPlan: Sendable {
     package var notes: [String] = []
     /// What production would not achieve even if this case passes, one sentence each.
     package var warnings: [String] = []
+    /// The folder that gets a recording of the case; nil if none was asked for.
+    var recordings: String?
 
     package init(
         drill: String, caseName: String, section: Section, row: RecoveryMap.Row, bindings: [String: String],

@@ -1,4 +1,5 @@
 public import Foundation
+package import Judges
 
 /// What happens to one lab in one case, and what is expected of the recovery beyond health and the ledger.
 public struct Scenario: Sendable {

@@ -2,6 +2,7 @@ import Boundary
 import DrillManifest
 public import Evidence
 package import Foundation
+import Judges
 public import Machines
 import Synchronization
 

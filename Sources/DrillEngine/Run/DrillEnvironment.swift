@@ -93,7 +93,7 @@ public struct DrillEnvironment: Sendable {
     public func plan(drill: String, case name: String) throws -> DrillPlan {
         let row = try RecoveryMap(contentsOf: checkout.recoveryMap).row(profile: profile.name, drill: drill)
         var plan = try profile.plan(for: row, case: name, on: provider)
-        plan.say = say
+        (plan.say, plan.recordings) = (say, settings.recordings)
         return plan
     }
 }

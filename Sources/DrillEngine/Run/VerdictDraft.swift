@@ -1,5 +1,6 @@
 import DrillManifest
 import Evidence
+import Judges
 
 /// The beginnings of a verdict, and the reason if nothing may be injected.
 public struct VerdictDraft: Sendable {

@@ -1,13 +1,7 @@
 import Foundation
+import Judges
 import Machines
 import Surveys
-
-/// What changes by itself in a lab, as far as that could be learned.
-struct LearnedChurn: Error {
-    var churn = Churn()
-    /// Why more may change by itself than this says; nil if all was learned.
-    var doubt: String? = "it was not asked for"
-}
 
 extension DrillFixture {
     /// Finds in the cache what changes by itself in this checkpoint's lab, or learns it in a sandbox of its own.

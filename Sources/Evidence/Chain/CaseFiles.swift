@@ -37,7 +37,7 @@ package struct CaseFiles {
 
     /// The run's `run.json` and its digest.
     func run() throws -> Statement.Resource {
-        Statement.Resource(name: runPath, sha256: SHA256Hex.of(try data(runPath)))
+        Statement.Resource(name: runPath, sha256: try data(runPath).sha256)
     }
 
     /// Those of the case's files that exist, with their digests.
@@ -47,7 +47,7 @@ package struct CaseFiles {
             .map {
                 // The last lines of a client that was killed may not be on disk yet.
                 Files.sync(root.appending(path: $0))
-                return Statement.Resource(name: $0, sha256: SHA256Hex.of(try data($0)))
+                return Statement.Resource(name: $0, sha256: try data($0).sha256)
             }
     }
 

@@ -52,7 +52,7 @@ struct CaseReader {
     private mutating func content(_ file: Statement.Resource) -> Data? {
         do {
             let data = try files.data(file.name)
-            guard file.digest == ["sha256": SHA256Hex.of(data)] else {
+            guard file.digest == ["sha256": data.sha256] else {
                 complaints.append("\(file.name) has changed since its chain entry was written")
                 return nil
             }

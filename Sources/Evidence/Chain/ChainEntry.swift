@@ -44,7 +44,7 @@ final class ChainEntry: Sendable {
         guard envelope.signatures.count < 2 else {
             return .failure(Problem(words: "has more than one signature"))
         }
-        return .success(ChainEntry(sha256: SHA256Hex.of(line), outline: outline, envelope: envelope))
+        return .success(ChainEntry(sha256: line.sha256, outline: outline, envelope: envelope))
     }
 
     /// Verifies the signature and returns the key that made it; nil if the entry is unsigned.

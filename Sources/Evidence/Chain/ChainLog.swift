@@ -37,7 +37,7 @@ struct ChainLog: Sendable {
         let line = try ChainLog.line(of: make(link), signedBy: key)
         try write(line + Data([UInt8(ascii: "\n")]), to: descriptor, at: end)
         if link.index == 0 { Files.sync(file.deletingLastPathComponent()) }
-        return AppendedEntry(trail: link.trail, index: link.index, sha256: SHA256Hex.of(line))
+        return AppendedEntry(trail: link.trail, index: link.index, sha256: line.sha256)
     }
 
     /// A statement's line in canonical form, without its line feed.

@@ -36,7 +36,7 @@ struct ChainReading: Sendable {
         let read = Processors.map(lines.count) { place in
             let line = data.subdata(in: lines[place])
             let entry = ChainEntry.read(line)
-            return (entry: entry, sha256: (try? entry.get().sha256) ?? SHA256Hex.of(line))
+            return (entry: entry, sha256: (try? entry.get().sha256) ?? line.sha256)
         }
         let checked = ChainSigners(of: read.map { try? $0.entry.get() }).check()
         let trail = read.lazy.compactMap { try? $0.entry.get().link.trail }.first

@@ -40,7 +40,7 @@ extension EvidenceStore {
     /// The hash of each whole line of its chain, which is not checked; the chain continues every head with one of them.
     package var entryHashes: Set<String> {
         let chain = (try? Data(contentsOf: root.appending(path: ChainLog.name))) ?? Data()
-        return Set(ChainReading.lines(of: chain).lines.map { SHA256Hex.of(chain.subdata(in: $0)) })
+        return Set(ChainReading.lines(of: chain).lines.map { chain.subdata(in: $0).sha256 })
     }
 
     /// Whether a case has ever begun here.

@@ -1,4 +1,3 @@
-import Crypto
 import Foundation
 
 /// An Ed25519 public key, which verifies what its private key has signed.
@@ -6,19 +5,16 @@ public struct PublicKey: Sendable, Hashable, CustomStringConvertible {
     /// The key as 64 lower-case hexadecimal digits, which signatures carry as their `keyid`.
     public let id: String
 
-    private let key: Curve25519.Signing.PublicKey
+    private let key: Data
 
-    init(_ key: Curve25519.Signing.PublicKey) {
-        self.key = key
-        id = key.rawRepresentation.hex
-    }
+    init(_ key: Data) { (self.key, id) = (key, key.hex) }
 
     /// The key that 64 hexadecimal digits stand for; nil for any other text.
     public init?(id: String) {
-        guard id.utf8.count == 64, let bytes = SHA256Hex.bytes(id),
-            let key = try? Curve25519.Signing.PublicKey(rawRepresentation: bytes)
-        else { return nil }
-        self.init(key)
+        let digits = id.compactMap(\.hexDigitValue).map(UInt8.init)
+        guard digits.count == 64 else { return nil }
+        self.init(Data((0..<32).map { digits[2 * $0] << 4 | digits[2 * $0 + 1] }))
+        guard self.id == id else { return nil }
     }
 
     /// Reads a key from 64 hexadecimal digits, or from the PEM file at this path (RFC 8410).
@@ -46,20 +42,20 @@ public struct PublicKey: Sendable, Hashable, CustomStringConvertible {
 
     /// Reads a key from the text of a PEM file; nil for any other text.
     public init?(pem: String) {
-        guard let bytes = KeyFile.publicKey.bytes(in: pem),
-            let key = try? Curve25519.Signing.PublicKey(rawRepresentation: bytes)
-        else { return nil }
-        self.init(key)
+        guard let bytes = KeyFile.publicKey.bytes(in: pem) else { return nil }
+        self.init(bytes)
     }
 
     /// The key as a PEM file that OpenSSL reads.
-    public var pem: String { KeyFile.publicKey.text(of: key.rawRepresentation) }
+    public var pem: String { KeyFile.publicKey.text(of: key) }
 
     /// The key's 64 digits.
     public var description: String { id }
 
     /// Whether the holder of this key signed these bytes.
-    func verifies(_ signature: Data, of bytes: Data) -> Bool { key.isValidSignature(signature, for: bytes) }
+    func verifies(_ signature: Data, of bytes: Data) -> Bool {
+        Ed25519.isValid(signature, of: bytes, by: key)
+    }
 
     /// Keys are equal if their digits are.
     public static func == (left: PublicKey, right: PublicKey) -> Bool { left.id == right.id }

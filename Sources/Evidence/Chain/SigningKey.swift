@@ -1,4 +1,3 @@
-import Crypto
 public import Foundation
 
 /// The Ed25519 private key that signs evidence: a file that only its owner can read.
@@ -6,9 +5,15 @@ public struct SigningKey: Sendable {
     /// The environment variable that names the file.
     public static let variable = "DRILL_KEY"
 
-    private let key: Curve25519.Signing.PrivateKey
+    /// The public key that verifies its signatures.
+    public let publicKey: PublicKey
+    private let key: Data
 
-    init(_ key: Curve25519.Signing.PrivateKey = .init()) { self.key = key }
+    /// By default a new key, from the system's source of randomness.
+    init(_ key: Data = Data((0..<32).map { _ in .random(in: 0...255) })) {
+        guard let other = Ed25519.publicKey(of: key) else { fatalError("OpenSSL has no Ed25519") }
+        (self.key, publicKey) = (key, PublicKey(other))
+    }
 
     /// Reads a key from its PEM file.
     ///
@@ -31,14 +36,13 @@ public struct SigningKey: Sendable {
                     + "replace the key if somebody may have read it")
         }
         guard let data = try? file.readToEnd(),
-            let bytes = KeyFile.privateKey.bytes(in: String(decoding: data, as: UTF8.self)),
-            let key = try? Curve25519.Signing.PrivateKey(rawRepresentation: bytes)
+            let key = KeyFile.privateKey.bytes(in: String(decoding: data, as: UTF8.self))
         else {
             throw EvidenceError(
                 .badKey,
                 "\(path) has no Ed25519 private key in PEM; make one with 'drillctl key new PATH'")
         }
-        self.key = key
+        self.init(key)
     }
 
     /// The key in the file that `DRILL_KEY` names; nil if the variable is not set, and evidence is then left unsigned.
@@ -59,7 +63,7 @@ public struct SigningKey: Sendable {
             at: file.deletingLastPathComponent(), withIntermediateDirectories: true,
             attributes: [.posixPermissions: 0o700])
         let made = SigningKey()
-        try write(KeyFile.privateKey.text(of: made.key.rawRepresentation), to: file, mode: 0o600)
+        try write(KeyFile.privateKey.text(of: made.key), to: file, mode: 0o600)
         do {
             try write(made.publicKey.pem, to: publicFile, mode: 0o644)
         } catch {
@@ -69,11 +73,11 @@ public struct SigningKey: Sendable {
         return made.publicKey
     }
 
-    /// The public key that verifies its signatures.
-    public var publicKey: PublicKey { PublicKey(key.publicKey) }
-
     /// The signature of some bytes.
-    func signature(of bytes: Data) throws -> Data { try key.signature(for: bytes) }
+    func signature(of bytes: Data) throws -> Data {
+        if let signature = Ed25519.signature(of: bytes, by: key) { return signature }
+        throw EvidenceError(.badKey, "OpenSSL could not sign with the key \(publicKey)")
+    }
 
     private static func write(_ text: String, to file: URL, mode: mode_t) throws {
         let descriptor = open(file.path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)

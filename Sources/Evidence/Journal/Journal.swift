@@ -39,7 +39,7 @@ public final class Journal: Sendable {
 
     deinit { close(descriptor) }
 
-    var redactor: Redactor { secrets.withLock { $0 } }
+    package var redactor: Redactor { secrets.withLock { $0 } }
 
     /// Redacts these secrets too from now on.
     package func learn(_ more: [String: String]) throws { try secrets.withLock { $0 = try $0.adding(more) } }

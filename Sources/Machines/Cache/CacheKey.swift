@@ -1,6 +1,5 @@
 import Basics
 import Boundary
-import Crypto
 import Foundation
 
 /// The digest of everything that goes into a cache entry.
@@ -17,13 +16,13 @@ public struct CacheKey: Sendable {
 
     /// The digest of all inputs so far: SHA-256, as 64 hexadecimal digits.
     public var digest: String {
-        let lines = inputs.sorted { $0.key < $1.key }.map { "\(Self.hash(Data($0.key.utf8))) \($0.value)\n" }
-        return Self.hash(Data(lines.joined().utf8))
+        let lines = inputs.sorted { $0.key < $1.key }.map { "\($0.key.utf8.sha256) \($0.value)\n" }
+        return lines.joined().utf8.sha256
     }
 
     /// Adds a text.
     public mutating func add(_ name: String, string: String) {
-        inputs[name] = "string " + Self.hash(Data(string.utf8))
+        inputs[name] = "string " + string.utf8.sha256
     }
 
     /// Adds the contents of a file.
@@ -64,6 +63,4 @@ public struct CacheKey: Sendable {
     public mutating func add(_ name: String, fileOrFolder path: String) throws {
         if HostFiles.isFolder(path) { try add(name, folder: path) } else { try add(name, file: path) }
     }
-
-    private static func hash(_ data: Data) -> String { SHA256.hash(data: data).hex }
 }

@@ -1,5 +1,5 @@
 import Boundary
-import Crypto
+import CCrypto
 import Foundation
 
 /// SHA-256 of files of any size.
@@ -20,14 +20,15 @@ package enum FileDigest {
     }
 
     private static func sha256(of descriptor: Int32, at path: String) throws -> String {
-        var hash = SHA256()
-        let chunk = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 20, alignment: 64)
-        defer { chunk.deallocate() }
-        while true {
-            let count = read(descriptor, chunk.baseAddress, chunk.count)
-            guard count >= 0 else { throw MachineError.system("cannot read \(path)") }
-            guard count > 0 else { return hash.finalize().hex }
-            hash.update(bufferPointer: UnsafeRawBufferPointer(rebasing: chunk[..<count]))
+        let context = EVP_MD_CTX_new()
+        defer { EVP_MD_CTX_free(context) }
+        var (chunk, digest) = ([UInt8](repeating: 0, count: 1 << 17), [UInt8](repeating: 0, count: 32))
+        var isSound = EVP_DigestInit(context, EVP_sha256()) == 1
+        while isSound {
+            let count = read(descriptor, &chunk, chunk.count)
+            if count == 0, EVP_DigestFinal(context, &digest, nil) == 1 { return digest.hex }
+            isSound = count > 0 && EVP_DigestUpdate(context, chunk, count) == 1
         }
+        throw MachineError.system("cannot read \(path)")
     }
 }

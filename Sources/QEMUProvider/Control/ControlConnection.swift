@@ -1,25 +1,37 @@
 import Boundary
 import Foundation
 import Machines
-import NIOCore
-import NIOPosix
 
 /// One connection to a Unix socket that speaks a JSON value a line: QMP or the guest agent.
-///
-/// NIO's event loop keeps the deadlines, not a task, so a busy cooperative pool cannot delay them.
 final class ControlConnection: Sendable {
+    /// The byte that the guest agent sends before the answer to `guest-sync-delimited`.
+    ///
+    /// Anything before it on the line is the rest of an answer to an earlier connection.
+    static let delimiter: UInt8 = 0xFF
+    /// A queue of their own keeps the deadlines, not a task, so a busy cooperative pool cannot delay them.
+    private static let alarms = DispatchQueue(label: "control deadlines")
+
     /// The name of the other side in errors, such as `QMP of pi1`.
     let peer: String
-    private let channel: any Channel
-    private let switchboard: Switchboard
+    private let socket: LineSocket
+    private let switchboard = Switchboard()
 
     /// Part of every request's id, so that a late answer to an earlier connection is never taken for one to this.
     private let session = String(UInt32.random(in: .min ... .max), radix: 36)
 
-    private init(peer: String, channel: any Channel, switchboard: Switchboard) {
-        self.peer = peer
-        self.channel = channel
-        self.switchboard = switchboard
+    private init(peer: String, socket: LineSocket) {
+        (self.peer, self.socket) = (peer, socket)
+        socket.receive { [switchboard] line in
+            let line = line.lastIndex(of: Self.delimiter).map { line[($0 + 1)...] } ?? line
+            guard line.contains(where: { $0 > 0x20 }) else { return }
+            if let message = try? JSONDecoder().decode(JSON.self, from: line) {
+                switchboard.deliver(message)
+            } else {
+                switchboard.noteNonsense(bytes: line.count)
+            }
+        } ended: { [switchboard] in
+            switchboard.lose($0)
+        }
     }
 
     /// Connects, trying again until the socket is there and accepts.
@@ -38,9 +50,8 @@ final class ControlConnection: Sendable {
                 // Connects to the socket that was checked, not to its path: root inside the sandbox could replace the
                 // path with a link to one of the host's sockets.
                 let socket = try SharedPath(path).hold()
-                return try await connect(to: socket, peer: peer, deadline: deadline)
-            } catch let error as CancellationError {
-                throw error
+                defer { withExtendedLifetime(socket) {} }
+                return ControlConnection(peer: peer, socket: try LineSocket(connectingTo: socket.path))
             } catch {
                 guard isNotYet(error) else { throw failure(.unreachable, "\(error)") }
                 guard ContinuousClock.now - started < deadline else {
@@ -52,34 +63,11 @@ final class ControlConnection: Sendable {
         }
     }
 
-    private static func connect(
-        to socket: HeldSocket, peer: String, deadline: Duration
-    ) async throws -> ControlConnection {
-        defer { withExtendedLifetime(socket) {} }
-        let switchboard = Switchboard()
-        let channel = try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
-            .connectTimeout(TimeAmount(deadline))
-            .channelInitializer { channel in
-                channel.eventLoop.makeCompletedFuture {
-                    try channel.pipeline.syncOperations.addHandlers([
-                        // The longest legitimate answer has 43 MiB: two outputs of 16 MiB each, in Base64. Without a
-                        // limit, root in a guest could send an endless line.
-                        ByteToMessageHandler(
-                            NIOSplitLinesMessageDecoder(omittingEmptySubsequences: true),
-                            maximumBufferSize: 64 << 20),
-                        LineInbox(switchboard: switchboard),
-                    ])
-                }
-            }
-            .connect(unixDomainSocketPath: socket.path).get()
-        return ControlConnection(peer: peer, channel: channel, switchboard: switchboard)
-    }
-
     /// Whether the socket does not exist or accept connections yet; a starting QEMU needs some milliseconds for that.
     private static func isNotYet(_ error: any Error) -> Bool {
         switch error {
         case BoundaryError.notShared(_, _, code: ENOENT): true
-        case let error as IOError: [ENOENT, ECONNREFUSED, EAGAIN].contains(error.errnoCode)
+        case let error as LineSocket.Failure: [ENOENT, ECONNREFUSED, EAGAIN].contains(error.code)
         default: false
         }
     }
@@ -108,28 +96,25 @@ final class ControlConnection: Sendable {
 
     /// Sends a request without waiting; its answer is ignored.
     func send(_ command: String, _ arguments: JSON, id: String, prefix: [UInt8] = []) throws {
-        channel.writeAndFlush(try Self.line(command, arguments, id: id, prefix: prefix), promise: nil)
+        socket.send(try prefix + Self.line(command, arguments, id: id))
     }
 
     /// Waits for a message: one that still arrives, or the greeting, which may have arrived already.
     ///
     /// - Parameter line: Sent once the wait is registered, so that the answer cannot be missed.
     func wait(
-        operation: String, deadline: Duration, sending line: ByteBuffer? = nil,
+        operation: String, deadline: Duration, sending line: [UInt8]? = nil,
         where matches: @escaping @Sendable (JSON) -> Bool
     ) async throws -> JSON {
         let started = ContinuousClock.now
-        let (channel, switchboard) = (channel, switchboard)
         let ticket = switchboard.ticket()
-        var alarm: Scheduled<Void>?
-        defer { alarm?.cancel() }
         do {
             return try await switchboard.wait(ticket: ticket, matches: matches) {
                 // Set only after the wait is registered, because an earlier alarm could find nothing to time out.
-                alarm = channel.eventLoop.scheduleTask(in: TimeAmount(deadline)) {
-                    switchboard.timeOut(ticket)
+                Self.alarms.asyncAfter(deadline: .now() + deadline / .seconds(1)) { [weak switchboard] in
+                    switchboard?.timeOut(ticket)
                 }
-                if let line { channel.writeAndFlush(line, promise: nil) }
+                if let line { socket.send(line) }
             }
         } catch let failure as Switchboard.Failure {
             let (kind, detail): (ControlError.Kind, String) =
@@ -145,16 +130,11 @@ final class ControlConnection: Sendable {
     /// Closes the connection; all pending waits fail.
     func close() {
         switchboard.lose("the harness closed the connection")
-        channel.close(promise: nil)
+        socket.close()
     }
 
-    private static func line(
-        _ command: String, _ arguments: JSON, id: String, prefix: [UInt8] = []
-    ) throws -> ByteBuffer {
+    private static func line(_ command: String, _ arguments: JSON, id: String) throws -> [UInt8] {
         let message: JSON = ["execute": .string(command), "arguments": arguments, "id": .string(id)]
-        var buffer = ByteBuffer(bytes: prefix)
-        buffer.writeBytes(try JSONEncoder().encode(message))
-        buffer.writeInteger(UInt8(ascii: "\n"))
-        return buffer
+        return try JSONEncoder().encode(message) + [UInt8(ascii: "\n")]
     }
 }

@@ -34,7 +34,7 @@ final class GuestAgent: Sendable {
             // 0xFF resets the agent's parser, which may hold half a request of an earlier connection.
             try connection.send(
                 "guest-sync-delimited", ["id": .int(Int.random(in: 1...Int(Int32.max)))], id: id,
-                prefix: [LineInbox.delimiter])
+                prefix: [ControlConnection.delimiter])
             do {
                 // An answer to any earlier try will do as well.
                 _ = try await connection.wait(

@@ -30,9 +30,9 @@ public struct RecoveryBudget: Sendable, Hashable {
 }
 
 /// How much may be lost.
-public struct LossBudget: Sendable, Hashable {
+public struct LossBudget: Codable, Sendable, Hashable {
     /// What the loss is counted in.
-    public enum Measure: Sendable, Hashable {
+    public enum Measure: Codable, Sendable, Hashable {
         /// At most this many acknowledged writes.
         case writes(Int)
         /// At most the acknowledged writes of this many seconds before the fault.

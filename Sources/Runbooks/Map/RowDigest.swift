@@ -1,3 +1,5 @@
+import Basics
+
 extension RecoveryMap.Row {
     /// The SHA-256 of the columns that people edit, in lower-case hex; the columns written after drills do not change
     /// it.
@@ -13,6 +15,6 @@ extension RecoveryMap.Row {
         recovery budget: \(recoveryBudget.text)
         loss budget: \(lossBudget.text)
 
-        """.sha256
+        """.utf8.sha256
     }
 }

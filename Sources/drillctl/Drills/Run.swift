@@ -35,6 +35,12 @@ struct Run: AsyncParsableCommand {
     @Flag(help: "Only the drills that have not passed since their section was edited.") var stale = false
     @Flag(help: "Also run each case when it is found late, started over and struck twice.") var badNight =
         false
+    @Option(
+        help: ArgumentHelp(
+            "Save what each case was judged by in this folder, for this project's own tests.",
+            valueName: "folder",
+            visibility: .hidden))
+    var record: String?
     @OptionGroup var choice: ProfileChoice
     @OptionGroup var output: OutputChoice
 
@@ -45,7 +51,9 @@ struct Run: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let runner = try Runner(selection, in: choice.environment())
+        var environment = try choice.environment()
+        environment.settings.recordings = record
+        let runner = try Runner(selection, in: environment)
         if stale, runner.chosen.cases.isEmpty { return answer("no drill is stale, so none is run") }
         try await runner.check()
         if try await !runner.passes() { throw ExitStatus.no }

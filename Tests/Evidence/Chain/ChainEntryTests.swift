@@ -68,8 +68,8 @@ import Testing
             let honest = envelopes[0]
             envelopes[0].signatures[0].sig[0] ^= 1
             var statement = try EvidenceJSON.decoder.decode(Statement.self, from: envelopes[1].payload)
-            statement.predicate.recoveryDrill.link.previous = SHA256Hex.of(envelopes[0].line)
-            #expect(statement.predicate.recoveryDrill.link.begun?.sha256 == SHA256Hex.of(honest.line))
+            statement.predicate.recoveryDrill.link.previous = envelopes[0].line.sha256
+            #expect(statement.predicate.recoveryDrill.link.begun?.sha256 == honest.line.sha256)
             envelopes[1] = try Envelope(EvidenceJSON.line.encode(statement), signedBy: trail.key)
         }
         #expect(problems == ["chain.jsonl:1: \(Self.broken)"])
@@ -80,7 +80,7 @@ import Testing
         _ end: Envelope, of beginning: Envelope, signedBy key: SigningKey?
     ) throws -> Envelope {
         var statement = try EvidenceJSON.decoder.decode(Statement.self, from: end.payload)
-        let sha256 = SHA256Hex.of(beginning.line)
+        let sha256 = beginning.line.sha256
         statement.predicate.recoveryDrill.link.previous = sha256
         statement.predicate.recoveryDrill.link.begun?.sha256 = sha256
         return try Envelope(EvidenceJSON.line.encode(statement), signedBy: key)

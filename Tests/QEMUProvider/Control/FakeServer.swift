@@ -1,7 +1,6 @@
 import Foundation
 import Machines
-import NIOCore
-import NIOPosix
+import Testing
 
 @testable import QEMUProvider
 
@@ -10,22 +9,32 @@ final class FakeServer: Sendable {
     /// Returns what to send back for a request: whole lines, or any other bytes.
     typealias Script = @Sendable (_ request: JSON) -> [[UInt8]]
 
-    private let channel: any Channel
+    private let listener: Int32
 
+    /// Sends the greeting to each client, then what the script returns; the answer `hangUp` closes the connection.
     init(at path: String, greeting: [UInt8] = [], script: @escaping Script) async throws {
-        channel = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
-            .childChannelInitializer { channel in
-                channel.eventLoop.makeCompletedFuture {
-                    try channel.pipeline.syncOperations.addHandlers([
-                        ByteToMessageHandler(NIOSplitLinesMessageDecoder(omittingEmptySubsequences: true)),
-                        Answering(greeting: greeting, script: script),
-                    ])
+        let listener = try LineSocket.open(path) { bind($0, $1, $2) }
+        try #require(listen(listener, 8) == 0)
+        self.listener = listener
+        Thread.detachNewThread {
+            defer { close(listener) }
+            while case let client = accept(listener, nil, nil), client >= 0 {
+                _ = fcntl(client, F_SETFD, FD_CLOEXEC)
+                let socket = LineSocket(client)
+                socket.send(greeting)
+                socket.receive { line in
+                    let line = line.drop { $0 == ControlConnection.delimiter }
+                    guard let request = try? JSONDecoder().decode(JSON.self, from: line) else { return }
+                    for answer in script(request) {
+                        if answer == Self.hangUp { socket.close() } else { socket.send(answer) }
+                    }
+                } ended: { _ in
                 }
             }
-            .bind(unixDomainSocketPath: path).get()
+        }
     }
 
-    deinit { channel.close(promise: nil) }
+    deinit { shutdown(listener, Int32(SHUT_RDWR)) }
 
     /// A QMP server that sends the greeting, and an empty result wherever the script has no answer.
     static func qmp(
@@ -39,36 +48,7 @@ final class FakeServer: Sendable {
     }
 
     static func line(_ text: String) -> [UInt8] { Array(text.utf8) + [0x0A] }
-}
 
-/// Sends the greeting, then what the script returns; the answer `hangUp` closes the connection.
-private final class Answering: ChannelInboundHandler {
-    typealias InboundIn = ByteBuffer
-    typealias OutboundOut = ByteBuffer
-    private let greeting: [UInt8]
-    private let script: FakeServer.Script
-
-    init(greeting: [UInt8], script: @escaping FakeServer.Script) {
-        self.greeting = greeting
-        self.script = script
-    }
-
-    func channelActive(context: ChannelHandlerContext) { send(greeting, context) }
-
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        let line = unwrapInboundIn(data).readableBytesView.drop { $0 == LineInbox.delimiter }
-        guard let request = try? JSONDecoder().decode(JSON.self, from: Data(line)) else { return }
-        for answer in script(request) {
-            if answer == FakeServer.hangUp { context.close(promise: nil) } else { send(answer, context) }
-        }
-    }
-
-    private func send(_ bytes: [UInt8], _ context: ChannelHandlerContext) {
-        context.writeAndFlush(wrapOutboundOut(ByteBuffer(bytes: bytes)), promise: nil)
-    }
-}
-
-extension FakeServer {
     /// The answer of a script that closes the connection.
     static let hangUp = line("hang up")
 }

@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 
 import pytest
-from conftest import BLOCK, EXAMPLE, IMAGES, SIZE, VOLUME, Cluster, item, make_replica, write_block
+from longhorn_nodes import BLOCK, EXAMPLE, IMAGES, SIZE, VOLUME, Cluster, item, make_replica, write_block
 
 CORRUPTED = "A replica is corrupted"
 LOST = "Longhorn has lost a volume"
@@ -16,6 +16,11 @@ DUMP = "Restore the objects from a dump"
 COPY = "Copy the data into a new volume"
 START = "Start the restored volume"
 BASE, OWN, USERS, HEAD = IMAGES
+
+
+@pytest.fixture
+def cluster(tmp_path: Path) -> Cluster:
+    return Cluster(tmp_path)
 
 
 def replica_nodes(cluster: Cluster) -> list[str]:

@@ -40,6 +40,7 @@ drills:
         inject: {on: db, run: "sudo -iu postgres psql club -c 'UPDATE payments SET cents = 0'"}
         confirm: {on: db, run: "sudo -iu postgres psql club -Atc 'SELECT sum(cents) FROM payments' | grep -x 0"}
         allowedLoss: [rows]
+        discards: [rows]
   PhotosGone:
     cases:
       - name: folder deleted
@@ -64,6 +65,7 @@ drills:
         inject: {on: app, run: rm -r /srv/album/db}
         confirm: {on: app, run: "! test -e /srv/album/db/album.db"}
         allowedLoss: [notes]
+        discards: [notes]
   NoStart:
     cases:
       - name: no folder in run
@@ -74,6 +76,7 @@ drills:
       - name: power cut
         inject: {use: machine.power-cut, target: db}
         confirm: {use: machine.unreachable, target: db}
+        allowedLoss: [rows]
   DiskDead:
     stepTimeout: 5m
     cases:

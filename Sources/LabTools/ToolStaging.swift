@@ -1,14 +1,14 @@
 import Boundary
 import DrillManifest
 import Foundation
-import Machines
+package import Machines
 
 /// This process's folder for downloads, from which only finished tools are moved into the cache.
-struct ToolStaging {
-    let folder: String
+package struct ToolStaging {
+    package let folder: String
 
     /// Makes the folder, and removes those of processes that were killed.
-    init(in cache: Cache) throws {
+    package init(in cache: Cache) throws {
         let (tools, prefix) = ("\(cache.root)/tools", ".download-")
         for name in (try? FileManager.default.contentsOfDirectory(atPath: tools)) ?? []
         where name.hasPrefix(prefix) {
@@ -22,12 +22,12 @@ struct ToolStaging {
     }
 
     /// Moves one of its folders into its place; another process may have been faster, with the same result.
-    func keep(_ name: String, as target: String) throws {
+    package func keep(_ name: String, as target: String) throws {
         guard rename("\(folder)/\(name)", target) == 0 || HostFiles.isFolder(target) else {
             throw DrillError(
                 "the tools could not be moved to \(target)", lastSeen: String(cString: strerror(errno)))
         }
     }
 
-    func remove() { try? FileManager.default.removeItem(atPath: folder) }
+    package func remove() { try? FileManager.default.removeItem(atPath: folder) }
 }

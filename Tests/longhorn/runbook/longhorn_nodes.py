@@ -9,8 +9,6 @@ import sys
 import textwrap
 from pathlib import Path
 
-import pytest
-
 EXAMPLE = Path(__file__).parents[3] / "Examples/k3s-longhorn/drills/k3s-longhorn"
 VOLUME = "pvc-7c1d4e52-90ab-4f6e-8d33-5b2a6c0e19f4"
 SUFFIXES = {"pi1": "25a77720", "pi2": "a593591d", "pi3": "6406c064"}
@@ -125,8 +123,3 @@ class Cluster:
             section = (EXAMPLE / "CLUSTER_RECOVERY.md").read_text().split(f"\n## {title}\n")[1].split("\n## ")[0]
             for block in re.findall(r"(?s)```sh\n(.*?) *```", section):
                 self.run(textwrap.dedent(block))
-
-
-@pytest.fixture
-def cluster(tmp_path: Path) -> Cluster:
-    return Cluster(tmp_path)

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import DrillEngine
+@testable import Basics
 
 struct BriefTests {
     @Test func `a short reason stays as it is, on one line`() {

@@ -2,9 +2,9 @@ import DrillManifest
 import Subprocess
 
 /// Runs a package manager of the host, with the user's own variables, which name his proxies and mirrors.
-enum Installer {
+package enum Installer {
     /// Runs a command to its end; `next` is the advice if it fails.
-    static func run(_ command: [String], next: String) async throws {
+    package static func run(_ command: [String], next: String) async throws {
         let result = try await Subprocess.run(
             .name("env"), arguments: Arguments(command), output: .string(limit: 4 << 20),
             error: .combinedWithOutput)

@@ -1,19 +1,23 @@
 import Boundary
-import DrillManifest
+package import DrillManifest
 import Foundation
-import Machines
+package import Machines
 import StrictYAML
 
 /// A manifest's tools in the cache: downloaded once, outside any sandbox, and checked against `tools.lock`.
-struct ToolStore {
+package struct ToolStore {
     let cache: Cache
     let manifest: ProfileManifest
-    var architecture = Architecture.host
+    let architecture: Architecture
+
+    package init(cache: Cache, manifest: ProfileManifest, architecture: Architecture = .host) {
+        (self.cache, self.manifest, self.architecture) = (cache, manifest, architecture)
+    }
 
     private var platform: String { architecture == .arm64 ? "linux-aarch64" : "linux-64" }
 
     /// The folders with the programs of the machines and of the operator; a folder's name stands for its content.
-    func fetch(progress: BringUp) async throws -> (machines: String, operator: String) {
+    package func fetch(progress: BringUp) async throws -> (machines: String, operator: String) {
         var lock = try ToolLock(in: manifest.folder)
         if !HostFiles.isFolder(folder(under: lock)) {
             let downloads = try ToolStaging(in: cache)

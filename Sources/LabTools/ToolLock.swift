@@ -2,13 +2,13 @@ import DrillManifest
 import Foundation
 
 /// `tools.lock`: the exact build and digest of each tool, by platform.
-struct ToolLock {
+package struct ToolLock {
     struct Pin: Codable, Equatable {
         let build: String
         let sha256: String
     }
 
-    static let fileName = "tools.lock"
+    package static let fileName = "tools.lock"
 
     private let path: String
     /// By platform, such as `linux-64`, and then by `NAME=VERSION`.

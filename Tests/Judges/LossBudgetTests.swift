@@ -2,7 +2,7 @@ import Evidence
 import Runbooks
 import Testing
 
-@testable import DrillEngine
+@testable import Judges
 
 /// How much the map allows to be lost, compared with what was lost.
 struct LossBudgetTests {

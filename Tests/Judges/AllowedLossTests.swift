@@ -1,6 +1,6 @@
 import Testing
 
-@testable import DrillEngine
+@testable import Judges
 @testable import Ledger
 
 /// Write number N is answered at second N; the backup begins at 2.5, the fault is at 5.5, and the section ends at 8.5.

@@ -1,0 +1,41 @@
+import Evidence
+import Ledger
+import Runbooks
+
+extension LossBudget {
+    /// What a ledger lost beyond this budget, in words; nil if nothing.
+    ///
+    /// The budget in RECOVERY_MAP.md is what the company can bear. What the backups of a destroyed machine may lack is
+    /// a separate limit, in the code (``Lab/concessions(losing:)``). Either may be the stricter one.
+    ///
+    /// - Parameter discarded: By store, the seconds after the fault whose writes a restore has discarded.
+    func excess(of ledger: Verdict.Ledger, discarded: [String: Double] = [:]) -> String? {
+        switch measure {
+        case .writes(let most):
+            guard let lost = ledger.lost, lost > most else { return nil }
+            return "writes lost: \(lost); RECOVERY_MAP.md allows \(text)"
+        case .seconds(let most):
+            let beyond = ledger.recoveryPointSeconds.merging(discarded, uniquingKeysWith: +).filter {
+                $0.value > most
+            }.sorted { $0.key < $1.key }
+            guard !beyond.isEmpty else { return nil }
+            let stores = beyond.map { "\($0.key) the last \($0.value.asTime)" }
+            return "writes lost: \(stores.joined(separator: ", ")); RECOVERY_MAP.md allows \(text)"
+        }
+    }
+}
+
+extension [LedgerAccount] {
+    /// Names the stores that lost older writes than the section reports; nil if there are none.
+    ///
+    /// Clocks and rounding may differ by three seconds.
+    ///
+    /// - Parameter reported: How many seconds before the fault the last surviving write was made; negative if after it.
+    func lossBeyond(reported: Double) -> String? {
+        let beyond = filter { ($0.recoveryPoint ?? 0) > Swift.max(0, reported) + 3 }.map {
+            "\($0.store) the last \(($0.recoveryPoint ?? 0).asTime)"
+        }
+        guard !beyond.isEmpty else { return nil }
+        return "more was lost than the section reports: \(beyond.joined(separator: ", "))"
+    }
+}

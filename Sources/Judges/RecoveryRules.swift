@@ -1,0 +1,23 @@
+/// What a case of a manifest demands of a recovery, beyond health and the ledger.
+package struct RecoveryRules: Codable, Sendable {
+    /// Whether a difference fails the case, and backup and restart are tried; otherwise a difference is a warning.
+    package var areEnforced: Bool
+    /// Whether all that was hit must be shown to be back, or be declared; otherwise the rest is a warning.
+    package var accountsForDamage = false
+    /// The names of the `baseline` commands.
+    package var baselines: [String] = []
+    /// The machines whose disks the fault destroys.
+    package var destroyed: Set<String> = []
+    /// The fault's own shell commands.
+    package var faultCommands: [String] = []
+    /// The labels of what the recovery is meant to change.
+    package var mayDiffer: [String] = []
+    /// Why the machines are not restarted after the recovery; nil if they are.
+    package var skipRestart: String?
+    /// The stores that may lose their last writes before the fault without a backup, because a replica lags.
+    package var lagging: Set<String> = []
+    /// The stores whose writes between the fault and the restore may be lost.
+    package var discards: Set<String> = []
+
+    package init(areEnforced: Bool) { self.areEnforced = areEnforced }
+}

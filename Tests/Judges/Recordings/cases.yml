@@ -1,0 +1,59 @@
+# The cases that ReplayTests.swift judges again. `make recordings` runs each in a lab, and saves it beside this file.
+#
+#   lab      a folder of Tests/verdicts
+#   drill    its first case runs, unless `case` names another
+#   runbook  followed in place of the lab's own
+#   edits    changes of the manifest, as old text and new text
+#   result   the verdict that is right, and in `says` the words that its reason must have
+
+sequence-behind:
+  {lab: club, drill: DatabaseGone, runbook: docs/wrong/01-sequences.md, result: failed,
+   says: ["db: sequence members_id_seq is behind: it was at 500"]}
+other-owner:
+  {lab: club, drill: DatabaseGone, runbook: docs/wrong/02-owner.md, result: failed,
+   says: ["had owner club, has postgres"]}
+cron-left-off:
+  {lab: club, drill: DatabaseGone, runbook: docs/wrong/03-cron-left-off.md, result: failed,
+   says: ["db: unit cron.service no longer runs"]}
+loaded-twice:
+  {lab: club, drill: DatabaseGone, runbook: docs/wrong/04-loaded-twice.md, result: failed,
+   says: [duplicated]}
+load-cut-short:
+  {lab: club, drill: DatabaseGone, runbook: docs/wrong/05-load-cut-short.md, result: failed,
+   says: ["db: table members had 500 rows, has "]}
+older-dump:
+  {lab: club, drill: DatabaseGone, runbook: docs/wrong/06-older-dump.md, result: failed,
+   says: [older than the backup]}
+other-encoding:
+  {lab: club, drill: DatabaseGone, runbook: docs/wrong/07-encoding.md, result: failed,
+   says: ["db: table members has other values of name in 500 of its 500 rows"]}
+only-the-incremental-backup:
+  lab: club
+  drill: PhotosGone
+  runbook: docs/wrong/08-only-the-daily.md
+  edits:
+    "settle:": "data: {app: /srv/album}\nsettle:"
+    "folder deleted\n        backup: {on: app, run: ": "folder deleted\n        backup: {on: app, run: backup-album full && "
+  result: failed
+sqlite-without-its-log:
+  {lab: club, drill: NotesGone, runbook: docs/wrong/11-without-wal.md, result: failed,
+   says: [older than the backup]}
+two-primaries:
+  {lab: club, drill: PrimaryDead, runbook: docs/wrong/13-two-primaries.md, result: failed,
+   says: ["nas: server PostgreSQL was a standby, and is a second primary beside db"]}
+writes-discarded:
+  {lab: club, drill: BadUpgrade, edits: {"        discards: [rows]\n": ""}, result: failed,
+   says: ["newer than the fault, and the case has no `discards: [rows]`"]}
+log-not-seen:
+  {lab: hit, drill: Restore, result: unproven, says: ["not seen: box: folder /var/lib/diary/wal was hit"]}
+new-key:
+  {lab: hit, drill: NewKey, result: failed, says: ["box: file /etc/diary/key has another content"]}
+
+right-database: {lab: club, drill: DatabaseGone, result: passed}
+right-upgrade: {lab: club, drill: BadUpgrade, result: passed}
+right-photos: {lab: club, drill: PhotosGone, result: passed}
+right-notes: {lab: club, drill: NotesGone, case: deleted while open, result: passed}
+right-start: {lab: club, drill: NoStart, result: passed}
+right-failover: {lab: club, drill: PrimaryDead, result: passed}
+right-new-disk: {lab: club, drill: DiskDead, result: passed}
+right-setting: {lab: club, drill: ReadOnly, result: passed}

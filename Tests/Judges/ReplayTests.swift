@@ -1,0 +1,96 @@
+import Evidence
+import Foundation
+import Ledger
+import Subprocess
+import Surveys
+import Testing
+import Yams
+
+@testable import Judges
+
+/// Judges again what real cases have recorded in a lab. Recordings/cases.yml lists them.
+struct ReplayTests {
+    private struct Expected: Decodable {
+        let result: Verdict.Result
+        let says: [String]?
+    }
+
+    private static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(
+        path: "Recordings")
+
+    private static func cases() throws -> [String: Expected] {
+        try YAMLDecoder().decode(
+            [String: Expected].self, from: Data(contentsOf: folder.appending(path: "cases.yml")))
+    }
+
+    /// What the judges make of a recording: the first objection, or else the first doubt, and all warnings.
+    private func replay(_ name: String, changing change: (inout RecoveryRules) -> Void = { _ in })
+        async throws -> (
+            result: Verdict.Result, reason: String, warnings: [String]
+        )
+    {
+        let file = Self.folder.appending(path: "\(name).json.zst").path
+        let unpacked = try await run(
+            .name("zstd"), arguments: ["-dc", file], output: .bytes(limit: 64 << 20))
+        try #require(
+            unpacked.terminationStatus.isSuccess, "it is not recorded yet: make recordings FILTER=\(name)")
+        var (objections, doubts, warnings) = ([Objection?](), [Objection?](), [String]())
+        for check in try JSONDecoder().decode(Recording.self, from: Data(unpacked.standardOutput)).checks {
+            switch check {
+            case .ledger(let judge, let journal):
+                objections.append(judge.ruling(on: try LedgerJournal(parsing: Data(journal.utf8))).objection)
+            case .survey(var judge, let after):
+                change(&judge.rules)
+                let ruling = judge.ruling(on: judge.compare(after))
+                objections.append(ruling.objection)
+                doubts.append(ruling.doubt.map(Objection.unproven))
+                warnings += ruling.warnings
+            }
+        }
+        let first = (objections + doubts).compactMap(\.self).first
+        try #require(first != nil || !doubts.isEmpty, "a pass without a survey shows nothing")
+        return (first?.result ?? .passed, first?.reason ?? "", warnings)
+    }
+
+    @Test(arguments: try cases().keys.sorted())
+    func `a recorded case gets the right verdict`(name: String) async throws {
+        let (expected, found) = (try #require(Self.cases()[name]), try await replay(name))
+        #expect(found.result == expected.result, "\(found.reason)")
+        for words in expected.says ?? [] { #expect(found.reason.contains(words)) }
+    }
+
+    @Test func `each recording is listed`() throws {
+        let files = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path)
+        #expect(try Set(files) == Set(Self.cases().keys.map { "\($0).json.zst" } + ["cases.yml"]))
+    }
+
+    @Test(arguments: [
+        ("log-not-seen", "`log deleted` would be unproven"), ("new-key", "`key deleted` would fail"),
+    ])
+    func `schema 3 only warns of what schema 4 demands`(name: String, words: String) async throws {
+        let found = try await replay(name) { $0.accountsForDamage = false }
+        #expect(
+            found.result == .passed
+                && found.warnings.first?.hasPrefix("With `schema: 4`, case \(words)") == true)
+    }
+
+    @Test func `schema 2 only warns of any difference`() async throws {
+        let found = try await replay("load-cut-short") { $0.areEnforced = false }
+        #expect(found.result == .passed)
+        #expect(
+            found.warnings.first?.hasPrefix("With `schema: 3`, case `dropped` would fail: db: table") == true)
+    }
+
+    @Test func `a baseline command stands in for a reader, but hides no difference`() async throws {
+        let checked = ["box: folder /var/lib/diary/wal", "box: file /etc/diary/key"]
+        #expect(try await replay("log-not-seen") { $0.baselines = checked }.result == .passed)
+        #expect(try await replay("new-key") { $0.baselines = checked }.result == .failed)
+    }
+
+    @Test func `a declaration allows only what it names`() async throws {
+        #expect(
+            try await replay("cron-left-off") { $0.mayDiffer = ["db: unit cron.service"] }.result == .passed)
+        #expect(
+            try await replay("cron-left-off") { $0.mayDiffer = ["app: unit cron.service"] }.result == .failed)
+    }
+}

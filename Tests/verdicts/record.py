@@ -1,0 +1,48 @@
+"""Runs the cases of Tests/Judges/Recordings/cases.yml in their labs, and saves what the judges were given."""
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+HERE = Path(__file__).parent
+RECORDINGS = HERE.parent / "Judges/Recordings"
+CASES = yaml.safe_load((RECORDINGS / "cases.yml").read_text())
+#: Checksums do not compress. So a table with more rows is left out, if no survey shows a change in it.
+MOST_ROWS = 600
+
+pytestmark = pytest.mark.lab(minutes=10)
+
+
+def shrink(recording):
+    checks = [check["survey"] for check in recording["checks"] if "survey" in check]
+    surveys = [survey for check in checks for survey in (check["judge"]["before"], check["after"])]
+    large = [item for survey in surveys for item in survey["items"] if item.get("count", 0) > MOST_ROWS]
+    same = [item for item in large if large.count(item) == len(surveys)]
+    for survey in surveys:
+        survey["items"] = [item for item in survey["items"] if item not in same]
+    return recording
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_record(name, new_project, tmp_path):
+    entry = CASES[name]
+    project = new_project(HERE / entry["lab"])
+    (manifest,) = project.folder.glob("drills/*/profile.yml")
+    for old, new in entry.get("edits", {}).items():
+        project.edit(manifest, old, new)
+    choice = ["--case", entry["case"]] if "case" in entry else ["--one-each"]
+    runbook = {"CLUSTER_RECOVERY": str(project.folder / entry["runbook"])} if "runbook" in entry else {}
+    project.drillctl("run", entry["drill"], *choice, "--record", tmp_path, **runbook)
+
+    (case,) = project.cases().values()
+    assert case["result"] == entry["result"] and all(part in case["reason"] for part in entry.get("says", [])), (
+        case.said
+    )
+    (file,) = tmp_path.glob("*.json")
+    text = json.dumps(shrink(json.loads(file.read_text())), sort_keys=True)
+    # Each row of the table `members` has this word.
+    assert "Mitglied" not in text
+    subprocess.run(["zstd", "-19", "-qfo", RECORDINGS / f"{name}.json.zst"], input=text.encode(), check=True)

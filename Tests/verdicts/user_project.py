@@ -1,0 +1,87 @@
+"""A user's repository, and the evidence that drills leave in it."""
+
+import json
+import os
+import shutil
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+
+@dataclass
+class Case:
+    """The evidence of one case."""
+
+    folder: Path
+
+    @property
+    def verdict(self):
+        return json.loads((self.folder / "verdict.json").read_text())
+
+    def __getitem__(self, key):
+        """A field as an idle host gives it. Labs side by side can starve a wait that is meant to expire."""
+        verdict = self.verdict
+        if verdict["reason"].startswith("the time ran out while this host was busy"):
+            verdict |= {"result": "failed", "reason": verdict["reason"].partition("; last seen: ")[2]}
+        return verdict.get(key)
+
+    @property
+    def said(self):
+        return f"{self['result']}: {self['reason']}"
+
+    @property
+    def notes(self):
+        return " ".join(self["notes"] or [])
+
+    @property
+    def logs(self):
+        events = map(json.loads, (self.folder / "journal.jsonl").read_text().splitlines())
+        return {one.get("of", one["machine"]): one["text"] for one in events if one["kind"] == "logged"}
+
+
+class Project:
+    """A user's repository, as a copy of a folder."""
+
+    def __init__(self, source, folder):
+        self.folder = Path(shutil.copytree(source, folder / "project"))
+        self.git("init", "--quiet")
+        self.commit()
+
+    def git(self, *arguments):
+        identity = ["-c", "user.name=test", "-c", "user.email=test@example.org"]
+        subprocess.run(["git", *identity, *arguments], cwd=self.folder, check=True)
+
+    def commit(self):
+        self.git("add", "--all")
+        self.git("commit", "--quiet", "--message=Test")
+
+    def edit(self, path, old, new):
+        file = self.folder / path
+        assert file.read_text().count(old) == 1, f"{path}: {old}"
+        file.write_text(file.read_text().replace(old, new))
+
+    def start(self, *arguments, stdin=subprocess.DEVNULL, **variables):
+        """Starts a command, whose output and errors come through one pipe."""
+        own = ("DRILL_PROFILE", "DRILL_PROVIDER", "DRILL_ROOT", "DRILL_EVIDENCE", "CLUSTER_RECOVERY", "KEEP")
+        return subprocess.Popen(
+            [os.environ["DRILLCTL"], *arguments],
+            cwd=self.folder,
+            env={name: value for name, value in os.environ.items() if name not in own} | {"CI": "true"} | variables,
+            stdin=stdin,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        )
+
+    def drillctl(self, *arguments, **variables):
+        """Runs a command, and returns all that it has printed."""
+        command = self.start(*arguments, **variables)
+        printed, _ = command.communicate()
+        print(printed)
+        assert command.returncode in (0, 1), printed
+        return printed
+
+    def cases(self):
+        """The cases of the latest run, by name."""
+        found = [Case(file.parent) for file in (self.folder / "evidence/latest").resolve().glob("*/*/verdict.json")]
+        return {case["case"]: case for case in found}

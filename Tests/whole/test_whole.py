@@ -1,0 +1,37 @@
+"""The product as a user runs it from this checkout. Each command fails by its exit status."""
+
+import os
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+ROOT = Path(__file__).parents[2]
+#: CI drills these each time.
+DISASTERS = {"VaultSeal", "NodeKill", "PowerCut", "DatabaseDrop", "VolumeLoss"}
+OTHERS = sorted(yaml.safe_load((ROOT / "Fixtures/cluster/profile.yml").read_text())["drills"].keys() - DISASTERS)
+
+
+def run(*command):
+    subprocess.run(command, cwd=ROOT, env=os.environ | {"CI": "true"}, stdin=subprocess.DEVNULL, check=True)
+
+
+@pytest.mark.lab(minutes=3)
+def test_the_tutorial_with_the_package():
+    run("make", "tutorial", "DEBUG=1")
+
+
+@pytest.mark.lab(minutes=3)
+def test_the_gate_with_two_repositories():
+    run("Scripts/test-promotion.sh")
+
+
+@pytest.mark.lab(minutes=8)
+def test_one_case_of_each_other_drill_of_cluster():
+    run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "--one-each", *OTHERS)
+
+
+@pytest.mark.lab(minutes=3)
+def test_the_fidelity_gates_of_cluster():
+    run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "Canary", "Idempotence", "Plan")
