@@ -197,7 +197,6 @@ drills:
   VaultSeal:
     breaks: Vault is sealed
     stepTimeout: 2m
-    skipRestart: &same-machines The section neither rebuilds nor reconfigures a machine.
     cases:
       - name: sealed by an operator
         inject: {use: vault.seal}
@@ -211,7 +210,6 @@ drills:
   NodeKill:
     breaks: one machine is switched off or cut off
     stepTimeout: 2m
-    skipRestart: *same-machines
     cases:
       - name: pi1, the only control plane
         inject: {use: machine.power-cut, target: pi1}
@@ -237,7 +235,6 @@ drills:
   PowerCut:
     breaks: all three machines lose their power
     stepTimeout: 2m
-    skipRestart: *same-machines
     cases:
       - name: all at once
         inject: {use: machine.power-cut, target: all}
@@ -261,7 +258,6 @@ drills:
   DatabaseDrop:
     breaks: the app's database or one of its tables is dropped
     stepTimeout: 2m
-    skipRestart: *same-machines
     cases:
       - name: database dropped
         backup: &dump-postgres {run: systemctl start backup@postgres, on: pi2}
@@ -289,7 +285,6 @@ drills:
   VolumeLoss:
     breaks: claims lose their volumes, or a file on one is damaged
     stepTimeout: 2m
-    skipRestart: *same-machines
     cases:
       - name: the app's claim and volume deleted
         backup: &dump-volumes {run: systemctl start backup@volumes, on: pi1}
@@ -357,7 +352,6 @@ drills:
   GitDamage:
     breaks: a crash leaves Gitea's repositories with a zeroed branch and an empty object
     stepTimeout: 2m
-    skipRestart: *same-machines
     cases:
       - name: branch zeroed and newest object emptied
         backup: {run: systemctl start backup@gitea, on: pi2}
@@ -375,7 +369,6 @@ drills:
   BadCommit:
     breaks: Argo CD delivers a bad commit, or deletes all that it has delivered
     stepTimeout: 5m
-    skipRestart: *same-machines
     cases:
       - name: a commit that renders and breaks the app
         mayDiffer: *statistics
@@ -403,7 +396,6 @@ drills:
   BadPolicy:
     breaks: the app's policy no longer lets it lease credentials
     stepTimeout: 2m
-    skipRestart: *same-machines
     cases:
       - name: locked out of its next lease
         inject: &bad-policy {name: tofu apply of a policy with a typo, script: faults/apply-bad-policy.sh}
@@ -429,7 +421,6 @@ drills:
   BadMigration:
     breaks: a migration drops a column whose contents it has failed to convert
     stepTimeout: 2m
-    skipRestart: *same-machines
     cases:
       - name: half applied
         backup: *dump-postgres
@@ -487,7 +478,6 @@ drills:
   DiskFull:
     breaks: a disk or etcd has no room for another write
     stepTimeout: 2m
-    skipRestart: *same-machines
     cases:
       - name: Gitea's archives fill the disk that it shares with PostgreSQL
         inject: {use: disk.fill, on: pi2, path: /srv, file: gitea/data/repo-archive/16.zip}
@@ -513,7 +503,6 @@ drills:
   BadNetwork:
     breaks: every node is Ready, and some of the traffic between pods does not arrive
     stepTimeout: 2m
-    skipRestart: *same-machines
     cases:
       - name: pi3 cannot reach pi2
         inject: {use: network.partition, from: pi3, to: pi2, oneWay: true}
@@ -553,8 +542,12 @@ drills:
         confirm: {use: machine.unreachable, target: pi2}
         keepsWorking: [vault, documents]
         allowedLoss: [postgres, git, rows]
-        # A new Gitea writes this file itself.
-        mayDiffer: ["pi2: file /srv/gitea/data/data/home/.gitconfig"]
+        mayDiffer:
+          # A new Gitea writes this file itself.
+          - "pi2: file /srv/gitea/data/data/home/.gitconfig"
+          # Debian starts these two servers once, before the plays mask them.
+          - "pi2: folder /var/lib/etcd"
+          - "pi2: folder /var/lib/redis"
         mustReport: LOST
       - name: pi3's disk, with Vault's data and the documents
         backup: *copy-backups
@@ -562,4 +555,6 @@ drills:
         confirm: {use: machine.unreachable, target: pi3}
         keepsWorking: [postgres, git]
         allowedLoss: [vault, documents]
+        # The first is a lease, which Vault Agent asks for again.
+        mayDiffer: ["kubernetes: file credentials.json", "pi3: folder /var/lib/etcd", "pi3: folder /var/lib/redis"]
         mustReport: LOST

@@ -8,8 +8,6 @@ package struct RecoveryRules: Codable, Sendable {
     package var baselines: [String] = []
     /// The machines whose disks the fault destroys.
     package var destroyed: Set<String> = []
-    /// The fault's own shell commands.
-    package var faultCommands: [String] = []
     /// The labels of what the recovery is meant to change.
     package var mayDiffer: [String] = []
     /// Why the machines are not restarted after the recovery; nil if they are.

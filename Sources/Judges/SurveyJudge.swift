@@ -17,7 +17,7 @@ package struct SurveyJudge: Codable, Sendable {
     var rules: RecoveryRules
     private let before: LabSurvey
     private let history: CaseHistory
-    private let learned: LearnedChurn
+    package var learned: LearnedChurn
 
     package init(
         ofCase name: String, rules: RecoveryRules, before: LabSurvey, history: CaseHistory,
@@ -64,13 +64,18 @@ package struct SurveyJudge: Codable, Sendable {
         return ruling
     }
 
-    /// Warns of what only `schema: 4` would count, and of new file times.
+    /// Warns of what only `schema: 4` would count, and of new file times, and of the losses that a name excuses.
     private func warnings(of all: SurveyComparison, beyond found: SurveyComparison) -> [String] {
         var warnings: [String] = []
         if found.differences.isEmpty,
             !all.differences.isEmpty || (found.unseen.isEmpty && !all.unseen.isEmpty)
         {
             warnings.append(warning(of: all, underSchema: 4))
+        }
+        if !all.tolerated.isEmpty {
+            warnings.append(
+                "In case `\(caseName)`, logs, caches or backups are gone: \(all.tolerated.map(\.words).joined(separator: "; ").brief). "
+                    + "If you need them, restore them, and name their folder under `data`.")
         }
         guard !all.foldersWithNewTimes.isEmpty else { return warnings }
         let folders = all.foldersWithNewTimes.joined(separator: "; ").brief

@@ -30,6 +30,8 @@ public struct StepRecord: Sendable, Equatable {
     package var failedCommands: [FailedCommand] = []
     /// Whether the step came to its end and did something: a command exited with 0 or as expected, or a person did it.
     package var succeeded = false
+    /// Whether it was killed because its time was over.
+    package var hasExpired = false
 }
 
 extension StepRecord {
@@ -64,5 +66,6 @@ extension StepRecord {
             stderr: shown(result.stderr.text), exit: exit, seconds: result.seconds,
             omittedBytes: result.stdout.omitted + result.stderr.omitted + result.terminal.omitted,
             failedLine: failure?.line, reason: (failure?.reason).map(shown))
+        if case .deadline = result.end { hasExpired = true }
     }
 }

@@ -37,6 +37,8 @@ package struct BootLosses: Codable, Sendable, Equatable {
         }
     }
 
+    mutating func add(_ other: BootLosses) { neverStarted.formUnion(other.neverStarted) }
+
     /// Whether an item is one of them, or is the data of one.
     func includes(_ item: LabSurvey.Item) -> Bool {
         excuses(item) || late.contains(item.label) || item.server.map(late.contains) == true

@@ -15,6 +15,8 @@ enum Change: Sendable, Equatable {
     case fewer(had: Int, has: Int)
     /// So many of its rows are missing or different; the columns, if only their values have changed.
     case otherRows(Int, of: Int, columns: [String])
+    /// These files of a cache or a backup are gone.
+    case lostFiles([String])
     case behind(was: Int, now: Int)
     case otherFact(String, was: String, now: String)
     case lostPart(String)
@@ -33,7 +35,7 @@ enum Change: Sendable, Equatable {
 
     var aspect: Aspect {
         switch self {
-        case .gone, .secondPrimary: .existence
+        case .gone, .lostFiles, .secondPrimary: .existence
         case .lostState(let state): .state(state.rawValue)
         case .fewer, .otherRows: .rows
         case .behind: .position
@@ -61,6 +63,9 @@ enum Change: Sendable, Equatable {
         case .otherRows(let missing, let had, []): "has lost or changed \(missing) of its \(members(had))"
         case .otherRows(let missing, let had, let columns):
             "has other values of \(columns.joined(separator: ", ")) in \(missing) of its \(members(had))"
+        case .lostFiles(let names):
+            "has lost \(names.prefix(2).joined(separator: ", "))"
+                + (names.count > 2 ? " and \(names.count - 2) more" : "")
         case .behind(let was, let now): "is behind: it was at \(was), is at \(now)"
         case .otherFact("content", _, _): "has another content"
         case .otherFact("type", let was, let now) where kind == .file: "was a \(was), is a \(now)"

@@ -10,24 +10,30 @@ package struct Churn: Codable, Sendable, Equatable {
         var lastingRows: Checksums?
     }
 
+    /// The files that have kept still in an item in which some have not; the empty name is the item itself.
+    struct Motion: Codable, Sendable, Equatable {
+        /// Those that were neither deleted nor made again, and those that were not even written.
+        var staying: Set<String>, untouched: Set<String>
+    }
+
     /// By the id of the item.
     private(set) var changes: [String: Changes] = [:]
     /// For each family in which items come and go, the names of those that have stayed.
     private var lastingNames: [String: Set<String>] = [:]
-    /// The ids of the files and folders that are written by themselves, and of those that are even replaced.
-    private(set) var written: Set<String> = []
-    private(set) var replaced: Set<String> = []
-    /// The ids of the files that are written only when their program starts.
-    private(set) var writtenAtStart: Set<String> = []
+    /// By the id of the item; one that is missing has kept still.
+    private(set) var motions: [String: Motion] = [:]
+    /// The ids of what has come by itself.
+    private(set) var added: Set<String> = []
     /// What a boot does to the services.
     package private(set) var boot = BootLosses()
 
     /// Nothing changes by itself.
     package init() {}
 
-    /// Learns from two readings of a lab to which no harm was done between them.
+    /// Learns from two surveys of a control: a lab to which no harm was done between them.
     package init(from first: LabSurvey, to second: LabSurvey) {
         let (earlier, later) = (first.itemsByID, second.itemsByID)
+        added = Set(later.keys).subtracting(earlier.keys)
         let hasLeft = { (item: LabSurvey.Item) in
             later[item.id] == nil && !second.mayLack(item, unlike: first)
         }
@@ -37,11 +43,13 @@ package struct Churn: Codable, Sendable, Equatable {
         }
         for (id, old) in earlier {
             guard let new = later[id] else { continue }
-            let found = Self.changes(from: old, to: new)
+            let found = old.looksLike == nil ? Self.changes(from: old, to: new) : Changes()
             if found != Changes() { changes[id] = found }
             guard let was = old.trace, let now = new.trace else { continue }
-            if was.written != now.written { written.insert(id) }
-            if was.isReplaced(by: now) { replaced.insert(id) }
+            let (replaced, touched) = (was.replaced(by: now), was.touched(by: now))
+            guard !replaced.isEmpty || !touched.isEmpty || was.written != now.written else { continue }
+            let staying = was.names.subtracting(replaced)
+            motions[id] = Motion(staying: staying, untouched: staying.subtracting(touched))
         }
     }
 
@@ -53,7 +61,24 @@ package struct Churn: Codable, Sendable, Equatable {
         let unstarted = running.items.filter(losses.includes)
         self.init(from: first, to: LabSurvey(joining: [LabSurvey(items: unstarted), booted]))
         boot = losses
-        writtenAtStart = written.subtracting(Churn(from: first, to: running).written)
+    }
+
+    /// Adds what has changed in another control of the same lab.
+    package mutating func add(_ other: Churn) {
+        changes.merge(other.changes) { one, other in
+            let lasting = [one, other].compactMap(\.lastingRows)
+            return Changes(
+                aspects: one.aspects.union(other.aspects),
+                lastingRows: lasting.last.flatMap { lasting.first?.shared(with: $0) })
+        }
+        lastingNames.merge(other.lastingNames) { $0.intersection($1) }
+        motions.merge(other.motions) {
+            Motion(
+                staying: $0.staying.intersection($1.staying),
+                untouched: $0.untouched.intersection($1.untouched))
+        }
+        added.formUnion(other.added)
+        boot.add(other.boot)
     }
 
     private static func changes(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Changes {

@@ -6,8 +6,8 @@ extension SurveyComparison {
         case onlyCounted
         /// A program rewrites it by itself, and the survey has no reader for that program.
         case rewritten
-        /// It has changed, but neither the fault nor the section is known to have done that.
-        case unattributed
+        /// It is gone, and a new file beside it has its content.
+        case renamed
         /// The files of a machine could not be read, for this reason.
         case unknown(String)
 
@@ -16,7 +16,7 @@ extension SurveyComparison {
             case .unread(let reason): "was hit, and \(reason)"
             case .onlyCounted: "was hit, and it is so large that it was only counted"
             case .rewritten: "was hit, and its program rewrites it, so its bytes show nothing"
-            case .unattributed: "but its own program may have done that"
+            case .renamed: "has another name now, and it is not known whether its program finds it"
             case .unknown(let reason):
                 "has files that could not be read, so it is not known what was hit: \(reason)"
             }

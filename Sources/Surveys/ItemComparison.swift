@@ -25,14 +25,6 @@ struct ItemComparison {
         return found.filter { !ignoring.aspects.contains($0.aspect) }
     }
 
-    /// Whether it has only lost some rows, and its program was seen to delete rows by itself.
-    ///
-    /// Learning takes a minute, and a row may expire after an hour.
-    var mayHaveExpired: Bool {
-        guard let lasting = ignoring.lastingRows, let missing = missingRows else { return false }
-        return missing * 2 <= lasting.values.count && changes.allSatisfy { $0.aspect == .rows }
-    }
-
     private var lostRows: Change? {
         guard let had = old.count, let has = new.count else { return nil }
         let missing = missingRows ?? had - has
@@ -53,9 +45,4 @@ struct ItemComparison {
         guard let was = old.rows(of: compared), let now = new.rows(of: compared) else { return missing }
         return min(missing, was.count(missingFrom: now))
     }
-}
-
-extension LabSurvey.Item {
-    /// Whether its name says that its program makes the rows again.
-    var isCache: Bool { kind == .table && name.lowercased().contains("cache") }
 }

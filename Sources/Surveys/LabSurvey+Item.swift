@@ -43,6 +43,13 @@ extension LabSurvey {
         static let ofStartedService: Set<State> = [.runs, .listens, .hasReadyPod]
     }
 
+    /// What a name can say of a file or a folder. It can turn a failure into a warning, and never hides a loss.
+    enum Name: String, Codable, Sendable {
+        /// A log, a cache, a temporary file, or what the system makes again.
+        case cache
+        case backup
+    }
+
     /// One thing in a lab.
     ///
     /// Each property has one rule of comparison, which is the same for all kinds.
@@ -78,6 +85,8 @@ extension LabSurvey {
         var doubt: String?
         /// Whether a program rewrites it by itself, so that no single file in it means anything.
         var isWhole = false
+        /// What its name says it is, outside `data`; then only the names of its files are compared.
+        var looksLike: Name?
         /// Whether only `schema: 4` demands that it stays, such as a file outside the data folders.
         package var isExtra = false
 
@@ -114,7 +123,7 @@ extension LabSurvey {
 extension LabSurvey.Item: Codable {
     private enum CodingKeys: CodingKey {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
-        case trace, server, doubt, isWhole, isExtra
+        case trace, server, doubt, isWhole, looksLike, isExtra
     }
 
     /// The readers leave out what is empty.
@@ -133,6 +142,7 @@ extension LabSurvey.Item: Codable {
         (position, count) = try (value(.position), value(.count))
         (rows, columns, cells) = try (value(.rows), value(.columns), value(.cells))
         (trace, server, doubt) = try (value(.trace), value(.server), value(.doubt))
+        looksLike = try value(.looksLike)
         isWhole = try value(.isWhole) ?? false
         isExtra = try value(.isExtra) ?? false
     }

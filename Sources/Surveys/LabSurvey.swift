@@ -31,6 +31,14 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         (unread, starting) = (parts.flatMap(\.unread), parts.flatMap(\.starting))
     }
 
+    /// Whether a machine, a unit, a container or a pod was started again by the time of a later survey.
+    package func hasRestarted(by later: LabSurvey) -> Bool {
+        let now = later.itemsByID
+        return items.contains { old in
+            old.about["pid"] != nil && ["pid", "boot"].contains { old.about[$0] != now[old.id]?.about[$0] }
+        }
+    }
+
     /// Its items of one kind.
     package func items(_ kind: Kind) -> [Item] { items.filter { $0.kind == kind } }
 

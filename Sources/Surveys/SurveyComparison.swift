@@ -6,6 +6,10 @@ package struct SurveyComparison: Sendable {
     package private(set) var unseen: [Finding] = []
     /// What is not as it was or was not seen, and the case has declared.
     package private(set) var declared: [Finding] = []
+    /// The logs, caches and backups that are gone, and do not fail the case.
+    package private(set) var tolerated: [Finding] = []
+    /// Why the recovery may not survive a boot; nil if only the data of servers and volumes has changed.
+    package private(set) var reasonToRestart: String?
     /// What was not seen, and has a `baseline` command.
     private(set) var checked: [Finding] = []
     /// What was hit, and is as it was.
@@ -43,11 +47,12 @@ package struct SurveyComparison: Sendable {
         let (then, now) = (before.itemsByID, after.itemsByID)
         let impact = Impact(of: history, from: then, to: now, churn: churn)
         let stopped = Set(before.items(.machine).filter { now[$0.id] == nil }.map(\.place))
+        let newContents = impact.newContents
         let byKind = Dictionary(grouping: before.items, by: \.kind)
         // A server comes before its files, which are back if it is.
         for old in LabSurvey.Kind.allCases.flatMap({ byKind[$0] ?? [] }) {
             // What is gone with its machine, its database or its folder is reported once, as that.
-            guard old.kind == .machine || !stopped.contains(old.place),
+            guard old.looksLike == nil, old.kind == .machine || !stopped.contains(old.place),
                 old.parentID.map({ now[$0] != nil }) != false
             else { continue }
             let isExcused = impact.excuses(old) || (churn.boot.excuses(old) && impact.hasBooted(under: old))
@@ -68,10 +73,19 @@ package struct SurveyComparison: Sendable {
                     add(Finding(item: parent, doubt: .onlyCounted))
                 }
             } else if old.folderID.map({ then[$0] != nil && now[$0] == nil }) != true {
-                let doubt = impact.mayBeByProgram(old) ? Doubt.unattributed : nil
-                add(Finding(item: old, changes: [Change(missing: old)], doubt: doubt))
+                // A mail queue names each message after its inode, and so renames it after a restore.
+                let isRenamed =
+                    old.facts["content"] != nil && newContents.contains([old.family, old.facts["content"]])
+                add(
+                    isRenamed
+                        ? Finding(item: old, doubt: .renamed)
+                        : Finding(item: old, changes: [Change(missing: old)]))
             }
         }
+        for (finding, fails) in impact.lostCachesAndBackups {
+            if fails || allowed.cover(finding.item) { add(finding) } else { tolerated.append(finding) }
+        }
+        reasonToRestart = unread.first.map { "this was not read: \($0)" } ?? impact.changeOnAMachine
         findSecondPrimaries(from: before, to: after)
         findUnreadFiles(in: before)
         findEmptyData(in: before, impact)
@@ -80,6 +94,9 @@ package struct SurveyComparison: Sendable {
 
     /// Whether items were read before and could not be read now, so that they may be lost.
     package var isIncomplete: Bool { !unreadable.isEmpty }
+
+    /// Whether it has found something that a control might show to change by itself.
+    package var hasFindings: Bool { !differences.isEmpty || !unseen.isEmpty }
 
     /// Whether waiting may end a difference, because a service that is missing may still be starting.
     package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
@@ -92,7 +109,7 @@ package struct SurveyComparison: Sendable {
         var older = self
         older.differences.removeAll(where: \.item.isExtra)
         older.unreadable.removeAll(where: \.isExtra)
-        older.differences += unseen.filter { !$0.item.isExtra && $0.doubt == .unattributed }
+        older.differences += unseen.filter { !$0.item.isExtra && $0.doubt == .renamed }
         older.unseen = []
         return older
     }
@@ -109,7 +126,6 @@ package struct SurveyComparison: Sendable {
         if old.isExtra, old.kind == .file, old.trace?.isOpen == true || impact.hasChangedBeforeFault(old) {
             comparison.ignoring.aspects.formUnion(Self.content)
         }
-        if learned != nil, old.isCache { comparison.ignoring.aspects.insert(.rows) }
         if comparison.ignoring != .init() { churning.append(old.id) }
         let all = comparison.changes
         guard !all.isEmpty else { return account(for: comparison, impact) }
@@ -117,8 +133,7 @@ package struct SurveyComparison: Sendable {
             (old.columns ?? []).filter { allowed.cover(old.label(ofColumn: $0)) }.map(Aspect.column))
         let left = comparison.changes
         guard !left.isEmpty else { return declared.append(Finding(item: old, changes: all)) }
-        let mayBeByProgram = impact.mayBeByProgram(old) || comparison.mayHaveExpired
-        add(Finding(item: old, changes: left, doubt: mayBeByProgram ? .unattributed : nil))
+        add(Finding(item: old, changes: left))
     }
 
     private static let content: Set<Aspect> = [.fact("content"), .fact("size"), .fact("target"), .rows]
@@ -139,7 +154,7 @@ package struct SurveyComparison: Sendable {
             old.isWhole
             ? old.about["digest"] != nil && old.about["digest"] == new.about["digest"]
             : old.facts["content"] == new.facts["content"]
-        guard isSame || isMadeAtEachStart(old, new) else { return add(Finding(item: old, doubt: .rewritten)) }
+        guard isSame else { return add(Finding(item: old, doubt: .rewritten)) }
         // A folder that is there again shows nothing by itself.
         if old.kind != .folder || old.isWhole || old.count != nil { back.append(old) }
         if old.facts["content"] != nil, !old.isConfiguration, !impact.isWrittenByItself(old),
@@ -150,14 +165,6 @@ package struct SurveyComparison: Sendable {
         {
             retimed.append(old)
         }
-    }
-
-    /// Whether a file is a stamp and not data: only a start writes it, nothing keeps it open, and it has its size again.
-    private func isMadeAtEachStart(_ old: LabSurvey.Item, _ new: LabSurvey.Item) -> Bool {
-        guard churn.writtenAtStart.contains(old.id), !old.isWhole, old.trace?.isOpen != true,
-            let was = old.trace?.size, let now = new.trace?.size
-        else { return false }
-        return abs(now - was) <= max(8, was / 10)
     }
 
     /// A server's reader answers for its files, which count only if they are gone while the server has lost something.
@@ -205,7 +212,8 @@ package struct SurveyComparison: Sendable {
             let isData =
                 item.count ?? 0 > 0
                 || item.server == nil && ([.file, .repository].contains(item.kind) || item.isWhole)
-            return isData && !item.isConfiguration && ids.contains(item.parentID ?? item.id)
+            return isData && item.looksLike == nil && !item.isConfiguration
+                && ids.contains(item.parentID ?? item.id)
         }
         if !hasData { emptyData = hit.map(\.label) }
     }

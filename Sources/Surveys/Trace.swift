@@ -9,23 +9,37 @@ struct Trace: Codable, Sendable, Equatable {
     var modified: Int?
     /// Whether a process has it open for writing.
     var isOpen: Bool?
-    /// For a folder that is judged as a whole, one checksum of each file's name and birth.
-    var files: Checksums?
+    /// For a folder that is judged as a whole, ``born`` and ``written`` of each file, by its name. For a cache or a
+    /// backup, only the names.
+    var files: [String: [Int]]?
+    /// Those of them that a process has open for writing.
+    var openFiles: Set<String>?
 
-    /// Whether a later trace is of another file, or of a folder with none of these files.
-    func isReplaced(by later: Trace) -> Bool {
-        // An overlay file system makes a folder again when it is first changed.
-        guard written != nil else { return false }
-        guard born == later.born else { return true }
-        guard let files, let others = later.files else { return false }
-        return !files.values.isEmpty && files.shared(with: others).values.isEmpty
+    /// The names of its files, and the empty name for itself.
+    var names: Set<String> { Set(files?.keys ?? [:].keys).union([""]) }
+
+    /// Those that were deleted or made again by the time of a later trace.
+    func replaced(by later: Trace) -> Set<String> {
+        // An overlay file system makes a plain folder again when it is first changed.
+        let own = written != nil && born != later.born ? [""] : []
+        return Set(own + changed(in: later) { $0.first != $1?.first || $1 == nil })
+    }
+
+    /// Those that were changed in any way.
+    func touched(by later: Trace) -> Set<String> {
+        guard files != nil else { return written == later.written ? [] : [""] }
+        return Set(changed(in: later, !=))
     }
 
     /// Whether most of a file is gone, or files of a folder are gone and none has come.
     ///
     /// A program that deletes one of its own files has written another one in its place.
     func isCutDown(in later: Trace) -> Bool {
-        guard let files, let others = later.files else { return later.size ?? 0 < (size ?? 0) / 2 }
-        return files.count(missingFrom: others) > 0 && others.count(missingFrom: files) == 0
+        guard files != nil, later.files != nil else { return later.size ?? 0 < (size ?? 0) / 2 }
+        return later.names.isStrictSubset(of: names)
+    }
+
+    private func changed(in later: Trace, _ differ: ([Int], [Int]?) -> Bool) -> [String] {
+        files == later.files ? [] : (files ?? [:]).filter { differ($1, later.files?[$0]) }.map(\.key)
     }
 }

@@ -1,6 +1,8 @@
 import Evidence
 import Foundation
 import Judges
+import Surveys
+import Synchronization
 import Testing
 
 @testable import DrillEngine
@@ -16,19 +18,25 @@ struct CasePhasesTests {
     }
 
     @Test(arguments: [
-        ("false", "R.md:6: exit status 1"),
-        ("true", "not healthy after the section was followed: app: broken"),
-        ("rm broken; sed -i 1d rows", "before the fault): it is older than the backup"),
-        ("rm broken cron.service", "box: unit cron.service no longer runs"),
-        ("rm broken copy; mkdir copy", "the backup no longer works"),
-        ("rm broken; echo touch broken >boot.sh", "the recovery does not survive a boot: app: broken"),
-        ("rm broken; echo rm cron.service >boot.sh", "does not survive a boot: box: unit cron.service"),
-        ("rm broken; echo cp /dev/null rows >boot.sh", "does not survive a boot: rows: "),
+        ("false", "R.md:6: exit status 1", Verdict.Cause.section),
+        ("true", "not healthy after the section was followed: app: broken", .health),
+        ("rm broken; sed -i 1d rows", "before the fault): it is older than the backup", .ledger),
+        ("rm broken cron.service", "box: unit cron.service no longer runs", .survey),
+        ("rm broken copy; mkdir copy", "the backup no longer works", .backup),
+        (
+            "rm broken; echo touch broken >boot.sh", "the recovery does not survive a boot: app: broken",
+            .restart
+        ),
+        (
+            "rm broken; echo rm cron.service >boot.sh", "does not survive a boot: box: unit cron.service",
+            .restart
+        ),
+        ("rm broken; echo cp /dev/null rows >boot.sh", "does not survive a boot: rows: ", .restart),
     ])
-    func `a wrong section fails`(block: String, words: String) async throws {
+    func `a wrong section fails`(block: String, words: String, cause: Verdict.Cause) async throws {
         let (verdict, _) = try await FakeLab.drill(block)
         // Beside hundreds of other tests, the host may really be starved.
-        #expect(verdict.result == .failed || verdict.reason.hasPrefix("the time ran out while this host"))
+        #expect(verdict.result == .failed && verdict.cause == cause || verdict.cause == .host)
         #expect(verdict.reason.contains(words) && verdict.recoverySeconds == nil)
     }
 
@@ -36,7 +44,7 @@ struct CasePhasesTests {
         let (verdict, _) = try await FakeLab.drill("true") { scenario, _ in
             scenario.fault = scenario.fault.switchedOff
         }
-        #expect(verdict.result == .unproven && verdict.reason.hasPrefix(CaseRun.notConfirmed))
+        #expect(verdict.result == .unproven && verdict.cause == .notConfirmed)
     }
 
     @Test func `an older schema warns, and has no second backup and no boot`() async throws {
@@ -60,8 +68,29 @@ struct CasePhasesTests {
 
     @Test func `a difference proves nothing if it might come by itself`() async throws {
         let (verdict, _) = try await FakeLab.drill(
-            "rm broken cron.service", learned: LearnedChurn(doubt: "no boot"))
+            "rm broken cron.service", controls: FakeControls(showing: LearnedChurn(doubt: "no boot")))
         #expect(verdict.result == .unproven && verdict.reason.hasSuffix("no boot"))
+    }
+
+    @Test func `only a difference leads to a control, and what differs there too is listed and not compared`()
+        async throws
+    {
+        let running = LabSurvey(items: [.init(.unit, "cron.service", in: "box", states: ["runs"])])
+        let controls = FakeControls(showing: LearnedChurn(churn: Churn(from: running, to: LabSurvey())))
+        _ = try await FakeLab.drill("rm broken", controls: controls)
+        #expect(controls.runs.withLock(\.self) == 0)
+        let (verdict, _) = try await FakeLab.drill("rm broken cron.service", controls: controls)
+        #expect(controls.runs.withLock(\.self) == 1 && verdict.result == .passed && verdict.cause == nil)
+        #expect(verdict.survey?.changesByItself == ["box: unit cron.service"])
+    }
+
+    @Test func `the drill's own wait is no recovery time and no outage`() async throws {
+        let (verdict, _) = try await FakeLab.drill("rm broken")
+        let (waited, recovery) = (try #require(verdict.waitedSeconds), try #require(verdict.recoverySeconds))
+        #expect(waited >= FakeLab.lookSeconds && recovery > 0)
+        var waiting = verdict
+        waiting.waitedSeconds = 4
+        #expect([0.5, 3, 9].map { waiting.withoutWait($0, confirmedAfter: 1) } == [0.5, 1, 5])
     }
 
     @Test func `a restore always discards a write, which the case must allow`() async throws {

@@ -54,7 +54,7 @@ import Testing
     @Test("There is no recovery time without a recovery")
     func recoveryTime() {
         #expect(verdict(after: DrillEnding.failed("the lab did not stay healthy")).recoverySeconds == nil)
-        let doubted = verdict { _, course in course.doubt = "no answer" }
+        let doubted = verdict { _, course in course.doubt = (.faultRemains, "no answer") }
         #expect(
             doubted.result == .unproven && doubted.reason == "no answer" && doubted.recoverySeconds == nil)
         #expect(

@@ -7,6 +7,7 @@ import Ledger
 import Operator
 import Runbooks
 import Surveys
+import Synchronization
 
 @testable import DrillEngine
 @testable import Machines
@@ -16,12 +17,15 @@ import Surveys
 /// It is healthy while there is no file `broken`. Each `*.service` is a unit that runs, and `rows` is its store. A boot runs
 /// `boot.sh`. The file `done` lists its backups and boots.
 struct FakeLab: SurveyedSystem, Baseline {
+    /// How long a look at its files takes while it is broken.
+    static let lookSeconds = 0.3
+
     let sandbox: Sandbox
     let hasStore: Bool
 
     /// Runs a case whose section is one block, and checks that its evidence verifies.
     static func drill(
-        _ block: String, hasStore: Bool = true, learned: LearnedChurn = LearnedChurn(doubt: nil),
+        _ block: String, hasStore: Bool = true, controls: FakeControls = FakeControls(),
         adjust: (inout Scenario, FakeLab) -> Void = { _, _ in }
     ) async throws -> (verdict: Verdict, done: String) {
         let folder = FileManager.default.temporaryDirectory.appending(
@@ -37,9 +41,17 @@ struct FakeLab: SurveyedSystem, Baseline {
             var draft = VerdictDraft(try store.openRun(RunRecord()), of: Checkout(path: folder.path)) { _ in
                 [:]
             }
-            (draft.baseline, draft.learned) = (lab, learned)
-            let (verdict, _) = try await CaseRun.run(plan(block), on: lab, draft: draft) { [scenario] in
+            (draft.baseline, draft.controls) = (lab, controls)
+            let (verdict, evidence) = try await CaseRun.run(plan(block), on: lab, draft: draft) {
+                [scenario] in
                 try await $0.play(scenario)
+            }
+            if let recovery = verdict.recoverySeconds, let waited = verdict.waitedSeconds {
+                let events = try Journal.read(evidence.folder.appending(path: CaseFiles.journal)).events
+                let passed = (events.moment(.whole) ?? 0) - (events.moment(.inject) ?? 0)
+                guard abs(recovery + waited - passed) < 0.01 else {
+                    throw NotYet("the wait is in the recovery time")
+                }
             }
             if let problem = try EvidenceTrail(verifying: store.root).problems.first {
                 throw NotYet("\(problem)")
@@ -123,7 +135,10 @@ struct FakeLab: SurveyedSystem, Baseline {
         return LabSurvey(items: units.map { .init(.unit, $0, in: "box", states: ["runs"]) })
     }
 
-    func traces(after first: LabSurvey) -> LabSurvey { LabSurvey() }
+    func traces(after first: LabSurvey) async -> LabSurvey {
+        if has("broken") { try? await Task.sleep(for: .seconds(Self.lookSeconds)) }
+        return LabSurvey()
+    }
 
     func restart() async throws -> [String] {
         try await shell("echo boot >>done; . ./boot.sh")
@@ -140,6 +155,22 @@ struct FakeLab: SurveyedSystem, Baseline {
     func baseline() -> any Baseline { self }
     func change(in sandbox: Sandbox) -> String? { nil }
     func lastLogs() -> [JournalEntry.Logged] { [] }
+}
+
+/// Controls that have shown nothing until one has run.
+final class FakeControls: ControlSource {
+    let runs = Mutex(0)
+    private let shown: LearnedChurn
+
+    init(showing shown: LearnedChurn = LearnedChurn()) { self.shown = shown }
+
+    func learned(for need: ControlNeed) -> LearnedChurn {
+        runs.withLock(\.self) == 0 ? LearnedChurn() : shown
+    }
+
+    func run(_ need: ControlNeed, say: @escaping @Sendable (String) -> Void) -> Bool {
+        runs.withLock { exchange(&$0, with: 1) } == 0
+    }
 }
 
 /// A fault that is a file in a ``FakeLab``.

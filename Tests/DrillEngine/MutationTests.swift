@@ -92,7 +92,10 @@ struct MutationTests {
         #expect(isExpected(.emptySection, verdict(.failed)))
         #expect(!isExpected(.emptySection, verdict(.passed)))
         #expect(isExpected(.emptySection, verdict(.passed), heals: true))
-        #expect(isExpected(.faultOff, verdict(.unproven, "the fault was not confirmed: timed out")))
-        #expect(!isExpected(.faultOff, verdict(.unproven, "the lab was not healthy at the start")))
+        for cause in [Verdict.Cause.notConfirmed, .start] {
+            var unproven = verdict(.unproven, "the fault was not confirmed: timed out")
+            unproven.cause = cause
+            #expect(isExpected(.faultOff, unproven) == (cause == .notConfirmed))
+        }
     }
 }

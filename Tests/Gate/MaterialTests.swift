@@ -11,7 +11,7 @@ import Testing
         "Boundary", "CCMark", "CCurl", "CPQ", "DrillKit", "DrillTesting", "Evidence", "Ledger",
         "Machines", "Operator", "Runbooks", "keyless", "ledger-client", "StrictYAML", "DrillManifest",
         "QEMUProvider", "ContainerProvider", "DrillEngine", "DrillComponents", "DrillRunner", "Surveys",
-        "Basics", "HostDoctor", "Python",
+        "Basics", "HostDoctor", "Python", "CCrypto", "Judges", "LabTools", "prefetch",
     ]
     private static let lab = ProfileMaterials(profile: "lab", hasManifest: false)
     private static let sources = CorpusEntry.folder.deletingLastPathComponent().deletingLastPathComponent()

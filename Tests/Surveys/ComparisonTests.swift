@@ -76,16 +76,16 @@ struct ComparisonTests {
             ])
     }
 
-    @Test func `a row that may have expired later leaves a case unproven, unless it is in a cache`() {
-        func compare(_ name: String) -> SurveyComparison {
-            func rows(_ ids: UInt32...) -> LabSurvey { lab(table(name, ids.map { [$0, $0, $0] })) }
-            return SurveyComparison(
-                from: rows(1, 2), to: rows(1), churn: Churn(from: rows(1, 2, 3), to: rows(1, 2, 4)))
-        }
-        let (tokens, cache) = (compare("tokens"), compare("objectcache"))
-        #expect(tokens.differences.isEmpty && tokens.unseen.count == 1)
-        #expect(tokens.withoutExtras.differences.count == 1)
-        #expect(cache.differences.isEmpty && cache.unseen.isEmpty)
+    @Test(arguments: ["tokens", "geocaches"])
+    func `only the rows that a control loses too may be lost, whatever the table is called`(name: String) {
+        func rows(_ ids: UInt32...) -> LabSurvey { lab(table(name, ids.map { [$0, $0, $0] })) }
+        var churn = Churn(from: rows(1, 2, 3), to: rows(1, 2, 4))
+        #expect(words(rows(1, 2, 3), rows(1, 2), churn).isEmpty)
+        #expect(words(rows(1, 2, 3), rows(1), churn).count == 1)
+        churn.add(Churn(from: rows(1, 2, 3), to: rows(1, 3)))
+        #expect(
+            words(rows(1, 2, 3), rows(1), churn).isEmpty, "a later control has seen the second row expire")
+        #expect(words(rows(1, 2, 3), rows(), churn).count == 1)
     }
 
     @Test func `a file that changes by itself keeps its mode`() {

@@ -7,11 +7,11 @@ import Testing
 struct ImpactTests {
     private typealias Item = LabSurvey.Item
 
-    /// A machine whose first survey is at second 100, with two folders that the manifest does not name.
+    /// A machine with two folders that the manifest does not name.
     private func lab(_ items: Item..., boot: String = "1") -> LabSurvey {
         var machine = Item(.machine, "box", in: "box", states: [.runs])
-        machine.about = ["time": "100000000000", "boot": boot]
-        let roots = ["/etc/app", "/srv/app"].map { path in
+        machine.about = ["boot": boot]
+        let roots = ["/etc/app", "/srv/app", "/"].map { path in
             var root = Item(.folder, path, in: "box")
             (root.about, root.trace, root.isExtra) = (["path": path, "machine": "box"], Trace(born: 1), true)
             return root
@@ -37,13 +37,23 @@ struct ImpactTests {
         var log = Item(.folder, "/srv/app/wal", in: "box")
         (log.within, log.isExtra, log.isWhole, log.server) = ("folder /srv/app", true, true, server)
         log.about = ["path": log.name, "digest": "\(files)"]
-        log.trace = Trace(born: born, written: Int(files.last ?? 0), files: Checksums(values: files))
+        log.trace = Trace(
+            born: born, written: Int(files.last ?? 0),
+            files: Dictionary(uniqueKeysWithValues: files.map { ("\($0)", [born, Int($0)]) }))
         return log
+    }
+
+    /// A folder that is judged by the names of its files.
+    private func folder(like name: LabSurvey.Name, _ files: String...) -> Item {
+        var folder = Item(.folder, "/srv/app/\(name)", in: "box")
+        (folder.within, folder.isExtra, folder.looksLike) = ("folder /srv/app", true, name)
+        folder.trace = Trace(born: 0, files: Dictionary(uniqueKeysWithValues: files.map { ($0, []) }))
+        return folder
     }
 
     private func server(doubt: String? = nil) -> Item {
         var server = Item(.server, "PostgreSQL", in: "box", states: [.runs])
-        (server.about, server.doubt) = (["clients": "psql"], doubt)
+        server.doubt = doubt
         return server
     }
 
@@ -79,7 +89,10 @@ struct ImpactTests {
         let (before, label) = (lab(log(1, 2)), "box: folder /srv/app/wal")
         let churn = Churn(from: before, to: lab(log(2, 3)))
         #expect(compare(before, atFault: lab(log(2, 3)), lab(log(2, 4)), churn: churn).accounts.isEmpty)
-        for atFault in [lab(), lab(log(2))] {
+        var overwritten = log(1, 2)
+        overwritten.trace?.files?["2"] = [1, 99]
+        // In the third, the fault has deleted an old segment, and the program has written a new one.
+        for atFault in [lab(), lab(log(2)), lab(log(1, 3)), lab(overwritten)] {
             let found = compare(before, atFault: atFault, lab(log(2, 3)), churn: churn)
             #expect(found.differences.isEmpty && found.declaration == "mayDiffer: [\"\(label)\"]")
             #expect(states(found) == ["box: folder /srv/app": .notSeen] && found.withoutExtras.unseen.isEmpty)
@@ -97,10 +110,6 @@ struct ImpactTests {
         #expect(compare(before, before).accounts.isEmpty)
         let dropped = compare(before, atFault: lab(log(2, of: label)), lab(locked, log(2, 3, of: label)))
         #expect(dropped.unseen.summary == "\(label) was hit, and it could not be read: no password")
-        #expect(
-            states(compare(before, before) { $0.commands = "sudo psql -c 'DELETE FROM a'" }) == [
-                label: .notSeen
-            ])
         let read = compare(
             lab(server(), log(1, of: label)), atFault: lab(), lab(server(), log(5, born: 2, of: label)))
         #expect(read.accounts == [.init(subject: label, state: .back, detail: "by its reader")])
@@ -115,26 +124,90 @@ struct ImpactTests {
     }
 
     @Test
-    func `a file that its program writes is not seen once it was deleted, unless it is a stamp of its start`()
-    {
+    func `a file that its program rewrites is not seen once it was deleted, even if it has its size again`() {
         let (before, written) = (lab(file("/srv/app/a")), lab(file("/srv/app/a", "b", written: 2)))
         let after = lab(file("/srv/app/a", "c", born: 3))
-        let whileRunning = Churn(from: before, running: written, booted: written)
-        #expect(compare(before, written, churn: whileRunning).accounts.isEmpty)
-        #expect(compare(before, atFault: lab(), after, churn: whileRunning).unseen.count == 1)
-        let atStart = Churn(from: before, running: before, booted: written)
-        #expect(
-            states(compare(before, atFault: lab(), after, churn: atStart)) == ["box: folder /srv/app": .back])
+        for running in [before, written] {
+            let churn = Churn(from: before, running: running, booted: written)
+            #expect(compare(before, written, churn: churn).accounts.isEmpty)
+            #expect(
+                states(compare(before, atFault: lab(), after, churn: churn)) == [
+                    "box: folder /srv/app": .notSeen
+                ])
+        }
     }
 
-    @Test func `a change that may be a program's own does not fail, and one that the section names does`() {
+    @Test func `a change fails unless a control has it too, or it came before the fault`() {
         let (before, after) = (
             lab(file("/srv/app/a")), lab(file("/srv/app/a", "b", written: 2, modified: 200))
         )
-        #expect(states(compare(before, after)) == ["box: folder /srv/app": .notSeen])
-        #expect(compare(before, after) { $0.commands = "cp old /srv/app/a" }.differences.count == 1)
-        #expect(compare(before, atFault: after, after).differences.count == 1)
+        #expect(compare(before, after).differences.count == 1)
+        #expect(!compare(before, after, churn: Churn(from: before, to: after)).hasFindings)
         #expect(compare(before, after) { ($0.beforeFault, $0.afterFault) = (after, after) }.accounts.isEmpty)
+    }
+
+    @Test func `a file that is back under another name is not seen`() {
+        let before = lab(file("/srv/app/a"))
+        #expect(states(compare(before, lab(file("/srv/app/b")))) == ["box: folder /srv/app": .notSeen])
+        #expect(compare(before, lab(file("/srv/app/b", "other"))).differences.count == 1)
+    }
+
+    @Test func `the name of a cache makes a loss a warning, which names what is gone`() {
+        let before = lab(folder(like: .cache, "a", "old/", "old/b", "kept"))
+        let found = compare(before, lab(folder(like: .cache, "kept")))
+        #expect(
+            !found.hasFindings && found.tolerated.summary == "box: folder /srv/app/cache has lost a, old/")
+        #expect(compare(before, lab()).tolerated.summary == "box: folder /srv/app/cache is gone")
+        let churn = Churn(from: before, to: lab(folder(like: .cache, "kept")))
+        #expect(compare(before, lab(folder(like: .cache, "kept")), churn: churn).tolerated.isEmpty)
+    }
+
+    @Test
+    func
+        `a backup may be rotated away, is a warning if the fault destroys it, and fails if the section does`()
+    {
+        let (before, emptied) = (lab(folder(like: .backup, "monday", "tuesday")), lab(folder(like: .backup)))
+        let rotated = compare(before, lab(folder(like: .backup, "tuesday", "wednesday")))
+        #expect(!rotated.hasFindings && rotated.tolerated.isEmpty)
+        let byFault = compare(before, atFault: emptied, emptied)
+        #expect(!byFault.hasFindings && byFault.tolerated.count == 1)
+        let bySection = compare(before, emptied)
+        #expect(bySection.differences.summary == "box: folder /srv/app/backup has lost monday, tuesday")
+        #expect(bySection.withoutExtras.differences.isEmpty)
+    }
+
+    @Test func `so is what the backup has made in a folder of any name, but not what the clients write`() {
+        let (dump, next) = (file("/srv/app/dump"), file("/srv/app/next"))
+        func compare(beforeFault: LabSurvey, atFault: LabSurvey) -> SurveyComparison {
+            self.compare(lab(), atFault: atFault, lab()) {
+                ($0.afterBackup, $0.beforeFault) = (lab(dump), beforeFault)
+            }
+        }
+        #expect(
+            compare(beforeFault: lab(dump), atFault: lab(dump)).differences.summary
+                == "box: file /srv/app/dump is gone")
+        #expect(compare(beforeFault: lab(dump), atFault: lab()).tolerated.count == 1)
+        #expect(!compare(beforeFault: lab(dump, next), atFault: lab(dump, next)).hasFindings)
+    }
+
+    @Test func `only a change of a server's data needs no restart`() {
+        let (label, key) = (server().label, file("/etc/app/key"))
+        let before = lab(server(), log(1, 2, of: label), key)
+        let restored = lab(server(), log(3, born: 2, of: label), key)
+        func reason(_ change: (inout LabSurvey) -> Void) -> String? {
+            var after = restored
+            change(&after)
+            return compare(before, after).reasonToRestart
+        }
+        #expect(reason { _ in } == nil)
+        #expect(
+            reason { $0.items[6] = file("/etc/app/key", born: 2) } == "box: file /etc/app/key has changed")
+        #expect(reason { $0.items.append(file("/etc/app/more")) } == "box: file /etc/app/more is new")
+        #expect(reason { $0.items.append(Item(.port, "80", in: "box")) } == "box: port 80 is new")
+        #expect(reason { $0.items[3].about["deleted"] = "1" } != nil, "a process has a deleted file open")
+        #expect(reason { $0.items[3].about["shipped"] = "9 9" } != nil, "a file of a package was touched")
+        #expect(
+            reason { $0.unread = [.init(place: "box", what: "units", kinds: [], reason: "locked")] } != nil)
     }
 
     @Test func `a destroyed machine may have a new identity, and no other new file`() {
@@ -145,9 +218,6 @@ struct ImpactTests {
         }
         #expect(found.differences.summary == "box: file /srv/app/a is gone")
         #expect(compare(lab(key), lab(newKey)).differences.count == 1)
-        var unused = lab(file("/srv/app/a"))
-        unused.items[2].about["masked"] = "yes"
-        #expect(compare(unused, lab()) { $0.destroyed = ["box"] }.differences.isEmpty)
     }
 
     @Test func `new times are a warning, and a link that became a file is called that`() {

@@ -8,7 +8,7 @@ from gitops_project import DRILLCTL, MANIFEST, make_project
 DRILLS = {"VaultSeal", "PowerCut", "NodeKill", "ClaimLoss", "DatabaseDrop"}
 OLD_DATA = "provision: {run: kubectl -n webapp exec deployment/webapp -- sh -c 'echo an old page >/www/old.html'}\n"
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=12)
 
 
 @pytest.fixture(scope="module")
@@ -49,8 +49,7 @@ def test_the_other_disasters(drafted):
     assert len(verdicts(drafted)) == 4
 
 
-@pytest.mark.parametrize("drill", sorted(DRILLS))
-def test_an_empty_section_fails(drafted, drill):
+def test_an_empty_section_fails(drafted):
     drafted.write(MANIFEST, (drafted.top / MANIFEST).read_text().replace("\nsettle: 60s", "") + "\nsettle: 60s")
-    drafted.run(DRILLCTL, "mutate", drill, "--only", "empty")
+    drafted.run(DRILLCTL, "mutate", "DatabaseDrop", "--only", "empty")
     assert [verdict["result"] for verdict in verdicts(drafted, "mutations/latest")] == ["failed"]

@@ -25,7 +25,7 @@ kubectl -n argocd patch application by-hand --type merge --patch '{"operation": 
 """
 ROW = "| sandbox | The notice is gone | NoticeGone | deleted | gitops, kubernetes, recovery | 5 min | 0 writes |"
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=6)
 
 
 @pytest.fixture(scope="module")

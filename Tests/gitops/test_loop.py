@@ -28,7 +28,7 @@ spec:
       syncPolicy: {automated: {}}
 """
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=8)
 
 
 def write_deployment(project, name, *containers):

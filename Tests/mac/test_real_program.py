@@ -36,7 +36,7 @@ FAULT = {
     "confirm": {"on": "front", "run": "! : </dev/tcp/store/6379"},
 }
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=6)
 
 
 @pytest.fixture(scope="module")

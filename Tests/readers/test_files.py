@@ -30,18 +30,48 @@ def test_a_repository_has_commits_hooks_and_settings_in_whatever_files(machine):
     assert machine.losses(damage, "files") == lost
 
 
-def test_configuration_counts_and_packages_programs_logs_and_caches_do_not(machine):
-    machine.run("""mkdir -p /etc/app /var/lib/app/cache /var/log/app /var/backups /opt/app; cp /bin/true /opt/app
-        touch /etc/app/app.ini /var/lib/app/{state,out.log,cache/a} /var/log/app/a /var/backups/a
-        echo mine >/etc/issue""")
-    damage = """rm /etc/{app/app.ini,issue,debian_version} /var/lib/app/{state,out.log,cache/a} /var/{log/app,backups}/a
-        rm /opt/app/true; sed -i '/^nobody:/d; $a new:x:5:5:::' /etc/passwd"""
-    assert machine.losses(damage, "files") == {
-        "file /etc/app/app.ini": ["all"],
-        "file /etc/issue": ["all"],
-        "file /etc/passwd": ["1 rows"],
-        "file /var/lib/app/state": ["all"],
+def test_each_lasting_file_counts_wherever_it_is_and_whatever_its_name(machine):
+    paths = ["/etc/app/app.ini", "/etc/backup/password", "/opt/bin/pg-backup", "/library/book", "/top.db"]
+    paths += ["/var/spool/postfix/deferred/A1", "/etc/systemd/system/app.service.d/limits.conf", "/etc/issue"]
+    machine.run("\n".join(f"mkdir -p $(dirname {path}); echo mine >{path}" for path in paths))
+    machine.run("mkdir /opt/app; cp /bin/true /opt/app; ln -s /dev/null /etc/systemd/system/systemd-logind.service")
+    # Nobody has edited /etc/debian_version.
+    damage = (
+        f"rm {' '.join(paths)} /opt/app/true /etc/debian_version; sed -i '/^nobody:/d; $a new:x:5:5:::' /etc/passwd"
+    )
+    lost = {f"file {path}": ["all"] for path in [*paths, "/opt/app/true"]} | {"file /etc/passwd": ["1 rows"]}
+    assert machine.losses(damage, "files") == lost
+
+
+def test_logs_caches_and_backups_are_known_by_the_names_of_their_files(machine):
+    machine.run("""mkdir -p /var/lib/app/cache /var/log/app /srv/backups /root/.kube/cache
+        echo a | tee /var/lib/app/{state,Cargo.lock,cache/a} /var/log/app/a /srv/backups/dump""")
+    named = {
+        name: (one["looksLike"], sorted(one["trace"]["files"]))
+        for name, one in machine.read("files").items()
+        if "looksLike" in one
     }
+    assert (
+        named
+        | {
+            "file /var/lib/app/Cargo.lock": ("cache", [""]),
+            "folder /var/lib/app/cache": ("cache", ["a"]),
+            "folder /var/log": ("cache", ["app/", "app/a"]),
+            "folder /root/.kube": ("cache", ["cache/"]),
+            "folder /srv/backups": ("backup", ["dump"]),
+        }
+        == named
+    )
+
+
+def test_under_data_each_file_counts(machine):
+    machine.run("mkdir -p /srv/home/{tmp,logs}; echo a | tee /srv/home/{tmp/thesis.odt,logs/ship.csv,audit.log}")
+    lost = machine.losses("rm /srv/home/{tmp/*,logs/*,audit.log}", "folders", folders=["/srv/home"])
+    assert lost == {f"file /srv/home/{name}": ["all"] for name in ("tmp/thesis.odt", "logs/ship.csv", "audit.log")}
+    assert all(machine.first[name]["isExtra"] for name in lost)
+    machine.run("cd /srv/home; echo a | tee grown.log other.log")
+    lost = machine.losses("cd /srv/home; echo b >>grown.log; echo b >other.log", "folders", folders=["/srv/home"])
+    assert lost == {"file /srv/home/other.log": ["content"]}
 
 
 def test_a_folder_with_an_open_segment_is_one_item_even_once_its_program_has_ended(machine):
@@ -78,10 +108,3 @@ def test_a_file_named_like_a_server_s_hides_nothing_and_vault_s_file_storage_is_
     read = machine.read("files")
     assert "file /srv/app/photo" in read and "file /srv/vault/core/_keyring" not in read
     assert read["folder /srv/vault"]["server"] == "vault: server Vault"
-
-
-def test_a_folder_with_only_a_cache_does_not_count_and_that_of_a_masked_service_is_marked(machine):
-    machine.run("""mkdir -p /root/.kube/cache /var/lib/redis /etc/systemd/system; touch /var/lib/redis/dump.rdb
-        cd /etc/systemd/system; ln -s /dev/null redis-server.service; ln -s /lib/a.service redis.service""")
-    assert machine.losses("rm -r /root/.kube", "files") == {}
-    assert machine.first["folder /var/lib/redis"]["about"]["masked"]

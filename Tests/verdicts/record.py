@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+from collections import defaultdict
 from pathlib import Path
 
 import pytest
@@ -10,19 +11,36 @@ import yaml
 HERE = Path(__file__).parent
 RECORDINGS = HERE.parent / "Judges/Recordings"
 CASES = yaml.safe_load((RECORDINGS / "cases.yml").read_text())
-#: Checksums do not compress. So a table with more rows is left out, if no survey shows a change in it.
+#: Checksums do not compress. So a table with more rows counts as large.
 MOST_ROWS = 600
 
 pytestmark = pytest.mark.lab(minutes=10)
 
 
 def shrink(recording):
+    """Leaves out the large tables, and the folders outside the data, in which no survey shows a change."""
     checks = [check["survey"] for check in recording["checks"] if "survey" in check]
+    if not checks:
+        return recording
     surveys = [survey for check in checks for survey in (check["judge"]["before"], check["after"])]
-    large = [item for survey in surveys for item in survey["items"] if item.get("count", 0) > MOST_ROWS]
-    same = [item for item in large if large.count(item) == len(surveys)]
-    for survey in surveys:
-        survey["items"] = [item for item in survey["items"] if item not in same]
+    histories = [check["judge"]["history"] for check in checks]
+    looks = [history[name] for history in histories for name in ("afterBackup", "beforeFault", "afterFault")]
+
+    def part(item):
+        if item["isExtra"] and "trace" in item and item["kind"] != "database" and item["name"] != "/":
+            return item["place"], item["within"] or f"{item['kind']} {item['name']}"
+        return (item["place"], item["within"], item["name"]) if item.get("count", 0) > MOST_ROWS else None
+
+    def parts(survey):
+        found = defaultdict(list)
+        for item in survey["items"]:
+            found[part(item)].append(item)
+        return found
+
+    first, *others = map(parts, surveys)
+    same = {name for name in first if name and all(one[name] == first[name] for one in others)}
+    for survey in surveys + looks:
+        survey["items"] = [item for item in survey["items"] if part(item) not in same]
     return recording
 
 

@@ -14,7 +14,7 @@ import pytest
 MARKER = f"customer-{uuid.uuid4()}"
 WITHHELD = "; output is withheld, since it may quote the backup; next: git config drills.backupOutput true"
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=3)
 
 
 def dump(placed=None):

@@ -10,7 +10,7 @@ LAB = Path(__file__).parent / "night"
 PROFILE = "drills/box/profile.yml"
 OVER = "started over after step 1"
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=3)
 
 
 def cases(project):

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=1)
 
 
 def test_a_healthy_lab_waits_until_the_person_is_done(new_project):

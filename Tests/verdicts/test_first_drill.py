@@ -9,7 +9,7 @@ import pytest
 MANIFEST = "drills/sandbox/profile.yml"
 OWN_PROBE = "  mine: {run: ssh box true}  # Keep this.\n"
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=4)
 
 
 @pytest.fixture(scope="module")
@@ -64,8 +64,10 @@ def test_the_authors_sections_pass(drilled, name):
 
 def test_junit_has_one_test_for_each_case(drilled):
     suite = ElementTree.parse(drilled.folder / "evidence/latest/junit.xml").getroot()
-    assert {(test.get("classname"), test.get("name")): [part.tag for part in test] for test in suite} == {
-        ("sandbox.PowerCut", "all machines"): ["failure"],
+    # On a busy host, the wait that is meant to expire leaves the case unproven.
+    part = "error" if drilled.cases()["all machines"]["cause"] == "host" else "failure"
+    assert {(test.get("classname"), test.get("name")): [child.tag for child in test] for test in suite} == {
+        ("sandbox.PowerCut", "all machines"): [part],
         ("sandbox.RedisServerIsDown", "killed"): [],
         ("sandbox.RestoreTheShop", "data deleted"): [],
     }

@@ -8,7 +8,7 @@ LAB = Path(__file__).parent / "hit"
 PROFILE = "drills/box/profile.yml"
 LOG = "box: folder /var/lib/diary/wal"
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=1)
 
 
 def states(case):

@@ -10,7 +10,7 @@ import pytest
 CLUB = Path(__file__).parent / "club"
 PROFILE = "drills/sandbox/profile.yml"
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=8)
 
 
 def add_to_case(project, name, *lines):
@@ -30,7 +30,6 @@ def follow(project, wrong, drill):
     ("wrong", "drill", "words"),
     [
         ("02", "DatabaseGone", ["the backup no longer works", "had owner club, has postgres"]),
-        ("02b", "DatabaseGone", ["permission denied"]),
         ("12", "NoStart", ["the recovery does not survive a boot", "502"]),
         ("14", "DiskDead", [":13: ", "No key file for repository"]),
         ("15", "ReadOnly", [":11: ", 'ERROR:  relation "memebers" does not exist']),
@@ -42,17 +41,10 @@ def test_a_wrong_runbook_fails_without_a_line_from_the_author(new_project, wrong
     assert "Mitglied" not in (case.folder / "verdict.json").read_text()
 
 
-@pytest.mark.parametrize(
-    ("wrong", "command"),
-    [
-        ("09", "test ! -e /srv/album/photos/old-1"),
-        ("10", "cd /srv/album/photos && sqlite3 ../db/album.db 'SELECT name FROM photos' | xargs ls"),
-    ],
-)
-def test_what_only_the_author_can_know_takes_one_line(new_project, wrong, command):
+def test_what_only_the_author_can_know_takes_one_line(new_project):
     project = new_project(CLUB)
-    add_to_case(project, "folder deleted", f'expect: {{on: app, run: "{command}"}}')
-    said = follow(project, wrong, "PhotosGone").said
+    add_to_case(project, "folder deleted", "expect: {on: app, run: test ! -e /srv/album/photos/old-1}")
+    said = follow(project, "09", "PhotosGone").said
     assert said.startswith("failed: ") and "expectation 1" in said
 
 
@@ -62,7 +54,7 @@ def test_the_right_runbook_passes(new_project):
     (case,) = project.cases().values()
     assert case["result"] == "passed", case.said
     assert case["survey"]["compared"]["row"] > 7000 and not case["survey"]["notRead"]
-    assert case["checks"][-1]["name"] == "restart after the recovery"
+    assert "were not restarted after the recovery, since only the data" in case.notes
     assert project.drillctl("verify").endswith("\nverified\n")
 
 

@@ -8,7 +8,7 @@ import pytest
 
 HERE = Path(__file__).parent
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=1)
 
 
 @pytest.mark.skipif(os.getuid() != 0, reason="newuidmap does not work under an ordinary user's strace")

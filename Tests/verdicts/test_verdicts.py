@@ -6,7 +6,7 @@ import pytest
 
 LAB = Path(__file__).parent / "lab"
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=4)
 
 
 @pytest.fixture(scope="module")

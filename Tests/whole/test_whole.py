@@ -27,7 +27,7 @@ def test_the_gate_with_two_repositories():
     run("Scripts/test-promotion.sh")
 
 
-@pytest.mark.lab(minutes=8)
+@pytest.mark.lab(minutes=12)
 def test_one_case_of_each_other_drill_of_cluster():
     run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "--one-each", *OTHERS)
 

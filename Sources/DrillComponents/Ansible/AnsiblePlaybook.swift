@@ -44,9 +44,10 @@ struct AnsiblePlaybook: Provisioner {
 
     /// The files that it names, and the folders of variables that Ansible reads beside them.
     var ownFiles: [String] {
-        let beside = [playbook, inventory].flatMap { path in
-            ["group_vars", "host_vars"].map { name in
-                (path.split(separator: "/").dropLast().map(String.init) + [name]).joined(separator: "/")
+        let beside = [playbook, inventory].flatMap { (path: String) -> [String] in
+            let folder: [String] = path.split(separator: "/").dropLast().map(String.init)
+            return ["group_vars", "host_vars"].map { name in
+                (folder + [name]).joined(separator: "/")
             }
         }
         return [playbook, inventory] + beside

@@ -24,11 +24,13 @@ package struct CronJobRun: Action, Component {
         k() { \#(cronJob.kubectl) "$@"; }
         job=$(k create job "drill-$RANDOM$RANDOM" --from=cronjob/\#(cronJob.name) --output=name)
         trap 'k delete "$job" --wait=false >/dev/null' EXIT
-        until ended=$(k get "$job" --output='jsonpath={.status.succeeded}/{.status.failed}'); [ "$ended" != / ]; do
+        # A pod that fails is not the end: the job may try again.
+        until ended=$(k get "$job" --output='jsonpath={.status.conditions[?(@.status=="True")].type}')
+            [[ " $ended " =~ \ (Complete|Failed)\  ]]; do
             [ "$SECONDS" -lt \#(timeout.components.seconds) ] || { echo "its job has not ended after $SECONDS s" >&2; exit 1; }
             sleep 0.5
         done
-        [ "${ended%/*}" ] || { echo "its job has failed: $(k logs "$job" --all-containers --tail=1 2>&1)" >&2; exit 1; }
+        [[ $ended != *Failed* ]] || { echo "its job has failed: $(k logs "$job" --all-containers --tail=1 2>&1)" >&2; exit 1; }
         """#
     }
 

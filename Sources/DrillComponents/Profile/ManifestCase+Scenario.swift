@@ -14,7 +14,6 @@ extension ManifestCase {
         rules.accountsForDamage = profile.manifest.version.accountsForDamage
         rules.baselines = profile.baseline.map(\.name)
         rules.destroyed = Set(inject.flatMap { ($0 as? DestroyAction)?.machines ?? [] })
-        rules.faultCommands = inject.compactMap { ($0 as? ShellCommand)?.script }
         scenario.rules = rules
         scenario.arrange = {
             var hasBooted = false

@@ -48,7 +48,7 @@ struct ManifestSystem: SurveyedSystem {
             scenario.lossNotice = entry.mustReport.map(Scenario.LossNotice.init)
         }
         scenario.expect = { try await found.expect.wait(in: testbed, within: settle) }
-        scenario.healsItself = one.healsItself
+        (scenario.healsItself, scenario.declared) = (one.healsItself, one)
         found.complete(&scenario, in: self)
         return scenario
     }
@@ -71,7 +71,9 @@ struct ManifestSystem: SurveyedSystem {
         try await testbed.survey(of: profile.manifest, withData: withData, after: earlier)
     }
 
-    func traces(after first: LabSurvey) async -> LabSurvey { await testbed.traces(after: first) }
+    func traces(after first: LabSurvey) async -> LabSurvey {
+        await testbed.traces(of: profile.manifest, after: first)
+    }
 
     func restart() async throws -> [String] {
         let machines = try await sandbox.runningMachines()

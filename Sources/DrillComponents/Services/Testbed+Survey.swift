@@ -41,12 +41,15 @@ extension Testbed {
         return survey
     }
 
-    /// The traces of the first survey's files, from each machine that answers; a fault may have broken any.
-    func traces(after first: LabSurvey) async -> LabSurvey {
+    /// The traces of all lasting files, from each machine that answers; a fault may have broken any.
+    func traces(of manifest: ProfileManifest, after first: LabSurvey) async -> LabSurvey {
         await withTaskGroup(of: LabSurvey?.self) { group in
             for machine in (try? await sandbox.runningMachines()) ?? [] {
                 group.addTask {
-                    let request = SurveyRequest([.traces], in: machine, seconds: 20 * slowdown, after: first)
+                    var request = SurveyRequest([.traces], in: machine, seconds: 20 * slowdown, after: first)
+                    (request.folders, request.installed) = (
+                        manifest.dataFolders[machine] ?? [], manifest.installedFolders
+                    )
                     guard let found = try? await ask(request, within: .seconds(20)), found.unread.isEmpty
                     else {
                         return nil
@@ -100,6 +103,10 @@ extension ProfileManifest {
 }
 
 extension ManifestProfile: SurveyedProfile {
+    package func backupName(of one: DrillCase) -> String {
+        cases.first { $0.declared == one }?.backup.map(\.summary).joined(separator: "; ") ?? ""
+    }
+
     package func addSurveyInputs(to key: inout CacheKey) throws {
         for name in ["probes", "stores", "data", "gitops"] {
             key.add(name, string: try manifest.document.anyMapping()[name]?.canonicalText ?? "")

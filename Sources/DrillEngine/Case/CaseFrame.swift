@@ -56,13 +56,16 @@ struct CaseFrame: Sendable {
         // Sleep explains neither a wrong command nor a lost write.
         let isWrong =
             begun.kind == nil && !host.hasExpiredWait && ending.map(DrillEnding.result)?.0 == .failed
-        let explained =
+        let blame =
             isCutOff
-            ? CancellationError()
+            ? nil
             : await Self.blamingHost(of: system.sandbox, asleep: isWrong ? nil : sleep.duration, for: ending)
-        var verdict = await judge(explained)
+        var verdict = await judge(isCutOff ? CancellationError() : blame ?? ending)
+        if isCutOff || ending is CancellationError { verdict.cause = .cutOff }
+        if blame != nil { verdict.cause = .host }
         if verdict.result == .failed, let excuse = host.excuse {
             (verdict.result, verdict.reason) = (.unproven, "\(excuse); last seen: \(verdict.reason)")
+            verdict.cause = .host
         }
         for shortage in system.sandbox.memoryShortages { verdict.note("\(shortage).") }
         learnSecrets()
@@ -93,7 +96,7 @@ struct CaseFrame: Sendable {
         verdict.reason = reason.brief
     }
 
-    /// What ended a drill, or an unproven ending if the host was to blame.
+    /// The unproven ending of a drill for which the host was to blame; nil if it was not.
     ///
     /// The host is to blame if it slept, if a machine was stopped for its sake, if something on it killed a machine, or if
     /// its disk is full: a machine then halts or fails when a write does not fit.
@@ -113,7 +116,7 @@ struct CaseFrame: Sendable {
                 "\(machine.name) was killed on this host, perhaps because memory ran out: free some, "
                     + "then drill again; last seen: \(ending)")
         }
-        guard let free = Disk.scarceMB(at: sandbox.folder) else { return ending }
+        guard let free = Disk.scarceMB(at: sandbox.folder) else { return nil }
         return DrillEnding.unproven(
             "the disk of \(sandbox.folder) is full (\(free) MB free): free some space there (\(Disk.makeRoom)), or "
                 + "set DRILL_RUNS to a larger one; last seen: \(ending)")

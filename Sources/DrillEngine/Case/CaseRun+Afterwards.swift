@@ -2,6 +2,7 @@ import Boundary
 import Evidence
 import Judges
 import Machines
+import Surveys
 
 /// What follows a recovery, outside its time: the lab must be as it was, be backed up again, and survive a boot.
 extension CaseRun {
@@ -17,7 +18,7 @@ extension CaseRun {
         let backupError = try await backUpAgain()
         guard different == nil, backupError == nil else {
             let broken = "the backup no longer works"
-            stage = different ?? broken
+            (stage, course.phase) = (different ?? broken, different == nil ? .backup : .survey)
             throw DrillEnding.failed(
                 [backupError.map { "\(broken): \($0)" }, different].compactMap(\.self).joined(separator: "; ")
             )
@@ -25,6 +26,16 @@ extension CaseRun {
         if let reason = rules.skipRestart {
             return noteOwnWords("The machines were not restarted after the recovery: \(reason)")
         }
+        guard
+            let reason = reasonToRestart
+                ?? (secretStore.hasChanged() ? "the files in /safe have changed" : nil)
+        else {
+            return noteOwnWords(
+                "The machines were not restarted after the recovery, since only the data of their servers and volumes has changed."
+            )
+        }
+        say("restarting the machines, to check that the recovery survives a boot, since \(shown(reason))")
+        history.isBackedUpAgain = true
         try await restart(system, by: rules)
     }
 
@@ -49,15 +60,14 @@ extension CaseRun {
 
     private func restart(_ system: any SurveyedSystem, by rules: RecoveryRules) async throws {
         let (name, complaint) = ("restart after the recovery", "the recovery does not survive a boot")
-        say("restarting the machines, to check that the recovery survives a reboot")
         let began = now
-        defer { stage = complaint }
+        defer { (stage, course.phase) = (complaint, .restart) }
         do {
             let machines = try await system.restart()
             _ = try await expectation?()
             try await awaitEndOfFault()
             try await checkLedgerAgain()
-            try await LedgerClients.writeOnce(to: system)
+            try await LedgerClients.write(to: system)
             if let words = try await differences(in: system, by: rules) { throw DrillEnding.failed(words) }
             record(
                 name, holds: true,

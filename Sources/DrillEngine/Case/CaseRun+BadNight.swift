@@ -43,6 +43,7 @@ extension CaseRun {
         await first.stopProbing()
         await first.clients.abandon()
         (firstSurvey, history, verdict.steps) = await (first.firstSurvey, first.history, first.verdict.steps)
+        if ending != nil { (course.phase, verdict.cause) = await (first.course.phase, first.verdict.cause) }
         if case DrillEnding.failed(let reason)? = ending {
             throw DrillEnding.failed("after the first fault, \(reason)")
         }
@@ -59,6 +60,7 @@ extension CaseRun {
         try await settle()
         try await clients.end()
         if let error = try await backUpAgain() {
+            course.phase = .backup
             throw DrillEnding.failed("the backup no longer works: \(error)")
         }
     }
@@ -67,7 +69,7 @@ extension CaseRun {
 extension DrillPlan {
     /// A verdict whose reason begins with what was different that night.
     func namingVariant(in verdict: Verdict) -> Verdict {
-        guard let variant, !verdict.reason.hasPrefix(Verdict.wasCutOff) else { return verdict }
+        guard let variant, verdict.cause != .cutOff else { return verdict }
         let place = variant.interruption.map { " (line \($0.line))" } ?? ""
         var verdict = verdict
         verdict.reason = "\(variant.words)\(place): \(verdict.reason)"

@@ -6,7 +6,7 @@ extension CaseRun {
     /// Checks that the lab's health lasts: nothing keeps dying, and the probes hold again.
     func staysHealthy() async throws {
         guard let system = system as? any ProbedSystem, let injected else { return }
-        stage = "the lab did not stay healthy"
+        (stage, course.phase) = ("the lab did not stay healthy", .health)
         let watch = CrashWatch(
             services: { [journal = evidence.journal] in
                 try await system.services(since: injected, in: journal)

@@ -9,7 +9,7 @@ extension CaseRun {
     ///
     /// No acknowledged write may be missing, unless the fault destroyed its only copy and the case allows that.
     public func checkLedger() async throws {
-        stage = "the check of the clients' writes failed"
+        (stage, course.phase) = ("the check of the clients' writes failed", .ledger)
         say("reading every write back")
         try await clients.end()
         let ruling = try await enter(clients.readBack())
@@ -55,7 +55,9 @@ extension CaseRun {
         try record(.ledger(judge: judge, journal: String(contentsOf: clients.journal, encoding: .utf8)))
         let ruling = judge.ruling(on: read)
         verdict.ledger = ruling.ledger
-        try verdict.take(ruling.accounts, recordingIn: evidence.journal)
+        try verdict.take(
+            ruling.accounts, confirmedAfter: (confirmed ?? 0) - (injected ?? 0), recordingIn: evidence.journal
+        )
         return ruling
     }
 

@@ -59,9 +59,9 @@ extension CaseRun {
     func withholdOutput(after ending: (any Error)?) throws -> (any Error)? {
         guard withholdsOutput, let stage else { return ending }
         verdict.notes = notesWithoutOutput
-        course.doubt = course.doubt.map { _ in "the fault may still be there" }
+        course.doubt = course.doubt.map { ($0.cause, "the fault may still be there") }
         try withholdLedger()
-        guard let ending, !(ending is CancellationError), !"\(ending)".hasPrefix(Verdict.wasCutOff) else {
+        guard let ending, !(ending is CancellationError), verdict.cause != .cutOff else {
             return ending
         }
         let reason =

@@ -15,6 +15,7 @@ extension CaseRun {
     /// Before the human touches a machine, each of the fault's survivors must have acknowledged a write that was sent
     /// after the fault was confirmed. Redundant services must keep working without the broken part.
     public func followSection(of scenario: Scenario) async throws {
+        course.phase = .health
         try await keepWorking(fault?.bystanders ?? [])
         if let relapse = scenario.relapse {
             guard let beginning = plan.section.ending(after: relapse.after) else {
@@ -74,7 +75,7 @@ extension CaseRun {
             stepDeadline: plan.stepDeadline, say: { self.say($0) }, bindings: plan.bindings,
             slips: plan.slips, withholdsOutput: withholdsOutput,
             beforeTouchingMachines: { try await self.keepWorking(survivors) })
-        stage = "the section could not be followed"
+        (stage, course.phase) = ("the section could not be followed", .section)
         let (outcome, ending) = try await player.follow(section)
         stage = outcome.failureWithoutOutput ?? stage
         verdict.take(outcome)

@@ -11,12 +11,12 @@ extension CaseRun {
         var isHealthy = false
         do {
             var served = try await becomesHealthy()
-            stage = FaultRemains.words
+            (stage, course.phase) = (FaultRemains.words, .faultRemains)
             if fault is any RecheckedFault, !plan.isByHand { say("checking that the fault is gone") }
             if try await awaitEndOfFault() == .goneLate { served = try await becomesHealthy() }
             followed = followed ?? served
             // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
-            stage = "a store accepts no writes after the recovery"
+            (stage, course.phase) = ("a store accepts no writes after the recovery", .health)
             isHealthy = true
             try await clients.getThrough(since: served)
         } catch let error where error is WaitError || error is Unhealthy {
@@ -48,7 +48,7 @@ extension CaseRun {
             host.noteExpiredWait(since: began)
             throw error
         }
-        if case .unproven(let reason) = end { course.doubt = reason }
+        if case .unproven(let reason) = end { course.doubt = (.faultRemains, reason) }
         if case .noted(let note) = end, verdict.notes?.contains(note) != true { verdict.note(note) }
         return end
     }
@@ -56,18 +56,18 @@ extension CaseRun {
     /// Waits until the lab is healthy, and takes that as the end of the recovery; returns when the probes held.
     private func becomesHealthy() async throws -> Double {
         let began = now
-        stage = "the lab is not as before the fault"
+        (stage, course.phase) = ("the lab is not as before the fault", .health)
         var (seen, served) = try await health()
         // What was healthy before a wait may have broken meanwhile, above all while a person works on the lab.
         while try await returnsToBaseline() { (seen, served) = try await health() }
         if let silentLoss {
-            stage = "\(silentLoss)"
+            (stage, course.phase) = ("\(silentLoss)", .section)
             throw silentLoss
         }
         seen = seen.mapValues(shown)
         let healthy = try mark(.whole(.init(seen: seen, seconds: now - began)))
         say("healthy again: \(seen.inOneLine)")
-        verdict.recoverySeconds = healthy - (injected ?? 0) + humanSeconds
+        verdict.recoverySeconds = healthy - (injected ?? 0) - (verdict.waitedSeconds ?? 0) + humanSeconds
         if let injected, let recovery = verdict.recoverySeconds, let budget = verdict.budgetSeconds {
             course.excuseForLateness = host.excuse(in: injected...healthy, for: recovery - budget)
         }

@@ -20,7 +20,7 @@ extension CaseRun {
         }
     }
 
-    /// The traces of the first survey's files as they are now; empty if nothing will be made of them.
+    /// The traces of the lab's files as they are now; empty if nothing will be made of them.
     func traces() async -> LabSurvey {
         guard rules?.areEnforced == true, surveysData, let (first, _) = firstSurvey,
             let system = system as? any SurveyedSystem
@@ -37,21 +37,40 @@ extension CaseRun {
     /// - Returns: What fails the case, in words; nil if nothing does.
     func differences(in system: any SurveyedSystem, by rules: RecoveryRules) async throws -> String? {
         guard let (before, seconds) = firstSurvey else { return nil }
-        stage = "the lab could not be surveyed"
+        (stage, course.phase) = ("the lab could not be surveyed", .survey)
         let began = now
         // A warning is not worth a long wait, and a person has said that he is done.
         let longest = Duration.seconds(rules.areEnforced ? 120 : 5) * system.sandbox.provider.slowdown
-        let judge = judge(of: before, by: rules)
-        var all = SurveyComparison(from: LabSurvey(), to: LabSurvey())
-        let (after, found) = try await system.survey(
+        var judge = judge(of: before, by: rules)
+        var (all, need) = (
+            SurveyComparison(from: LabSurvey(), to: LabSurvey()),
+            ControlNeed(of: declared, seconds: began - controlSeconds)
+        )
+        let (after, _) = try await system.survey(
             untilLike: before, withData: surveysData, within: min(plan.settling, longest)
         ) {
+            need.restarts = before.hasRestarted(by: $0)
+            judge.learned = controls?.learned(for: need) ?? LearnedChurn()
             all = judge.compare($0)
             return judge.counted(of: all)
         }
+        let surveyed = now
+        if all.hasFindings { say("not explained so far: \(shown((all.differences + all.unseen).summary))") }
+        need.isMet = { [judge] churn in
+            var judge = judge
+            judge.learned.churn.add(churn)
+            return !judge.compare(after).hasFindings
+        }
+        while all.hasFindings, let controls, try await controls.run(need, say: { self.say($0) }) {
+            judge.learned = controls.learned(for: need)
+            all = judge.compare(after)
+        }
+        controlSeconds += now - surveyed
+        let found = judge.counted(of: all)
+        if surveysData { reasonToRestart = all.reasonToRestart }
         try record(.survey(judge: judge, after: after))
         let (ruling, isFirst) = (judge.ruling(on: all), verdict.survey == nil)
-        record(found, of: all, seconds: verdict.survey?.seconds ?? seconds + now - began)
+        record(found, of: all, seconds: verdict.survey?.seconds ?? seconds + surveyed - began)
         if isFirst, !ruling.warnings.isEmpty { verdict.warnings = (verdict.warnings ?? []) + ruling.warnings }
         if isFirst, rules.areEnforced, !all.emptyData.isEmpty {
             noteOwnWords(
@@ -59,7 +78,7 @@ extension CaseRun {
                     + "To drill with old data, add a step that writes some to `provision`.")
         }
         if let advice = ruling.advice { noteOwnWords(advice) }
-        course.doubt = course.doubt ?? ruling.doubt
+        course.doubt = course.doubt ?? ruling.doubt.map { (.notSeen, $0) }
         guard let objection = ruling.objection else { return nil }
         guard objection.result == .failed else { throw DrillEnding(objection) }
         if found.mayAllPass { host.noteExpiredWait(since: began) }
@@ -71,17 +90,17 @@ extension CaseRun {
         guard let rules, rules.areEnforced, surveysData, let (before, _) = firstSurvey,
             let after = try? await (system as? any SurveyedSystem)?.survey(withData: true, after: before)
         else { return nil }
-        let losses = judge(of: before, by: rules).compare(after).differences.filter(\.hasShrunk)
+        var judge = judge(of: before, by: rules)
+        judge.learned = controls?.learned(for: ControlNeed(of: declared, restarts: true)) ?? LearnedChurn()
+        let losses = judge.compare(after).differences.filter(\.hasShrunk)
         return losses.isEmpty ? nil : losses.summary
     }
 
     private func judge(of before: LabSurvey, by rules: RecoveryRules) -> SurveyJudge {
         var history = history
         history.destroyed = rules.destroyed
-        history.commands = (rules.faultCommands + (plan.isByHand ? [] : [plan.section.source])).joined(
-            separator: "\n")
         return SurveyJudge(
-            ofCase: plan.caseName, rules: rules, before: before, history: history, learned: learned)
+            ofCase: plan.caseName, rules: rules, before: before, history: history, learned: LearnedChurn())
     }
 
     private func record(_ found: SurveyComparison, of all: SurveyComparison, seconds: Double) {

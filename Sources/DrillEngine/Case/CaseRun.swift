@@ -2,6 +2,8 @@ import Boundary
 import Evidence
 import Foundation
 import Judges
+import Machines
+import Runbooks
 import Surveys
 
 /// One case of a drill as it runs: steady state, fault, confirmation, section, settling, ledger, verdict.
@@ -19,8 +21,12 @@ public actor CaseRun {
     nonisolated let learnSecrets: @Sendable () -> Void
     /// What the recovery must leave as it was; nil if that could not be recorded.
     let baseline: (any Baseline)?
-    /// What changes by itself in the lab, and so is not compared.
-    let learned: LearnedChurn
+    /// What shows which parts of the lab change by themselves; nil for a lab that is not surveyed.
+    let controls: (any ControlSource)?
+    /// The case as its profile has it, so that a control can repeat it.
+    private(set) var declared: DrillCase?
+    /// Notices a change of the operator's secrets, which he may need after a boot.
+    nonisolated let secretStore: FolderChanges
     nonisolated let host: HostDelays
     nonisolated let round: Round
     /// The recovery that comes before this one in a case that is struck twice.
@@ -31,6 +37,10 @@ public actor CaseRun {
     var firstSurvey: (survey: LabSurvey, seconds: Double)?
     /// What shows which files the fault has hit.
     var history = CaseHistory()
+    /// For how long it has waited for controls.
+    var controlSeconds = 0.0
+    /// Why the recovery may not survive a boot; nil once a survey has shown that nothing on a machine has changed.
+    var reasonToRestart: String? = "the machines' files were not read"
     private(set) var fault: (any FaultInjector)?
     var verdict: Verdict
     /// How far the drill has come.
@@ -82,7 +92,8 @@ public actor CaseRun {
         verdict = frame.begun
         secrets = frame.secrets
         learnSecrets = frame.learnSecrets
-        (baseline, learned, host) = (draft.baseline, draft.learned, frame.host)
+        (baseline, controls, host) = (draft.baseline, draft.controls, frame.host)
+        secretStore = FolderChanges(in: system.sandbox.safe)
         course = DrillCourse(isByHand: plan.isByHand)
         clients = try LedgerClients(
             in: system.sandbox, of: frame.evidence, stores: system.stores, round: round)
@@ -103,7 +114,7 @@ public actor CaseRun {
     /// Damage from before the fault must not be blamed on the section, so a lab that is not healthy is unproven.
     public func steadyState(of scenario: Scenario) async throws {
         try await openRealBackups(of: scenario)
-        rules = scenario.rules
+        (rules, declared) = (scenario.rules, scenario.declared)
         if let firstRound { try await recoverOnce(from: scenario, in: firstRound) }
         let began = now
         do {
@@ -125,6 +136,7 @@ public actor CaseRun {
                 say("taking a backup while clients write")
                 self.backup = (backup, now)
                 try await backup.take()
+                if round != .second { history.afterBackup = await traces() }
                 try await clients.getThrough(since: now)
             }
             crashingBeforeFault = await services?.restless ?? []
@@ -158,6 +170,7 @@ public actor CaseRun {
     ///
     /// - Returns: When it was injected, in seconds since the start of the case.
     func injectAndRecord(_ fault: any FaultInjector, from state: String) async throws -> Double {
+        course.phase = .fault
         do {
             try await fault.prepare()
         } catch {
@@ -191,10 +204,10 @@ public actor CaseRun {
             history.afterFault = await traces
         }
         try await backUpTheDamage()
+        if rules?.areEnforced == true || plan.variant?.kind == .foundLate {
+            verdict.waitedSeconds = ((now - moment) * 1000).rounded(.down) / 1000
+        }
     }
-
-    /// How the reason begins if the fault did not show.
-    static let notConfirmed = "the fault was not confirmed"
 
     /// Confirms a fault from elsewhere and journals it.
     ///
@@ -209,7 +222,8 @@ public actor CaseRun {
             return (seen, moment)
         } catch {
             try Task.checkCancellation()
-            throw DrillEnding.unproven("\(Self.notConfirmed): \(error)")
+            course.phase = .notConfirmed
+            throw DrillEnding.unproven("the fault was not confirmed: \(error)")
         }
     }
 

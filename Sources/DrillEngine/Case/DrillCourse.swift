@@ -12,7 +12,9 @@ struct DrillCourse: Sendable {
     /// Whether a step of the section has done something that succeeded.
     var hasSucceededStep = false
     /// Why nothing is shown even if all else goes well.
-    var doubt: String?
+    var doubt: (cause: Verdict.Cause, reason: String)?
+    /// The cause of the verdict, if the drill should end now.
+    var phase = Verdict.Cause.start
     /// How the host has taken the time by which the recovery is late; nil if it has not.
     var excuseForLateness: String?
     /// Whether every write was read back, and only conceded ones are missing.
@@ -22,8 +24,16 @@ struct DrillCourse: Sendable {
     func verdict(_ draft: Verdict, after ending: (any Error)?) -> Verdict {
         var verdict = draft
         (verdict.result, verdict.reason) = result(draft, ending)
-        let unshown = forgotten(draft).map { "the drill ended without \($0)" } ?? idleness(draft) ?? doubt
-        if verdict.result == .passed, let unshown { (verdict.result, verdict.reason) = (.unproven, unshown) }
+        let unshown: (cause: Verdict.Cause, reason: String)? =
+            forgotten(draft).map { (.check, "the drill ended without \($0)") } ?? idleness(draft).map {
+                (.section, $0)
+            } ?? doubt
+        if verdict.result != .passed {
+            verdict.cause =
+                draft.cause ?? (ending != nil ? phase : excuseForLateness != nil ? .host : .budget)
+        } else if let unshown {
+            (verdict.result, verdict.cause, verdict.reason) = (.unproven, unshown.cause, unshown.reason)
+        }
         // A time would read as if the lab had been recovered.
         if ending != nil || unshown != nil { verdict.recoverySeconds = nil }
         return verdict

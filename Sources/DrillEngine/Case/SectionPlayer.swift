@@ -115,9 +115,10 @@ struct SectionPlayer: Sendable {
 extension SectionOutcome {
     /// For how long the step that failed had run, if it only ran out of time: the drill's, or that of its own command.
     var secondsOfExpiredStep: Double? {
-        guard case .failed(_, let reason) = end, let step = steps.last else { return nil }
-        // 124 is the status of `timeout`.
-        return step.exit == 124 || reason.contains(/did not end within|(?i:timed out)/) ? step.seconds : nil
+        guard case .failed = end, let step = steps.last else { return nil }
+        // 124 is the status of `timeout`. Other programs, such as kubectl and ssh, say so in their last words.
+        let hasSaidSo = [step.stdout, step.stderr].contains { $0.suffix(300).contains(/(?i)timed out/) }
+        return step.hasExpired || step.exit == 124 || hasSaidSo ? step.seconds : nil
     }
 }
 
@@ -125,6 +126,7 @@ extension Verdict {
     /// Adds the steps of a section, and names the commands that failed without ending it.
     mutating func take(_ outcome: SectionOutcome) {
         steps += outcome.steps.map(Step.init)
+        if case .interrupted = outcome.end { cause = .cutOff }
         for failed in outcome.steps.flatMap(\.failedCommands) {
             note(
                 "\(outcome.file):\(failed.line): `\(failed.command)` failed with exit status \(failed.status)"

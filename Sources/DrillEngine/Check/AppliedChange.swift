@@ -104,6 +104,7 @@ extension CheckRun {
             try await MemoryLimits.lowered(from: before, to: services(since: applied))
             + change.filesWithLowerMemoryLimits
         guard limited.isEmpty else {
+            verdict.cause = .memoryLimit
             throw DrillEnding.unproven(
                 "the change adds or lowers a memory limit, and these machines enforce none: "
                     + "\(limited.joined(separator: ", ")); next: drillctl apply --provider qemu")

@@ -53,6 +53,7 @@ package actor CheckRun {
             let count = checks.count == 1 ? "its check holds" : "all \(checks.count) checks hold"
             (verdict.result, verdict.reason) = (.passed, count)
         }
+        if verdict.result != .passed { verdict.cause = verdict.cause ?? .check }
         return verdict
     }
 

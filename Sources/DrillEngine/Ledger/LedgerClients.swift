@@ -75,13 +75,18 @@ package final class LedgerClients: Sendable {
         try await everyStore(stores, "has acknowledged a write", client) { !$0.acknowledged.isEmpty }
     }
 
-    /// Has each store take a write that is in no case's ledger, so nothing may be read back after it.
-    static func writeOnce(to system: any SystemUnderTest) async throws {
+    /// Has each store take writes that are in no case's ledger, so nothing may be read back after them.
+    ///
+    /// - Parameter turn: Each call for one lab needs another number, since a store may refuse a write twice.
+    static func write(
+        to system: any SystemUnderTest, turn: Int = 0, during work: () async throws -> Void = {}
+    ) async throws {
         let clients = try LedgerClients(
-            in: system.sandbox, journal: URL(filePath: system.sandbox.log("further-writes")),
-            epoch: Monotonic.nanoseconds, stores: system.stores, first: firstRound.upperBound)
+            in: system.sandbox, journal: URL(filePath: system.sandbox.log("further-writes-\(turn)")),
+            epoch: Monotonic.nanoseconds, stores: system.stores, first: firstRound.upperBound + 40_000 * turn)
         do {
             try await clients.begin()
+            try await work()
             try await clients.end()
         } catch {
             await clients.abandon()

@@ -3,9 +3,14 @@ import Ledger
 
 extension Verdict {
     /// Enters the accounts of the stores in this verdict, in place of earlier ones, and in its journal.
-    mutating func take(_ accounts: [LedgerAccount], recordingIn journal: Journal) throws {
+    mutating func take(
+        _ accounts: [LedgerAccount], confirmedAfter delay: Double = 0, recordingIn journal: Journal
+    ) throws {
         ledger = ledger.counting(accounts)
-        for account in accounts { outageSeconds.updateValue(account.outage, forKey: account.store) }
+        for account in accounts {
+            outageSeconds.updateValue(
+                withoutWait(account.outage, confirmedAfter: delay), forKey: account.store)
+        }
         let gaps = accounts.compactMap { one in
             one.longestGap.map { (one.store, ($0 * 1000).rounded() / 1000) }
         }

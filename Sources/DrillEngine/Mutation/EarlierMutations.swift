@@ -36,7 +36,7 @@ struct EarlierMutations: Sendable {
         return verdicts.first {
             subject($0) == subject(begun)
                 && ($0.result != .unproven
-                    || mutation == .faultOff && $0.reason.hasPrefix(CaseRun.notConfirmed))
+                    || mutation == .faultOff && $0.cause == .notConfirmed)
         }
     }
 }

@@ -23,7 +23,7 @@ public struct MutationReport: Sendable, Encodable {
             reason = verdict.reason
             asExpected =
                 switch mutation {
-                case .faultOff: verdict.result == .unproven && verdict.reason.hasPrefix(CaseRun.notConfirmed)
+                case .faultOff: verdict.cause == .notConfirmed
                 case .emptySection:
                     verdict.result == .failed || (one.healsItself && verdict.result == .passed)
                 case .none, .without: verdict.result == .passed

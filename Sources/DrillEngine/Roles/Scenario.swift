@@ -59,6 +59,8 @@ public struct Scenario: Sendable {
     public var healsItself = false
     /// Finds the files of production that the section restores, and shows them to it.
     package var realBackups: (@Sendable () async throws -> RealBackups)?
+    /// The case as its profile has it; nil for a lab that is not surveyed.
+    package var declared: DrillCase?
     /// What else is demanded of the recovery; nil for a lab that is not surveyed.
     package var rules: RecoveryRules?
 

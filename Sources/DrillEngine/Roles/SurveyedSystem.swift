@@ -7,7 +7,7 @@ package import Surveys
 package protocol SurveyedSystem: ProbedSystem {
     /// Reads what runs in it and, if asked, its data; an earlier survey shows where else to look.
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey
-    /// Reads quickly what shows later whether the files of the first survey were touched.
+    /// Reads quickly what shows later which files were touched.
     func traces(after first: LabSurvey) async -> LabSurvey
     /// Restarts the machines that run, does what follows every boot, and waits until the lab is healthy.
     ///
@@ -19,4 +19,6 @@ package protocol SurveyedSystem: ProbedSystem {
 package protocol SurveyedProfile: Profile {
     /// Adds all that decides, besides the checkpoint, what changes by itself in its lab.
     func addSurveyInputs(to key: inout CacheKey) throws
+    /// What the backup of a case runs, in words; empty if it has none.
+    func backupName(of one: DrillCase) -> String
 }

@@ -2,7 +2,6 @@ import Boundary
 import DrillManifest
 public import Evidence
 package import Foundation
-import Judges
 public import Machines
 import Synchronization
 
@@ -28,8 +27,6 @@ public actor CurrentRun {
     private let opened = Once<EvidenceRun>()
     private let observed = Once<Inspection.Parity>()
     private let baseline = Once<any Baseline>()
-    private let churn = Once<LearnedChurn>()
-    private var learned = LearnedChurn()
     private nonisolated let places = Mutex<(evidence: URL, secrets: String)?>(nil)
     private let missed = MissedCases()
 
@@ -62,13 +59,6 @@ public actor CurrentRun {
             or: "the isolation check failed when this run began, so no fault is injected")
     }
 
-    /// Learns what changes by itself in the lab.
-    ///
-    /// That may need a sandbox, so it comes before a case takes its own.
-    package func learnChurn(of fixture: DrillFixture) async throws {
-        learned = try await churn.value { try await fixture.churn() }
-    }
-
     /// Restores a lab for a case, runs `body` with it and the draft of the case's verdict, and ends the lab.
     ///
     /// - Throws: What `body` throws, or what kept the case from getting a lab. Then the case is unproven in the run's
@@ -85,9 +75,6 @@ public actor CurrentRun {
     ) async throws -> Value {
         var hasLab = false
         do {
-            if fixture.environment.profile.drills.contains(where: { $0.name == label.drill }) {
-                try await learnChurn(of: fixture)
-            }
             let restored =
                 if let spare = await fixture.spare?.take() {
                     spare
@@ -119,7 +106,7 @@ public actor CurrentRun {
         let system = try profile.system(in: sandbox)
         let inspection = Inspection(profile: profile, system: system)
         var draft = VerdictDraft(run, of: fixture.subject.checkout) { try profile.secrets(in: $0) }
-        draft.learned = learned
+        draft.controls = try Controls(of: fixture)
         do {
             try Self.mayGoOn(run.record)
             try await inspection.proveIsolation { try Self.keep($0, in: run) }

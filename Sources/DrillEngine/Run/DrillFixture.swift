@@ -52,6 +52,7 @@ public struct DrillFixture: Sendable {
         var plan = try await environment.judgedPlan(drill: one.drill, case: one.plain.name)
         (plan.caseName, plan.variant) = (one.name, one.variant)
         adjust(&plan)
+        try await prepareControl(for: one.plain)
         let (verdict, evidence) = try await inFreshLab(for: plan, in: run) { [plan] sandbox, draft in
             let system = try environment.profile.system(in: sandbox)
             return try await CaseRun.run(plan, on: system, draft: draft) {

@@ -42,7 +42,7 @@ actor MissedCases {
         while let one = waiting.popLast() {
             var verdict = one.label.naming(blank)
             (verdict.started, verdict.finished) = (one.moment, one.moment)
-            (verdict.result, verdict.reason) = (.unproven, one.reason)
+            (verdict.result, verdict.reason, verdict.cause) = (.unproven, one.reason, .start)
             try run.beginCase(verdict, redactor: one.redactor).finish(verdict)
         }
     }

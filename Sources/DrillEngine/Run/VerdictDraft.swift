@@ -1,6 +1,5 @@
 import DrillManifest
 import Evidence
-import Judges
 
 /// The beginnings of a verdict, and the reason if nothing may be injected.
 public struct VerdictDraft: Sendable {
@@ -15,8 +14,8 @@ public struct VerdictDraft: Sendable {
     var hasDrift = false
     /// The parts of the lab that must not change, as they were before anything happened; nil if they could not be read.
     var baseline: (any Baseline)?
-    /// What changes by itself in the lab.
-    var learned = LearnedChurn()
+    /// What shows which parts of the lab change by themselves.
+    var controls: (any ControlSource)?
     /// The run that it belongs to.
     let run: EvidenceRun
     /// The checkout that the drills run from; people may edit it meanwhile.

@@ -25,11 +25,11 @@ extension SurveyedSystem {
     ///
     /// Only a service gets all the time. Data that differs is read once more, since a standby may lag.
     func survey(
-        untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration,
+        untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration, readsTwice: Bool = true,
         by compare: (LabSurvey) -> SurveyComparison
     ) async throws -> (survey: LabSurvey, comparison: SurveyComparison) {
         let until = ContinuousClock.now + timeout
-        var isFirst = true
+        var isFirst = readsTwice
         while true {
             let found = try await settledSurvey(withData: withData, after: before)
             let comparison = compare(found)

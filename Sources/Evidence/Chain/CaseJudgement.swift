@@ -41,7 +41,7 @@ struct CaseJudgement {
             complaints.append("it passed, although a check after the recovery failed")
         }
         let recovery = verdict.recoverySeconds ?? 0
-        if recovery + 0.001 < whole - injected {
+        if recovery + (verdict.waitedSeconds ?? 0) + 0.001 < whole - injected {
             complaints.append("its journal records a longer recovery than the verdict")
         }
         if let budget = verdict.budgetSeconds, recovery > budget {
@@ -76,7 +76,11 @@ struct CaseJudgement {
         // Older verdicts have a negative recovery point for writes that were lost after the fault.
         var said = verdict.ledger
         said.recoveryPointSeconds = said.recoveryPointSeconds.mapValues { max(0, $0) }
-        let outages = Dictionary(uniqueKeysWithValues: accounts.map { ($0.store, $0.outage) })
+        let delay = (events.moment(.confirmed) ?? 0) - (injected ?? 0)
+        let outages = Dictionary(
+            uniqueKeysWithValues: accounts.map {
+                ($0.store, verdict.withoutWait($0.outage, confirmedAfter: delay))
+            })
         if again != said || outages != verdict.outageSeconds {
             complaints.append("the writes in its ledger do not match the verdict")
         }

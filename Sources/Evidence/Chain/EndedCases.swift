@@ -12,7 +12,7 @@ extension EvidenceStore {
         return try runs.flatMap { try verdicts(run: $0).cases }.map { one in
             guard open.contains(CaseFiles(folder: one.folder, root: root).path) else { return one }
             var verdict = one.verdict
-            verdict.result = .unproven
+            (verdict.result, verdict.cause) = (.unproven, .cutOff)
             verdict.reason = "\(Verdict.wasCutOff) before its verdict was entered in the chain"
             return VerdictList.Case(folder: one.folder, verdict: verdict)
         }

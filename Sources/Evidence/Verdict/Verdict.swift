@@ -17,7 +17,10 @@ public struct Verdict: Codable, Sendable, Equatable {
     package static let emptySection = "empty section"
 
     /// Whether the run was cut off, so that the verdict says nothing about the runbook.
-    public var isCutOff: Bool { finished == nil || reason.hasPrefix(Self.wasCutOff) }
+    public var isCutOff: Bool {
+        // Up to 1.3.0, a verdict had no cause.
+        finished == nil || cause.map { $0 == .cutOff } ?? reason.hasPrefix(Self.wasCutOff)
+    }
 
     /// The result of a case; only `passed` counts.
     public enum Result: String, Codable, Sendable, CaseIterable {
@@ -54,6 +57,8 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var result: Result
     /// The reason, in one sentence that names the line of the runbook if one is to blame.
     public var reason: String
+    /// The kind of that reason, for programs; absent in a pass.
+    package var cause: Cause?
     /// What a reader should know besides, one sentence each, such as what a loss means at prod's backup schedule.
     public var notes: [String]?
     /// What production would not achieve although this drill does, one sentence each.
@@ -71,6 +76,10 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var steps: [Step]
     /// Seconds from the injection until everything was whole, a person's declared minutes included; null if never.
     @ExplicitNull public var recoverySeconds: Double?
+    /// For how long the drill itself held the recovery up once the fault was confirmed; absent if it did not.
+    ///
+    /// Neither ``recoverySeconds`` nor ``outageSeconds`` contains that time.
+    package var waitedSeconds: Double?
     /// The recovery time that RECOVERY_MAP.md allows, in seconds; null if the map was not read.
     @ExplicitNull public var budgetSeconds: Double?
     /// The clients' writes.
@@ -123,6 +132,11 @@ public struct Verdict: Codable, Sendable, Equatable {
 extension Verdict {
     /// Adds what a reader should know besides.
     package mutating func note(_ sentence: String) { notes = (notes ?? []) + [sentence] }
+
+    /// A store's outage without the drill's own wait, which began so many seconds after the injection.
+    package func withoutWait(_ outage: Double?, confirmedAfter delay: Double) -> Double? {
+        outage.map { $0 - min(waitedSeconds ?? 0, max(0, $0 - delay)) }
+    }
 
     /// Reads a `verdict.json`.
     ///

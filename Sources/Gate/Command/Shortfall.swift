@@ -17,8 +17,8 @@ package struct Shortfall {
         package let `case`: String
         /// How long it took when it last had a result, in seconds.
         package let lastSeconds: Double?
-        /// Why the gate does not count what there is.
-        package let reason: String
+        /// Whether its last try has shown that it needs machines which enforce a memory limit.
+        package let needsLimits: Bool
     }
 
     package let items: [Item]
@@ -78,18 +78,19 @@ package struct Shortfall {
             finding.section != nil ? .drill : finding.drill == Verdict.applySuite ? .apply : .fidelityGate
         return finding.cases.flatMap { one in
             let name = kind == .drill ? one.name : ""
-            let last = promotion.verdicts.last {
-                $0.profile == finding.profile && $0.drill == finding.drill && $0.result != .unproven
+            let tries = promotion.verdicts.filter {
+                $0.profile == finding.profile && $0.drill == finding.drill
                     && (kind != .drill || $0.case == name)
             }
+            let last = tries.last { $0.result != .unproven }
             let cures: [(Item.Kind, [Obstacle.Remedy])] = [
                 (.control, [.control, .signControl]), (kind, [.drill, .sign]),
             ]
             return cures.compactMap { kind, remedies in
-                one.obstacles.first { remedies.contains($0.remedy) }.map {
+                one.obstacles.first { remedies.contains($0.remedy) }.map { _ in
                     Item(
                         kind: kind, profile: finding.profile, name: finding.drill, case: name,
-                        lastSeconds: last?.seconds, reason: $0.words)
+                        lastSeconds: last?.seconds, needsLimits: tries.last?.cause == .memoryLimit)
                 }
             }
         }

@@ -21,6 +21,8 @@ struct ProvenVerdict: Sendable, Equatable {
     var result = Verdict.Result.unproven
     /// The verdict's reason.
     var reason = Verdict.noVerdictYet
+    /// The kind of that reason.
+    var cause: Verdict.Cause?
     /// The kind of the fault; nil if none was injected.
     var faultKind: String?
     /// Whether the fault was seen from another vantage than its injector's.

@@ -61,7 +61,7 @@ struct VerdictReader {
             run: run, profile: one.entry.profile, drill: one.entry.drill, case: one.entry.case)
         proven.kind = verdict.kind
         proven.result = verdict.result
-        proven.reason = verdict.reason
+        (proven.reason, proven.cause) = (verdict.reason, verdict.cause)
         proven.faultKind = verdict.fault?.kind
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
         proven.commit = one.statement.digest(of: .commit) ?? "unknown"

@@ -84,6 +84,13 @@ struct Admission: Sendable {
         }
     }
 
+    /// Whether each sandbox that the cores admit could have a second one beside it.
+    func hasRoomForGuest(_ demand: Demand) -> Bool {
+        let host = host()
+        let admitted = max(1, Int(Double(host.cores) / max(demand.cores, 0.5)))
+        return rule.most == nil && 2 * admitted * demand.memoryMB <= host.sandboxesMB
+    }
+
     /// How many sandboxes wait for a slot; one that asked now would come after them all.
     func waiting() async throws -> Int {
         try await queue.locked(before: .max) { others in others.count { !$0.admitted } }

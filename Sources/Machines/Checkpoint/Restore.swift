@@ -11,6 +11,23 @@ extension CheckpointBuilder {
         _ checkpoint: Checkpoint, purpose: String, use: SandboxUse = .drill,
         as strength: CheckpointStrength? = nil, clockOffset: Duration = .zero
     ) async throws -> Sandbox {
+        try await bringUp(checkpoint, purpose: purpose, use: use, as: strength, clockOffset: clockOffset)
+    }
+
+    /// Whether this host has the memory for a guest beside each sandbox that its cores admit.
+    package func hasRoomForGuest(of checkpoint: Checkpoint) throws -> Bool {
+        try Admission(runs: runs).hasRoomForGuest(demand(of: checkpoint.runtime, use: .drill))
+    }
+
+    /// Restores a lab on the cores of the caller's own, which is idle meanwhile. A wait for a slot might never end.
+    package func restoreAsGuest(_ checkpoint: Checkpoint, purpose: String) async throws -> Sandbox {
+        try await bringUp(checkpoint, purpose: purpose, use: nil, as: nil, clockOffset: .zero)
+    }
+
+    private func bringUp(
+        _ checkpoint: Checkpoint, purpose: String, use: SandboxUse?, as strength: CheckpointStrength?,
+        clockOffset: Duration
+    ) async throws -> Sandbox {
         let strength = strength ?? checkpoint.description.strength
         let hasClocks = checkpoint.capabilities.contains(.ownClock)
         guard strength == .disks || checkpoint.description.strength == .disksAndMemory else {
@@ -74,13 +91,18 @@ extension CheckpointBuilder {
             plan: plan, purpose: purpose, runtime: runtime, source: source, tools: tools, programs: programs)
     }
 
-    private func claim(for request: SiteRequest, use: SandboxUse) async throws -> Claim {
+    private func demand(of runtime: any Runtime, use: SandboxUse) -> Demand {
+        Demand(
+            memoryMB: runtime.provider.memoryMB(of: plan),
+            cores: use == .drill ? runtime.busyCores(of: plan) : 0)
+    }
+
+    /// - Parameter use: Nil for a guest, which takes no slot.
+    private func claim(for request: SiteRequest, use: SandboxUse?) async throws -> Claim {
         try await Stages.measure(.claim) {
             try await Claim.take(
                 runs: runs, plan: plan, purpose: request.purpose, project: project,
-                demand: Demand(
-                    memoryMB: request.runtime.provider.memoryMB(of: plan),
-                    cores: use == .drill ? request.runtime.busyCores(of: plan) : 0), progress: progress)
+                demand: use.map { demand(of: request.runtime, use: $0) }, progress: progress)
         }
     }
 

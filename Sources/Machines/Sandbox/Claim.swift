@@ -11,17 +11,20 @@ public enum SandboxUse: Sendable {
 /// What a sandbox needs before it can start: the lease on its folder, and a slot in the host's admission pool.
 struct Claim: Sendable {
     let lease: Lease
-    /// Nil for a trial of the host.
+    /// Nil for a trial of the host, and for a guest in the slot of another sandbox.
     let slot: Slot?
 
     /// Waits for a slot, then takes a folder; reports what it waits for.
     static func take(
-        runs: RunFolders, plan: LabPlan, purpose: String, project: String?, demand: Demand, progress: BringUp
+        runs: RunFolders, plan: LabPlan, purpose: String, project: String?, demand: Demand?, progress: BringUp
     ) async throws -> Claim {
-        // Longer than the 12 hours for which KEEP=1 may hold a lab and its slot.
-        let slot = try await Admission(runs: runs).acquire(
-            memoryMB: demand.memoryMB, cores: demand.cores, deadline: .seconds(13 * 3600),
-            progress: progress.note)
+        var slot: Slot?
+        if let demand {
+            // Longer than the 12 hours for which KEEP=1 may hold a lab and its slot.
+            slot = try await Admission(runs: runs).acquire(
+                memoryMB: demand.memoryMB, cores: demand.cores, deadline: .seconds(13 * 3600),
+                progress: progress.note)
+        }
         do {
             // Checked after the wait: when all sandboxes are being ended, their slots become free, and no new sandbox
             // may take them.
@@ -32,7 +35,7 @@ struct Claim: Sendable {
                     project: project),
                 slot: slot)
         } catch {
-            slot.release()
+            slot?.release()
             throw error
         }
     }

@@ -73,7 +73,7 @@ def read(place: Place) -> None:
         if not database:
             continue
         data = "root" + os.path.dirname(os.path.dirname(database))
-        item = place.add_server(process, "etcd{where}", "etcdctl", data, isExtra=True)
+        item = place.add_server(process, "etcd{where}", data, isExtra=True)
         if place.servers("kube-apiserver"):
             item["about"]["reader"] = API
             continue

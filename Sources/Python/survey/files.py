@@ -92,6 +92,17 @@ def content(place: Place, path: str, status: os.stat_result) -> str | None:
         return hashlib.file_digest(file, "sha256").hexdigest()[:16]
 
 
+def beginning(place: Place, path: str, size: int) -> dict[str, str]:
+    """The facts of a file as if it had only its first bytes."""
+    if not place.take("bytes", size):
+        return {}
+    found = hashlib.sha256()
+    with open(path, "rb") as file:
+        while block := file.read(min(size - file.tell(), 1 << 20)):
+            found.update(block)
+        return {"size": str(file.tell()), "content": found.hexdigest()[:16]}
+
+
 def describe(place: Place, path: str, status: os.stat_result) -> Json:
     """The keys of the item for a file, a link or a folder."""
     if stat.S_ISLNK(status.st_mode):

@@ -21,14 +21,17 @@ from place import Json, Place, label
 from processes import inode
 from rows import packed
 
-# Logs, caches and temporary files.
+# The usual names of logs, caches and temporary files. Outside `data`, their loss is only a warning.
 PASSING = re.compile(
-    r"\.(log(\.\d+)?(\.gz)?|pid|lock|tmp|cache)$|^(\.?cache|tmp|logs?|lock|lost\+found|__pycache__)$|^\.nfs[0-9a-f]+$"
+    r"\.(log(\.\d+)?(\.gz)?|pid|lock|tmp|cache)$|^(\.?cache|tmp|logs?|lock|pid|lost\+found|__pycache__)$|^\.nfs[0-9a-f]+$"
+)
+# A container's own files end with it. Other readers have the containers, their volumes, and the claims.
+OF_CONTAINERS = re.compile(
+    r"/var/(log/(pods|containers)|lib/(cni|kubelet|longhorn|docker/(?!image$)[^/]+|containerd/(?!.*content)[^/]+))$"
+    r"|.*/(containers/storage|share/docker|rancher/k3s/agent/containerd|systemd-private-[^/]+)$"
 )
 # What a server only reads of the files in its own folder.
 SETTINGS = re.compile(r"\.(conf|cnf)$")
-# Of a folder with too many files, only so many have a part in its trace.
-MOST_TRACED = 10_000
 
 
 class Entry(NamedTuple):
@@ -37,6 +40,8 @@ class Entry(NamedTuple):
     status: os.stat_result
     # For what a program rewrites by itself, further keys of its item.
     whole: Json | None = None
+    # `cache` or `backup`, if its name says so. Then only the names of its files are compared.
+    looks_like: str | None = None
 
 
 class Folder:
@@ -46,6 +51,7 @@ class Folder:
         self.place, self.root = place, root
         self.item: Json = {"place": home, "kind": kind, "name": name} | ({"isExtra": True} if is_extra else {})
         self.within = f"{kind} {name}"
+        self.is_data = root in {folder.rstrip("/") for folder in place.request["folders"]}
         self.has_content = "traces" not in place.request["readers"]
         reported = [one for one in place.survey["items"] if one["kind"] == "server"]
         self.servers = {one.get("about", {}).get("folder"): one for one in place.request.get("servers", []) + reported}
@@ -58,6 +64,9 @@ class Folder:
         """Whether it is left out with all that is below it."""
         return False
 
+    def looks_like(self, path: str, is_folder: bool) -> str | None:
+        return "cache" if not self.is_data and path != self.root and PASSING.search(os.path.basename(path)) else None
+
     def name(self, path: str) -> str:
         return files.shown(path if self.item["kind"] == "folder" else os.path.relpath(path, self.root))
 
@@ -69,6 +78,9 @@ class Folder:
 
     def walk(self, folder: str, status: os.stat_result) -> Iterator[Entry]:
         """All that is below a folder. That is the folder itself, if it can only be judged as a whole."""
+        if looks_like := self.looks_like(folder, True):
+            yield Entry("folder", folder, status, looks_like=looks_like)
+            return
         statuses = {}
         with contextlib.suppress(FileNotFoundError, NotADirectoryError), os.scandir(folder) as listing:
             for one in listing:
@@ -90,8 +102,8 @@ class Folder:
         elif folder != self.root:
             yield Entry("folder", folder, status)
         for name, status in sorted(statuses.items()):
-            path, is_folder = f"{folder}/{name}", stat.S_ISDIR(status.st_mode)
-            if name not in names or PASSING.search(name):
+            path, is_folder = os.path.join(folder, name), stat.S_ISDIR(status.st_mode)
+            if name not in names:
                 continue
             if name in servers_names or (not is_folder and self.earlier("file", path).get("isWhole")):
                 yield Entry("folder" if is_folder else "file", path, status, of_server)
@@ -99,7 +111,7 @@ class Folder:
                 yield from self.walk(path, status)
             elif stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode):
                 if not sqlite.is_companion(name, names):
-                    yield Entry("file", path, status)
+                    yield Entry("file", path, status, looks_like=self.looks_like(path, False))
 
     def as_a_whole(self, folder: str, statuses: dict[str, os.stat_result]) -> Json | None:
         names = set(statuses)
@@ -139,55 +151,80 @@ class Folder:
             # An app may delete a file at any time.
             with contextlib.suppress(FileNotFoundError):
                 if not self.read_special(entry):
-                    keys = self.describe(entry) if self.has_content else {}
+                    keys = (self.describe(entry) if self.has_content else {}) | self.schema_of(entry)
                     trace = files.trace(place, entry.path, entry.status)
                     place.add_within(self.item, entry.kind, self.name(entry.path), trace=trace, **keys)
 
+    def schema_of(self, entry: Entry) -> Json:
+        """Before `schema: 4`, such names were left out under `data` too."""
+        names = entry.path[len(self.root) :].split("/")
+        return {"isExtra": True} if self.is_data and any(map(PASSING.search, names)) else {}
+
     def describe(self, entry: Entry) -> Json:
-        return files.describe(self.place, entry.path, entry.status)
+        keys = files.describe(self.place, entry.path, entry.status)
+        # A log that has only grown has lost nothing.
+        if "content" in keys["facts"] and self.schema_of(entry):
+            keys["about"] = self.earlier("file", entry.path).get("about", {"size": keys["facts"]["size"]})
+            keys["facts"] |= files.beginning(self.place, entry.path, int(keys["about"]["size"]))
+        return keys
 
     def read_special(self, entry: Entry) -> bool:
         """Reads an entry that is not compared by its bytes, and returns whether it is one."""
         place, name, path = self.place, self.name(entry.path), entry.path
-        if entry.whole is not None:
-            item = (
-                self.item if path == self.root else place.add_within(self.item, entry.kind, name, about={"path": path})
-            )
+        keys = self.schema_of(entry)
+        if entry.whole is not None or entry.looks_like:
+            item = self.item
+            if path != self.root:
+                item = place.add_within(self.item, entry.kind, name, about={"path": path}, **keys)
+            if entry.whole is None:
+                item["looksLike"], item["about"]["named"] = entry.looks_like, entry.looks_like
+                item["trace"] = {"born": 0, "files": dict.fromkeys(names_in(path), ())}
+                return True
             item |= {
                 "isWhole": True,
                 "facts": files.ownership(entry.status),
-                "trace": rewritten.trace(path),
+                "trace": rewritten.trace(place, path),
             } | entry.whole
             if self.has_content and "server" not in item:
                 item["about"] |= rewritten.content(place, path)
         elif entry.kind == "repository":
-            item = place.add_within(self.item, "repository", name, trace=rewritten.trace(f"{path}/refs"))
+            item = place.add_within(self.item, "repository", name, trace=rewritten.trace(place, f"{path}/refs"), **keys)
             if self.has_content:
                 repositories.read(place, item, path)
-        elif self.has_content and stat.S_ISREG(entry.status.st_mode) and sqlite.is_database(path):
+        elif stat.S_ISREG(entry.status.st_mode) and sqlite.is_database(path):
             where = "" if name.startswith("/") else f" in {self.within}"
-            is_extra = self.item.get("isExtra", False) and not sqlite.has_usual_name(path)
-            sqlite.read_database(place, path, name + where, self.item["place"], is_extra)
+            is_extra = bool(keys) or (self.item.get("isExtra", False) and not sqlite.has_usual_name(path))
+            if self.has_content:
+                sqlite.read_database(place, path, name + where, self.item["place"], is_extra)
         else:
             return False
         return True
 
     def sum_up(self, entries: Iterator[Entry]) -> None:
         """Keeps four bytes for each file, as for the rows of a table. A difference is then counted, and not named."""
-        rows, lives, count, written = array("I"), array("I"), 0, 0
-        for entry in entries if self.has_content else itertools.islice(entries, MOST_TRACED):
+        rows, count, written = array("I"), 0, 0
+        for entry in entries:
             with contextlib.suppress(FileNotFoundError):
                 if self.read_special(entry):
                     continue
-                name = os.fsencode(os.path.relpath(entry.path, self.root))
-                count += 1
-                if count <= MOST_TRACED:
-                    lives.append(zlib.crc32(b"%s %d" % (name, files.birth(entry.path, entry.status))))
-                    written = max(written, entry.status.st_ctime_ns)
+                name = os.fsencode(entry.path[len(self.root) + 1 :])
+                count, written = count + 1, max(written, entry.status.st_ctime_ns)
                 if self.has_content and self.place.take("rows", 1):
                     keys = self.describe(entry)
                     rows.append(zlib.crc32(name + json.dumps([keys["facts"], keys.get("parts")]).encode()))
                     if "doubt" in keys:
                         self.item["doubt"] = "it is so large that some of its files were compared only by their size"
-        self.item["trace"] |= {"written": written, "files": packed(lives)}
+        self.item["trace"] |= {"written": written}
         self.item |= {"count": count} | ({"rows": packed(rows)} if len(rows) == count else {})
+
+
+def names_in(path: str) -> Iterator[str]:
+    """The names of all that is in a folder, but empty files. A file that is not empty has the name ``."""
+    if not os.path.isdir(path):
+        yield from [""] * bool(os.lstat(path).st_size)
+    for folder, folders, names in os.walk(path):
+        folders[:] = [name for name in folders if not OF_CONTAINERS.match(f"{folder}/{name}")]
+        for name in folders + names:
+            with contextlib.suppress(FileNotFoundError):
+                if name in folders or os.lstat(f"{folder}/{name}").st_size:
+                    yield files.shown(f"{folder}/{name}"[len(path) + 1 :] + "/" * (name in folders))

@@ -9,34 +9,26 @@ import re
 import stat
 from collections.abc import Iterator
 
-from folders import PASSING, Entry, Folder
+import files
+from folders import OF_CONTAINERS, PASSING, Entry, Folder
 from place import Json, Place
 from rows import checksums
 
 # Each folder in one of these belongs to another program or person, and so is reported by itself.
 SHARED = re.compile(r"(/(etc|home|media|mnt|opt|srv|usr(/local|/share)?|var(/lib|/local|/opt|/spool|/www)?))?")
-LEFT_OUT = re.compile(
-    "|".join(
-        [
-            # Programs, logs, caches, and what lasts only until the next boot.
-            r"^/(bin|boot|dev|lib\w*|proc|run|sbin|snap|swapfile|sys|tmp|usr/(?!(local|share)(/|$)).*)$",
-            r"^/(usr/share/(doc|info|man|mime)|var/(cache|crash|lock|log|run|tmp))$",
-            r"/(node_modules|\.ansible|\.gnupg/random_seed|\.lesshst|\.npm|\.viminfo|\.\w+_history|known_hosts(\.old)?)$",
-            # Copies, which their jobs rotate.
-            r"(?i:[/_.-]backups?)$",
-            # What the system keeps for itself.
-            r"^/etc/(\.updated|adjtime|alternatives|ld\.so\.cache|mtab|rc.\.d|resolv\.conf|ssl/certs|\w+-)$",
-            r"^/var/lib/(NetworkManager|PackageKit|apt|chrony|cloud|command-not-found|dbus|dhcp\w*|dpkg|fail2ban)$",
-            r"^/var/lib/(lastlog|logrotate|man-db|ntp\w*|pam|php/sessions|sudo|systemd|ucf|wtmpdb)$",
-            r"^/var/spool/(anacron|exim4|postfix|rsyslog)$",
-            # Images and containers. Their volumes are data folders.
-            r"^/var/lib/(cni|containerd|containers|docker|kubelet|longhorn|rancher/k3s/(agent|data))$",
-            r"/\.local/share/(containers|docker)$",
-            # Other readers have these.
-            r"^/(etc/(cron\.d|crontab|systemd/system/[^/]+\.wants)|var/spool/cron)$",
-        ]
-    )
+# These last only until the next boot, or other readers have them.
+LEFT_OUT = re.compile(r"/(dev|proc|run|sys|etc/(cron\.d|crontab|systemd/system/[^/]+\.wants)|var/spool/cron)$")
+# What the system makes again for itself. Like a cache, it may be lost with a warning.
+OF_THE_SYSTEM = re.compile(
+    r"/(swapfile|boot/initrd.*|usr/share/(doc|info|man|mime)|var/(crash|spool/(anacron|rsyslog)))$"
+    r"|.*/(node_modules|\.ansible|\.gnupg/random_seed|\.lesshst|\.npm|\.viminfo|\.\w+_history|known_hosts(\.old)?)$"
+    r"|/etc/(\.updated|adjtime|alternatives|mtab|rc.\.d|resolv\.conf|ssl/certs|\w+-)$"
+    r"|/var/lib/(NetworkManager|PackageKit|apt|chrony|cloud|command-not-found|dbus|dhcp\w*|dpkg|fail2ban|lastlog)$"
+    r"|/var/lib/(logrotate|man-db|ntp\w*|pam|php/sessions|sudo|systemd|ucf|wtmpdb)$"
+    r"|/var/lib/(containerd|containers|docker|rancher/k3s/(agent|data))$|.*/\.local/share/containers$"
 )
+# A folder of copies. Settings and programs are none, whatever their name.
+BACKUPS = re.compile(r"(?!/(etc|usr)/).*[/_.-]backups?$", re.IGNORECASE)
 # A new machine makes these for itself.
 IDENTITY = re.compile(r"/etc/(machine-id|ssh/ssh_host_|ssl/private/ssl-cert-snakeoil|docker/key\.json|rancher/node/)")
 # Each line is an account. New ones do not count, and a rebuilt machine may number them differently.
@@ -46,12 +38,14 @@ FOREIGN = re.compile(r"tmpfs|ramfs|overlay|nsfs|squashfs|autofs|nfs\d?|cifs|smb3
 
 
 @functools.cache
-def packaged() -> set[str]:
-    """The files and folders that packages have brought."""
-    found: set[str] = set()
+def packaged() -> dict[str, float]:
+    """The files and folders that packages have brought, each with the time at which that was."""
+    found: dict[str, float] = {}
     for listing in glob.glob("/var/lib/dpkg/info/*.list"):
         with open(listing, errors="surrogateescape") as file:
-            found.update(file.read().splitlines())
+            # Debian 12's packages name /bin and /lib, which are links into /usr.
+            paths = re.sub(r"\n(?=/(s?bin|lib\w*)/)", "\n/usr", file.read()).splitlines()
+        found |= dict.fromkeys(paths, os.stat(listing).st_mtime)
     return found
 
 
@@ -72,54 +66,74 @@ def foreign_mounts() -> set[str]:
 @functools.cache
 def read_elsewhere(place: Place) -> set[str]:
     """The folders that are reported by themselves, and those that are not this machine's own."""
-    first = place.survey["items"] if place.is_first else place.earlier.values()
-    known = (one.get("about", {}) for one in first if one["kind"] != "database")
+    items = [*place.survey["items"], *place.earlier.values()]
+    known = (
+        one.get("about", {})
+        for one in items
+        if one["kind"] == "volume" or (one["kind"] == "folder" and not one.get("isExtra"))
+    )
     reported = {about["path"] for about in known if about.get("machine") == place.name}
     return reported | foreign_mounts() | set(place.request["installed"])
 
 
 class LastingFolder(Folder):
-    """A folder without the files of packages, programs, and what is read as another folder."""
+    """A folder without the unchanged files of packages, and without what is read as another folder."""
 
     def __init__(self, place: Place, root: str) -> None:
         super().__init__(place, "folder", root, root, place.name, is_extra=True)
         self.elsewhere = read_elsewhere(place)
-
-    def read(self) -> None:
-        super().read()
-        # A package may have started its service once, before the plays masked it.
-        units = glob.glob(f"/etc/systemd/system/{glob.escape(os.path.basename(self.root))}[-.]*service")
-        if "about" in self.item and any(os.path.realpath(unit) == os.devnull for unit in units):
-            self.item["about"]["masked"] = "yes"
+        # The times at which the files of packages were last touched.
+        self.shipped: list[int] = []
 
     def leaves_out(self, path: str, is_folder: bool) -> bool:
         if not is_folder and path in packaged() and path not in defaults():
+            return self.is_as_shipped(path)
+        if is_folder and (SHARED.fullmatch(self.root.rstrip("/")) or is_compiled_from_package(path)):
             return True
-        return is_left_out(path, self.elsewhere) or (is_folder and bool(SHARED.fullmatch(self.root)))
+        return is_left_out(path, self.elsewhere)
+
+    def is_as_shipped(self, path: str) -> bool:
+        """dpkg gives a file the time at which it was packed, so a later time shows an edit."""
+        if self.has_content:
+            status = os.lstat(path)
+            self.shipped.append(status.st_ctime_ns)
+            if status.st_mtime > packaged()[path] + 1:
+                return False
+        return not self.earlier("file", path)
+
+    def looks_like(self, path: str, is_folder: bool) -> str | None:
+        if PASSING.search(os.path.basename(path)) or OF_THE_SYSTEM.match(path):
+            return "cache"
+        if not is_folder or SHARED.fullmatch(path.rstrip("/")):
+            return None
+        if BACKUPS.match(path):
+            return "backup"
+        if not self.place.is_first:
+            return "cache" if "named" in self.earlier("folder", path).get("about", {}) else None
+        return "cache" if has_only_caches(path) else None
 
     def counts(self, entry: Entry) -> bool:
         if entry.path in defaults() and stat.S_ISREG(entry.status.st_mode):
             return self.is_edited(entry.path)
-        if entry.kind == "file" and self.has_content and stat.S_ISREG(entry.status.st_mode):
-            with contextlib.suppress(OSError), open(entry.path, "rb") as file:
-                return file.read(4) != b"\x7fELF"
-        if entry.kind == "folder" and entry.whole is None and self.place.is_first and has_only_caches(entry.path):
-            return False
-        return entry.whole is not None or entry.path not in packaged()
+        return entry.kind == "file" or bool(entry.looks_like) or entry.whole is not None or entry.path not in packaged()
 
     def is_edited(self, path: str) -> bool:
-        if not self.place.is_first:
+        if self.earlier("file", path) or not self.has_content:
             return bool(self.earlier("file", path))
         with open(path, "rb") as file:
             return hashlib.file_digest(file, "md5").hexdigest() != defaults()[path]
 
     def describe(self, entry: Entry) -> Json:
-        keys = super().describe(entry)
+        # A machine may have gigabytes of programs.
+        if stat.S_ISREG(entry.status.st_mode) and is_program(entry.path):
+            keys: Json = {"facts": files.ownership(entry.status) | {"type": "file", "size": str(entry.status.st_size)}}
+        else:
+            keys = super().describe(entry)
         if ACCOUNTS.fullmatch(entry.path):
             with open(entry.path, "rb") as file:
                 names = [line.partition(b":")[0] for line in file]
             keys = {"facts": {"mode": keys["facts"]["mode"]}} | checksums(self.place, len(names), names)
-        if entry.path in defaults():
+        if entry.path in packaged():
             keys["about"] = {"edited": "yes"}
         if IDENTITY.match(entry.path):
             keys["about"] = {"identity": "yes"}
@@ -132,30 +146,41 @@ def has_only_caches(folder: str) -> bool:
     return False
 
 
+def is_program(path: str) -> bool:
+    with open(path, "rb") as file:
+        return file.read(4) == b"\x7fELF"
+
+
+def is_compiled_from_package(folder: str) -> bool:
+    return folder.endswith("/__pycache__") and os.path.dirname(folder) in packaged()
+
+
 def is_left_out(path: str, elsewhere: set[str]) -> bool:
-    return path in elsewhere or bool(LEFT_OUT.search(path))
+    return path in elsewhere or bool(LEFT_OUT.match(path) or OF_CONTAINERS.match(path))
 
 
 def roots(folder: str, elsewhere: set[str]) -> Iterator[str]:
-    if folder:
-        yield folder
-    if SHARED.fullmatch(folder):
-        for one in sorted(os.scandir(folder or "/"), key=lambda one: one.name):
-            path = one.path
-            if one.is_dir(follow_symlinks=False) and not is_left_out(path, elsewhere) and not PASSING.search(one.name):
-                yield from roots(path, elsewhere)
+    yield folder
+    if SHARED.fullmatch(folder.rstrip("/")):
+        for one in sorted(os.scandir(folder), key=lambda one: one.name):
+            if one.is_dir(follow_symlinks=False) and not is_left_out(one.path, elsewhere):
+                yield from roots(one.path, elsewhere)
 
 
 def read(place: Place) -> None:
     # These files have room of their own, and so take none from the data folders.
     place.room["files"] = place.most_files
-    if not place.is_first:
-        for one in place.earlier.values():
-            if one["kind"] == "folder" and one["isExtra"] and one["about"].get("machine") == place.name:
-                LastingFolder(place, one["about"]["path"]).read()
-        return
-    folders = [LastingFolder(place, root) for root in roots("", read_elsewhere(place))]
+    folders = [LastingFolder(place, root) for root in roots("/", read_elsewhere(place))]
     # The small ones come first, so that the room ends in as few as possible.
     for folder in sorted(folders, key=lambda one: len(one.entries[0])):
-        if folder.entries[0] or folder.root not in packaged():
+        if folder.entries[0] or folder.root not in packaged() or folder.earlier("folder", folder.root):
             folder.read()
+    if folders[0].has_content:
+        # These two show changes that no item has, and that a boot may bring to light.
+        shipped = [time for folder in folders for time in folder.shipped]
+        opened = {name for process in place.processes.values() for name in process.descriptors.values()}
+        deleted = [name for name in opened if re.match(r"/(?!memfd:|(dev|run|tmp|var/tmp)/).* \(deleted\)$", name)]
+        folders[0].item["about"] |= {
+            "shipped": f"{len(shipped)} {max(shipped, default=0)}",
+            "deleted": str(len(deleted)),
+        }

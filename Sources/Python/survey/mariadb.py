@@ -139,6 +139,6 @@ def read_server(place: Place, process: Process, item: Json) -> None:
 
 def read(place: Place) -> None:
     for process in place.servers("mariadbd", "mysqld"):
-        item = place.add_server(process, "MariaDB{where}", "mariadb mysql", isExtra=True)
+        item = place.add_server(process, "MariaDB{where}", isExtra=True)
         with place.reading(item, *DATABASE_KINDS):
             read_server(place, process, item)

@@ -65,13 +65,13 @@ class Place:
         inherited = {key: parent[key] for key in ("place", "isExtra", "server") if key in parent}
         return self.add(kind, name, states, within=f"{parent['kind']} {parent['name']}", **inherited | more)
 
-    def add_server(self, process: Process, name: str, clients: str, data: str = "cwd", **more: Any) -> Json:
+    def add_server(self, process: Process, name: str, data: str = "cwd", **more: Any) -> Json:
         """Reports a server before it is asked, so that its files are known as its own even if it does not answer.
 
-        `clients` are the programs with which a fault can change its data. `data` is that folder, below /proc/PID.
+        `data` is the folder of its data, below /proc/PID.
         """
         home, where = self.home(process)
-        about = {"clients": clients, "folder": inode(process.status(data)), "where": where.strip()}
+        about = {"folder": inode(process.status(data)), "where": where.strip()}
         return self.add("server", name.format(where=where), ["runs"], place=home, about=about, **more)
 
     def take(self, what: str, amount: int) -> bool:

@@ -169,7 +169,7 @@ class Server:
 def read_server(place: Place, process: Process) -> None:
     port, socket = process.read("cwd/postmaster.pid").split("\n")[3:5]
     on_port = "" if port == "5432" else f" on port {port}"
-    item = place.add_server(process, "PostgreSQL{where}" + on_port, "psql pg_restore dropdb", isExtra=True)
+    item = place.add_server(process, "PostgreSQL{where}" + on_port, isExtra=True)
     home, where = item["place"], item["name"].removeprefix("PostgreSQL")
     with place.reading(item, *DATABASE_KINDS):
         server = Server(place, process, port, socket)

@@ -4,12 +4,11 @@ import contextlib
 import os
 import re
 import stat
-import zlib
 from collections.abc import Iterator
 
 import files
 from place import KUBERNETES, Json, Place
-from rows import digest, packed
+from rows import digest
 
 VAULT, API = "vault: server Vault", f"{KUBERNETES}: server Kubernetes"
 # The names that show such a folder even while its program is stopped, and the server whose reader sees its data.
@@ -52,13 +51,15 @@ def contents(path: str) -> Iterator[tuple[str, os.stat_result]]:
                 yield file, status
 
 
-def trace(path: str) -> Json:
+def trace(place: Place, path: str) -> Json:
     """A LabSurvey.Trace of all its files together."""
-    lives, written = [], 0
+    found, opened = {}, []
     for file, status in contents(path):
-        lives.append(zlib.crc32(os.fsencode(f"{file[len(path) :]} {files.birth(file, status)}")))
-        written = max(written, status.st_ctime_ns)
-    return {"born": files.birth(path, os.lstat(path)), "written": written, "files": packed(lives)}
+        name = files.shown(file[len(path) + 1 :])
+        found[name] = [files.birth(file, status), status.st_ctime_ns]
+        opened += [name] * place.is_written(status)
+    written = max((written for _, written in found.values()), default=0)
+    return {"born": files.birth(path, os.lstat(path)), "written": written, "files": found, "openFiles": opened}
 
 
 def content(place: Place, path: str) -> dict[str, str]:

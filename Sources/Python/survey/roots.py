@@ -6,8 +6,8 @@ import os
 import re
 
 import files
+import lasting
 from folders import Folder
-from lasting import LastingFolder
 from place import KUBERNETES, Place
 
 # What a container mounts of the machine itself.
@@ -40,7 +40,7 @@ def read_data(place: Place) -> None:
 
 
 def read_traces(place: Place) -> None:
-    """Reports only the traces of the files that the first survey has found here. It asks no program, so it is quick."""
+    """Reports only the traces of files, and so shows what has changed since the first survey. It asks no program."""
     place.room["files"] *= 2
     for item in place.earlier.values():
         kind, name, about = item["kind"], item["name"], item["about"]
@@ -50,7 +50,6 @@ def read_traces(place: Place) -> None:
             with contextlib.suppress(OSError):
                 trace = files.trace(place, about["path"], os.stat(about["path"]))
                 place.add(kind, name, place=item["place"], trace=trace)
-        elif kind == "folder" and item["isExtra"]:
-            LastingFolder(place, about["path"]).read()
-        else:
+        elif kind != "folder" or not item["isExtra"]:
             Folder(place, kind, name, about["path"], item["place"]).read()
+    lasting.read(place)

@@ -4,11 +4,10 @@ import contextlib
 import glob
 import os
 import re
-import time
 
 from place import Place
 from processes import Process
-from rows import checksums
+from rows import checksums, digest
 
 # Units that come and go with logins, consoles and boots.
 PASSING = re.compile(r"user@|user-runtime-dir@|systemd-(?!networkd\.|resolved\.)|.*getty|modprobe@|ssh(d)?@")
@@ -19,7 +18,9 @@ FIRST_RANDOM_PORT = 32768
 def read_units(place: Place) -> None:
     # A container has its host's boot id, but a first process of its own.
     with open("/proc/sys/kernel/random/boot_id") as boot:
-        about = {"boot": boot.read().strip() + Process(1).read("stat").split()[21], "time": str(time.time_ns())}
+        about = {"boot": boot.read().strip() + Process(1).read("stat").split()[21]}
+    # As a unit's `pid` does, this shows that something was started again: each start of a pod's container has a log.
+    about["pid"] = digest(ascii(sorted(glob.glob("/var/log/pods/*/*/*.log"))).encode())
     place.add("machine", place.name, ["runs"], about=about)
     # Describing every unit would take systemd most of a second.
     running = place.ask("systemctl", "list-units", "--plain", "--no-legend", "--state=running,waiting")
@@ -85,5 +86,5 @@ def read_containers(place: Place) -> None:
         if one["State"]["Running"] and not settings.get("AutoRemove"):
             mounts = [f"mounts {mount['Destination']}" for mount in one["Mounts"]]
             facts = {"restart policy": settings["RestartPolicy"]["Name"] or "no"}
-            about = {"image": one["Config"]["Image"]}
+            about = {"image": one["Config"]["Image"], "pid": str(one["State"]["Pid"])}
             place.add("container", one["Name"], ["runs", *mounts], facts=facts, about=about, isExtra=one["isExtra"])

@@ -66,6 +66,6 @@ struct CaseEvidence: Sendable {
         guard let recovery = verdict.recoverySeconds, let injected = moment(.inject),
             let whole = events.last(where: { $0.entry.kind == .whole })?.at
         else { return nil }
-        return max(0, recovery - (whole - injected))
+        return max(0, recovery + (verdict.waitedSeconds ?? 0) - (whole - injected))
     }
 }

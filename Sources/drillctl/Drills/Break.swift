@@ -79,7 +79,7 @@ private struct Broken: Sendable {
         plan.settling = .seconds(8 * 3600)
         if isBlind { plan.say = { _ in } }
         let fixture = try await environment.prepare()
-        try await CurrentRun.on(.byHand).learnChurn(of: fixture)
+        try await fixture.prepareControl(for: one.plain)
         tell("restoring a lab")
         let sandbox = try await fixture.builder.restore(
             fixture.checkpoint, purpose: "drillctl break \(one.drill)", use: .visit)

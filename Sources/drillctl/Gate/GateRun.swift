@@ -82,7 +82,7 @@ struct GateRun {
         var rehearsal = try Rehearsal(in: usual, since: base)
         rehearsals.append(rehearsal)
         // A limit that only a running unit shows is known from the verdict of an earlier try.
-        if !rehearsal.change.filesWithLowerMemoryLimits.isEmpty || item.reason.contains("--provider qemu") {
+        if !rehearsal.change.filesWithLowerMemoryLimits.isEmpty || item.needsLimits {
             rehearsal = try Rehearsal(
                 in: DrillEnvironment(profile: item.profile, provider: "qemu"), since: base)
             rehearsals.append(rehearsal)

@@ -45,7 +45,8 @@ drills:
     cases:
       - name: folder deleted
         backup: {on: app, run: backup-album daily}
-        inject: {on: app, run: rm -r /srv/album/photos}
+        # A client may write a photo meanwhile.
+        inject: {on: app, run: rm -r /srv/album/photos || rm -r /srv/album/photos}
         confirm: {on: app, run: "! test -d /srv/album/photos"}
         allowedLoss: [photos]
       - name: folder emptied
