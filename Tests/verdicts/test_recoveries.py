@@ -54,7 +54,8 @@ def test_the_right_runbook_passes(new_project):
     (case,) = project.cases().values()
     assert case["result"] == "passed", case.said
     assert case["survey"]["compared"]["row"] > 7000 and not case["survey"]["notRead"]
-    assert "were not restarted after the recovery, since only the data" in case.notes
+    # The clients write photos into a folder that the manifest does not name as data.
+    assert case["checks"][-1]["name"] == "restart after the recovery"
     assert project.drillctl("verify").endswith("\nverified\n")
 
 
