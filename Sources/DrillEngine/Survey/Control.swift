@@ -33,6 +33,8 @@ struct Control: Codable, Sendable {
                 let (scenario, began) = (try need.one.map(system.scenario), ContinuousClock.now)
                 func write(turn: Int, until seconds: Double) async throws {
                     try await LedgerClients.write(to: system, turn: turn) {
+                        // A probe may write too, as one that logs in does.
+                        _ = try await scenario?.steady()
                         try await scenario?.backup?.take()
                         try await Task.sleep(until: began + .seconds(seconds))
                     }
