@@ -2,7 +2,9 @@
 extension Impact {
     typealias Loss = (finding: SurveyComparison.Finding, fails: Bool)
 
-    /// Only a backup that the section has destroyed fails a case. One that its own job has rotated away is no loss.
+    /// Only a backup that the section has destroyed fails a case.
+    ///
+    /// One that its own job has rotated away is no loss.
     var lostCachesAndBackups: [Loss] {
         guard !history.isBackedUpAgain else { return [] }
         let unanswered = first.values.filter { !hasAnswered(for: $0, in: beforeFault) }

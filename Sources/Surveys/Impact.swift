@@ -1,6 +1,8 @@
 /// What is known of a case besides its two surveys.
 package struct CaseHistory: Codable, Sendable {
-    /// The traces of the files after the backup, just before the fault, and once the fault was confirmed. Each has the
+    /// The traces of the files after the backup, just before the fault, and once the fault was confirmed.
+    ///
+    /// Each has the
     /// machines that have answered.
     package var afterBackup = LabSurvey(), beforeFault = LabSurvey(), afterFault = LabSurvey()
     /// The machines whose disks the fault has destroyed.

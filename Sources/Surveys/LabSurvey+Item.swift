@@ -43,7 +43,9 @@ extension LabSurvey {
         static let ofStartedService: Set<State> = [.runs, .listens, .hasReadyPod]
     }
 
-    /// What a name can say of a file or a folder. It can turn a failure into a warning, and never hides a loss.
+    /// What a name can say of a file or a folder.
+    ///
+    /// It can turn a failure into a warning, and never hides a loss.
     enum Name: String, Codable, Sendable {
         /// A log, a cache, a temporary file, or what the system makes again.
         case cache

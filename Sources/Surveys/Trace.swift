@@ -9,7 +9,9 @@ struct Trace: Codable, Sendable, Equatable {
     var modified: Int?
     /// Whether a process has it open for writing.
     var isOpen: Bool?
-    /// For a folder that is judged as a whole, ``born`` and ``written`` of each file, by its name. For a cache or a
+    /// For a folder that is judged as a whole, ``born`` and ``written`` of each file, by its name.
+    ///
+    /// For a cache or a
     /// backup, only the names.
     var files: [String: [Int]]?
     /// Those of them that a process has open for writing.

@@ -8,7 +8,9 @@ import Yams
 
 @testable import Judges
 
-/// Judges again what real cases have recorded in a lab. Recordings/cases.yml lists them.
+/// Judges again what real cases have recorded in a lab.
+///
+/// Recordings/cases.yml lists them.
 struct ReplayTests {
     private struct Expected: Decodable {
         let result: Verdict.Result

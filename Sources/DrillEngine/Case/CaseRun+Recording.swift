@@ -3,7 +3,9 @@ import Foundation
 import Judges
 
 extension CaseRun {
-    /// Adds a check to the case's recording, if one was asked for. A case with real backups gets none.
+    /// Adds a check to the case's recording, if one was asked for.
+    ///
+    /// A case with real backups gets none.
     func record(_ check: @autoclosure () throws -> Recording.Check) throws {
         guard let folder = plan.recordings, verdict.backups == nil else { return }
         recording.checks.append(try check())

@@ -18,7 +18,9 @@ struct Control: Codable, Sendable {
     private(set) var made = Date()
     private(set) var process = thisProcess
 
-    /// Runs one in a new sandbox. Its first seconds count as a short control of their own, which is often enough.
+    /// Runs one in a new sandbox.
+    ///
+    /// Its first seconds count as a short control of their own, which is often enough.
     static func run(
         _ need: ControlNeed, named backup: String, of profile: any SurveyedProfile,
         say: @escaping @Sendable (String) -> Void, restoring restore: () async throws -> Sandbox
@@ -77,7 +79,9 @@ struct Control: Codable, Sendable {
         return controls
     }
 
-    /// Surveys a lab that has booted. At first every service is waited for, and then only those that should start.
+    /// Surveys a lab that has booted.
+    ///
+    /// At first every service is waited for, and then only those that should start.
     private static func churn(of system: any SurveyedSystem, from first: LabSurvey, running: LabSurvey)
         async throws -> Churn
     {

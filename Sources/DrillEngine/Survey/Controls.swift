@@ -31,13 +31,17 @@ protocol ControlSource: Sendable {
 /// The controls of one lab, in the cache: runs of its cases without fault and section (docs/survey.md).
 struct Controls: ControlSource {
     private static let kind = "control"
-    /// Rows expire by the clock, so an older control does not stand in for a new one. What it has shown still holds.
+    /// Rows expire by the clock, so an older control does not stand in for a new one.
+    ///
+    /// What it has shown still holds.
     private static let freshness: TimeInterval = 3600
 
     private let fixture: DrillFixture
     private let profile: any SurveyedProfile
     private let lab: CacheKey
-    /// Whether a control can run while its case keeps its own sandbox. Otherwise it runs before the case.
+    /// Whether a control can run while its case keeps its own sandbox.
+    ///
+    /// Otherwise it runs before the case.
     private let hasRoom: Bool
 
     /// Nil for a lab that is not surveyed.

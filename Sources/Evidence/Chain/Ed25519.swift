@@ -1,7 +1,9 @@
 import CCrypto
 import Foundation
 
-/// OpenSSL's Ed25519. A key of either kind has 32 bytes, and a signature has 64.
+/// OpenSSL's Ed25519.
+///
+/// A key of either kind has 32 bytes, and a signature has 64.
 enum Ed25519 {
     static func publicKey(of secret: Data) -> Data? {
         use(secret, as: EVP_PKEY_new_raw_private_key, yielding: 32) { key, _, out, count in

@@ -19,7 +19,9 @@ extension CheckpointBuilder {
         try Admission(runs: runs).hasRoomForGuest(demand(of: checkpoint.runtime, use: .drill))
     }
 
-    /// Restores a lab on the cores of the caller's own, which is idle meanwhile. A wait for a slot might never end.
+    /// Restores a lab on the cores of the caller's own, which is idle meanwhile.
+    ///
+    /// A wait for a slot might never end.
     package func restoreAsGuest(_ checkpoint: Checkpoint, purpose: String) async throws -> Sandbox {
         try await bringUp(checkpoint, purpose: purpose, use: nil, as: nil, clockOffset: .zero)
     }

@@ -10,7 +10,9 @@ final class LineSocket: Sendable {
         var description: String { String(cString: strerror(code)) }
     }
 
-    /// The longest legitimate line has 43 MiB: two outputs of 16 MiB each, in Base64. Without a limit, root in a guest
+    /// The longest legitimate line has 43 MiB: two outputs of 16 MiB each, in Base64.
+    ///
+    /// Without a limit, root in a guest
     /// could send an endless one.
     static let longestLine = 64 << 20
 
