@@ -19,7 +19,7 @@ import rewritten
 import sqlite
 from place import Json, Place, label
 from processes import inode
-from rows import packed
+from rows import digest, packed
 
 # The usual names of logs, caches and temporary files. Outside `data`, their loss is only a warning.
 PASSING = re.compile(
@@ -32,6 +32,8 @@ OF_CONTAINERS = re.compile(
 )
 # What a server only reads of the files in its own folder.
 SETTINGS = re.compile(r"\.(conf|cnf)$")
+# Each restore from an archive leaves this among PostgreSQL's settings, where it does nothing afterwards.
+OF_A_RESTORE = re.compile(rb"(?m)^(#.*|restore_command\b.*)?\n")
 
 
 class Entry(NamedTuple):
@@ -54,7 +56,12 @@ class Folder:
         self.is_data = root in {folder.rstrip("/") for folder in place.request["folders"]}
         self.has_content = "traces" not in place.request["readers"]
         reported = [one for one in place.survey["items"] if one["kind"] == "server"]
-        self.servers = {one.get("about", {}).get("folder"): one for one in place.request.get("servers", []) + reported}
+        servers = place.request.get("servers", []) + reported
+        self.servers = {one.get("about", {}).get("folder"): one for one in servers}
+        # The keys for each file and folder that a dump answers for, by its inode.
+        self.dumped: dict[str, Json] = {
+            file: {"server": label(one)} for one in servers for file in one.get("about", {}).get("owns", "").split()
+        }
 
     def counts(self, entry: Entry) -> bool:
         """Whether it is compared. What is below a folder may be, even if the folder is not."""
@@ -78,7 +85,9 @@ class Folder:
 
     def walk(self, folder: str, status: os.stat_result) -> Iterator[Entry]:
         """All that is below a folder. That is the folder itself, if it can only be judged as a whole."""
-        if looks_like := self.looks_like(folder, True):
+        dumped = self.dumped.get(inode(status))
+        is_whole = dumped or self.earlier("folder", folder).get("isWhole")
+        if not is_whole and (looks_like := self.looks_like(folder, True)):
             yield Entry("folder", folder, status, looks_like=looks_like)
             return
         statuses = {}
@@ -95,7 +104,7 @@ class Folder:
         if repositories.is_repository(names) and shutil.which("git"):
             yield Entry("repository", folder, status)
             return
-        whole = of_server if servers_names == [""] else self.as_a_whole(folder, statuses)
+        whole = of_server if servers_names == [""] else dumped or self.as_a_whole(folder, statuses)
         if whole is not None:
             yield Entry("folder", folder, status, whole)
             names = {name for name in names if SETTINGS.search(name)}
@@ -105,7 +114,9 @@ class Folder:
             path, is_folder = os.path.join(folder, name), stat.S_ISDIR(status.st_mode)
             if name not in names:
                 continue
-            if name in servers_names or (not is_folder and self.earlier("file", path).get("isWhole")):
+            if self.dumped and not is_folder and inode(status) in self.dumped:
+                yield Entry("file", path, status, self.dumped[inode(status)])
+            elif name in servers_names or (not is_folder and self.earlier("file", path).get("isWhole")):
                 yield Entry("folder" if is_folder else "file", path, status, of_server)
             elif is_folder:
                 yield from self.walk(path, status)
@@ -123,6 +134,7 @@ class Folder:
             name
             for name, status in statuses.items()
             if self.place.is_written(status)
+            and inode(status) not in self.dumped
             and (rewritten.NUMBERED.match(name) or not PASSING.search(name))
             and not (sqlite.is_companion(name, names) or sqlite.is_database(f"{folder}/{name}"))
         ]
@@ -162,6 +174,10 @@ class Folder:
 
     def describe(self, entry: Entry) -> Json:
         keys = files.describe(self.place, entry.path, entry.status)
+        if entry.path.endswith("/postgresql.auto.conf") and "content" in keys["facts"]:
+            with open(entry.path, "rb") as file:
+                settings = OF_A_RESTORE.sub(b"", file.read())
+            keys["facts"] |= {"content": digest(settings), "size": str(len(settings))}
         # A log that has only grown has lost nothing.
         if "content" in keys["facts"] and self.schema_of(entry):
             keys["about"] = self.earlier("file", entry.path).get("about", {"size": keys["facts"]["size"]})

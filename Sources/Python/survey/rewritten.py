@@ -18,6 +18,8 @@ SIGNS = [
     ({"CURRENT", "LOCK"}, None),
     ({"snap", "wal"}, None),
     ({"chunks_head", "wal"}, None),
+    ({"metadata", "store"}, None),
+    ({"metadata", "data", "flags"}, None),
     ({"vault.db", "raft"}, VAULT),
     ({"core", "sys", "logical"}, VAULT),
     ({"core", "sys", "auth"}, VAULT),

@@ -8,7 +8,7 @@ import tempfile
 given = json.load(sys.stdin)
 with tempfile.TemporaryDirectory(dir="/dev/shm") as folder:
     for name, source in given["modules"].items():
-        with open(f"{folder}/{name}.py", "w") as file:
+        with open(f"{folder}/{name}" + ("" if "." in name else ".py"), "w") as file:
             file.write(source)
     sys.path.insert(0, folder)
     importlib.import_module("survey").main(given["request"])

@@ -23,6 +23,7 @@ READERS = {
     "mariadb": ("mariadb.read", DATABASE_KINDS, None),
     "redis": ("redis.read", ("server", "keyspace"), None),
     "etcd": ("etcd.read", ("server", "keyspace"), None),
+    "programs": ("dumps.read", ("server", "dump"), None),
     "folders": ("roots.read_data", FILE_KINDS, None),
     "claims": ("roots.read_claims", FILE_KINDS, KUBERNETES),
     "sqlite": ("sqlite.read", ("database",), None),
