@@ -10,6 +10,7 @@ from array import array
 from collections import Counter
 from pathlib import Path
 
+import generator
 import pytest
 
 READERS = Path(__file__).parents[2] / "Sources/Python/survey"
@@ -33,6 +34,24 @@ cp /etc/passwd /etc/group /etc/ld.so.cache /etc/debian_version etc && echo 127.0
 chmod 755 . && ip link set lo up && mkdir old && pivot_root . old && umount --lazy /old
 echo ready && exec cat
 """
+# Compiling the readers takes longer than most readings. This does it once, and forks for each request.
+RESIDENT = """
+import concurrent.futures.thread, importlib, json, os, pathlib, sys, tempfile
+sys.path.insert(0, tempfile.mkdtemp(dir="/dev/shm"))
+modules = json.loads(input())
+for name, source in modules.items():
+    pathlib.Path(sys.path[0], name + ".py").write_text(source)
+for name in sorted(modules.keys() - {"start"}):
+    importlib.import_module(name)
+for request in sys.stdin:
+    if not os.fork():
+        sys.modules["survey"].main(json.loads(request))
+        sys.stdout.flush()
+        os._exit(0)
+    assert os.wait()[1] == 0
+"""
+VARIABLES = {"PATH": "/tools:/usr/local:/usr/sbin:/usr/bin", "HOME": "/root", "LANG": "C.UTF-8"}
+PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
 
 
 class Reading(dict):
@@ -40,24 +59,48 @@ class Reading(dict):
 
     def __init__(self, answer):
         super().__init__((f"{one['kind']} {one['name']}", one) for one in answer["items"])
+        self.by_id = {(one["place"], one["kind"], one["name"], one.get("within")): one for one in answer["items"]}
         self.unread = [f"{one['what']}: {one['reason']}" for one in answer["unread"]]
 
     def lost_in(self, later):
         """What a later reading lacks of each item. The engine's rules, and its words, are tested in Tests/Surveys."""
         found = {}
-        for name, old in self.items():
-            if (new := later.get(name)) is None:
-                found[name] = ["all"]
-                continue
-            lost = [state for state in old.get("states", []) if state not in new.get("states", [])]
-            for key in ("facts", "parts"):
-                lost += [part for part, was in old.get(key, {}).items() if new.get(key, {}).get(part) != was]
-            if missing := (rows(old) - rows(new)).total():
-                lost.append(f"{missing} rows")
-            if (new.get("position") or 0) < (old.get("position") or 0):
-                lost.append("position")
-            found |= {name: sorted(lost)} if lost else {}
+        for key, old in self.by_id.items():
+            if lost := sorted(changes(old, later.by_id[key])) if key in later.by_id else ["all"]:
+                found.setdefault(f"{old['kind']} {old['name']}", []).extend(lost)
         return found
+
+
+def changes(old, new):
+    """Mirrors ItemComparison.swift."""
+    yield from (name for name, was in old.get("facts", {}).items() if new.get("facts", {}).get(name, was) != was)
+    is_only_counted = "count" in new and "rows" not in new or new["kind"] in ("file", "folder", "volume")
+    if not new.get("doubt") or is_only_counted:
+        yield from (state for state in old.get("states", []) if state not in new.get("states", []))
+        yield from (name for name, was in old.get("parts", {}).items() if new.get("parts", {}).get(name) != was)
+    if None not in (old.get("position"), new.get("position")) and new["position"] < old["position"]:
+        yield "position"
+    if None in (old.get("count"), new.get("count")):
+        return
+    had, has = rows(old), rows(new)
+    missing = (had - has).total() if "rows" in old and "rows" in new else old["count"] - new["count"]
+    if missing > 0 and "cells" in old and "cells" in new and set(old["columns"]) <= set(new["columns"]):
+        had, has = cells(old, old["columns"]), cells(new, old["columns"])
+        missing = min(missing, (had - has).total())
+    if missing > 0:
+        yield f"{missing} rows"
+    elif repeated := sum(has[row] > count for row, count in had.items()):
+        yield f"{repeated} rows more often"
+
+
+def cells(item, columns):
+    """Its rows if it had only these columns."""
+    values, own = array("I", base64.b64decode(item["cells"])), item["columns"]
+    return Counter(zip(*(values[own.index(name) :: len(own)] for name in columns), strict=True))
+
+
+def sources():
+    return {file.stem: file.read_text() for file in READERS.glob("*.py")}
 
 
 def rows(item):
@@ -67,17 +110,25 @@ def rows(item):
 class Machine:
     def __init__(self, folder):
         self.folder, self.first = folder, None
+        self.clients, self.resident = [], None
         spaces = ["unshare", "--mount", "--net", "--ipc", "--pid", "--fork", "--kill-child"]
         command = [*AS_ROOT, *spaces, "sh", "-ec", START, CACHE]
-        self.process = subprocess.Popen(command, cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.process = subprocess.Popen(command, cwd=folder, **PIPES)
         assert self.process.stdout.readline() == "ready\n"
         self.pid = Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children").read_text().strip()
 
-    def run(self, script, text=None, check=True):
+    def inside(self, script):
         enter = ["nsenter", f"--target={self.pid}", "--mount", "--net", "--ipc", "--pid", *["--user"] * bool(AS_ROOT)]
-        variables = {"PATH": "/tools:/usr/local:/usr/sbin:/usr/bin", "HOME": "/root", "LANG": "C.UTF-8"}
-        command = [*enter, "bash", "-euo", "pipefail", "-c", script]
-        done = subprocess.run(command, input=text or "", env=variables, capture_output=True, text=True, timeout=90)
+        return [*enter, "bash", "-euo", "pipefail", "-c", script]
+
+    def open(self, script):
+        """Starts a program that stays until its input ends, with pipes to it and from it."""
+        self.clients.append(subprocess.Popen(self.inside(script), env=VARIABLES, bufsize=1, **PIPES))
+        return self.clients[-1]
+
+    def run(self, script, text=None, check=True):
+        command = self.inside(script)
+        done = subprocess.run(command, input=text or "", env=VARIABLES, capture_output=True, text=True, timeout=90)
         assert not check or done.returncode == 0, done.stdout + done.stderr
         return done.stdout if done.returncode == 0 else None
 
@@ -96,11 +147,20 @@ class Machine:
             blank = {"within": "", "about": {}, "isExtra": False, "isWhole": False}
             known = [one for one in self.first.values() if one.get("about") or one["kind"] == "secret"]
             request["earlier"] = [blank | one for one in known]
-        modules = {file.stem: file.read_text() for file in READERS.glob("*.py")}
-        given = json.dumps({"modules": modules, "request": request | more})
-        reading = Reading(json.loads(self.run(f"python3 -IS -c {shlex.quote(modules['start'])}", given)))
+        reading = Reading(json.loads(self.survey(request | more)))
         self.first = reading if self.first is None else self.first
         return reading
+
+    def survey(self, request):
+        if self.resident:
+            print(json.dumps(request), file=self.resident.stdin)
+            return self.resident.stdout.readline()
+        given = {"modules": sources(), "request": request}
+        return self.run(f"python3 -IS -c {shlex.quote(given['modules']['start'])}", json.dumps(given))
+
+    def keep_readers_loaded(self):
+        self.resident = self.open(f"exec python3 -IS -c {shlex.quote(RESIDENT)}")
+        print(json.dumps(sources()), file=self.resident.stdin)
 
     def losses(self, damage, *readers, **more):
         """Reads it, runs a script, reads it again, and returns what is lost."""
@@ -117,5 +177,21 @@ def machine(tmp_path):
     machine = Machine(tmp_path)
     yield machine
     # All of its processes end with the first one.
-    machine.process.communicate()
+    for process in (machine.process, *machine.clients):
+        process.communicate()
     subprocess.run([*AS_ROOT, "rm", "-rf", "--one-file-system", tmp_path], check=True)
+
+
+@pytest.fixture
+def generate(machine, pytestconfig, record_property):
+    """Plays the rounds of a generator.Subject."""
+
+    def play(subject):
+        first, rounds = pytestconfig.option.seed, pytestconfig.option.rounds or 1
+        machine.keep_readers_loaded()
+        counts, errors = generator.play(subject(machine), range(first, first + rounds))
+        record_property("generated", (subject.__name__, counts))
+        if errors:
+            pytest.fail("\n".join(errors), pytrace=False)
+
+    return play
