@@ -40,8 +40,8 @@ import concurrent.futures.thread, importlib, json, os, pathlib, sys, tempfile
 sys.path.insert(0, tempfile.mkdtemp(dir="/dev/shm"))
 modules = json.loads(input())
 for name, source in modules.items():
-    pathlib.Path(sys.path[0], name + ".py").write_text(source)
-for name in sorted(modules.keys() - {"start"}):
+    pathlib.Path(sys.path[0], name if "." in name else name + ".py").write_text(source)
+for name in sorted(name for name in modules if "." not in name and name != "start"):
     importlib.import_module(name)
 for request in sys.stdin:
     if not os.fork():
@@ -100,7 +100,7 @@ def cells(item, columns):
 
 
 def sources():
-    return {file.stem: file.read_text() for file in READERS.glob("*.py")}
+    return {file.name.removesuffix(".py"): file.read_text() for file in READERS.glob("[a-z]*.*")}
 
 
 def rows(item):
