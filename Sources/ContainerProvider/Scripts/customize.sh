@@ -1,6 +1,6 @@
 #!/bin/sh
 # customize.sh USER: runs inside a new image. It makes the user, and removes what must differ from machine to machine
-# and what only slows a boot down.
+# and what cannot work in a sandbox. docs/machines.md lists each difference from an ordinary server.
 user=$1
 
 id "$user" >/dev/null 2>&1 || useradd --create-home --shell /bin/bash --password '*' "$user"
@@ -43,28 +43,32 @@ WantedBy=sysinit.target
 END
 
 mkdir -p /etc/systemd/journald.conf.d /etc/systemd/system.conf.d /etc/systemd/system-generators
-printf '%s\n' '[Journal]' Storage=volatile RuntimeMaxUse=32M ReadKMsg=no ForwardToSyslog=no \
-    >/etc/systemd/journald.conf.d/machine.conf
+# The kernel's log is the host's, and so is the memory by which journald would choose its limit.
+printf '%s\n' '[Journal]' RuntimeMaxUse=32M ReadKMsg=no >/etc/systemd/journald.conf.d/machine.conf
+# Without this folder the journal stays in memory, and out of every checkpoint.
+rm -rf /var/log/journal
 # A shutdown waits this long for a process that ignores SIGTERM.
 printf '%s\n' '[Manager]' DefaultTimeoutStopSec=10s >/etc/systemd/system.conf.d/machine.conf
+# Plays copy schemas and examples from the documentation of the packages that they install.
+sed -i '\|^path-exclude=/usr/share/doc/|d' /etc/dpkg/dpkg.cfg.d/*
 
 systemctl --quiet enable ssh-host-key.service ssh.service
 systemctl --quiet set-default multi-user.target
-# These wake up in the middle of a drill, or look for hardware and people that a machine does not have.
-for unit in apt-daily.timer apt-daily-upgrade.timer dpkg-db-backup.timer e2scrub_all.timer e2scrub_reap.service \
-    fstrim.timer man-db.timer logrotate.timer systemd-tmpfiles-clean.timer systemd-timesyncd.service \
-    getty.target getty@.service serial-getty@.service console-getty.service modprobe@.service systemd-logind.service \
-    systemd-network-generator.service systemd-random-seed.service systemd-remount-fs.service \
-    systemd-journal-flush.service systemd-journald-audit.socket systemd-user-sessions.service \
-    systemd-update-utmp.service systemd-update-utmp-runlevel.service systemd-pstore.service systemd-binfmt.service \
-    proc-sys-fs-binfmt_misc.automount systemd-ask-password-console.path systemd-ask-password-wall.path \
-    systemd-initctl.socket dev-hugepages.mount sys-kernel-debug.mount sys-kernel-tracing.mount \
-    sys-fs-fuse-connections.mount sys-kernel-config.mount; do
+# These would wake up in the middle of a drill. They are not masked, because plays enable them.
+for timer in apt-daily apt-daily-upgrade dpkg-db-backup e2scrub_all fstrim man-db logrotate systemd-tmpfiles-clean; do
+    rm -f "/etc/systemd/system/timers.target.wants/$timer.timer"
+    mkdir -p "/usr/lib/systemd/system/$timer.timer.d"
+    printf '%s\n' '[Timer]' OnCalendar= OnActiveSec=10y Persistent=no >"/usr/lib/systemd/system/$timer.timer.d/00-sandbox.conf"
+done
+# These need a console, a disk or a kernel of their own. logind needs dbus, so server.sh gives it back.
+for unit in getty.target getty@.service serial-getty@.service console-getty.service e2scrub_reap.service \
+    modprobe@.service systemd-journald-audit.socket systemd-binfmt.service proc-sys-fs-binfmt_misc.automount \
+    sys-kernel-debug.mount sys-kernel-tracing.mount sys-kernel-config.mount systemd-logind.service; do
     ln -sf /dev/null "/etc/systemd/system/$unit"
 done
-# Packages' own generators stay, and so does the one that reads /etc/fstab.
-for generator in /lib/systemd/system-generators/systemd-*; do
-    [ "${generator##*/}" = systemd-fstab-generator ] || ln -sf /dev/null "/etc/systemd/system-generators/${generator##*/}"
+# The last one would make sshd listen on a socket to the host.
+for generator in getty gpt-auto ssh; do
+    ln -sf /dev/null "/etc/systemd/system-generators/systemd-$generator-generator"
 done
 # Without these, systemd would rebuild its caches at the first boot.
 touch /etc/.updated /var/.updated

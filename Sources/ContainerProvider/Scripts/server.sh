@@ -8,7 +8,7 @@ echo "nameserver $2" >root/etc/resolv.conf
 if [ "${3-}" = --stock-sshd ]; then
     rm root/etc/ssh/sshd_config.d/machine.conf
     sed -i 's|^ExecStart=.*|ExecStart=/usr/bin/ssh-keygen -A|' root/etc/systemd/system/ssh-host-key.service
-    # PAM refuses logins while /run/nologin exists, and a machine lacks the unit that removes it after the boot.
+    # PAM refuses logins while /run/nologin exists, so a login right after a boot would fail at random.
     ln -s /dev/null root/etc/tmpfiles.d/systemd-nologin.conf
 fi
 
