@@ -89,13 +89,12 @@ let package = Package(
             embedding: ["Words/languages.yml", "Check/operator-programs.txt"]),
         module("Ledger", []),
         module(
-            "Surveys", [],
+            "Surveys", [], embedding: ["../Python/survey/programs.toml"],
             python: [
                 "survey": [
                     "start", "survey", "place", "processes", "configuration", "rows", "system", "firewall",
                     "kubernetes", "vault", "postgres", "mariadb", "sqlite", "redis", "etcd", "roots",
-                    "lasting",
-                    "folders", "files", "repositories", "rewritten",
+                    "lasting", "dumps", "folders", "files", "repositories", "rewritten",
                 ]
             ]),
         module("Evidence", ["Basics", "Ledger", "StrictYAML", "CCrypto"]),

@@ -9,7 +9,7 @@ package struct SurveyJudge: Codable, Sendable {
         /// What leaves the case unproven if nothing fails it later.
         package fileprivate(set) var doubt: String?
         /// What the user can do about either.
-        package fileprivate(set) var advice: String?
+        package fileprivate(set) var advice: [String] = []
         package fileprivate(set) var warnings: [String] = []
     }
 
@@ -47,7 +47,7 @@ package struct SurveyJudge: Codable, Sendable {
             return Ruling(warnings: found.differences.isEmpty ? [] : [warning(of: found, underSchema: 3)])
         }
         var ruling = Ruling(warnings: warnings(of: all, beyond: found))
-        if !found.differences.isEmpty || !found.unseen.isEmpty { ruling.advice = found.advice }
+        ruling.advice = found.advice
         if found.differences.isEmpty {
             if !found.unseen.isEmpty { ruling.doubt = "not seen: \(found.unseen.summary)" }
             if found.isIncomplete {
@@ -66,7 +66,10 @@ package struct SurveyJudge: Codable, Sendable {
 
     /// Warns of what only `schema: 4` would count, and of new file times, and of the losses that a name excuses.
     private func warnings(of all: SurveyComparison, beyond found: SurveyComparison) -> [String] {
-        var warnings: [String] = []
+        var warnings = all.outdatedDeclarations.sorted { $0.key < $1.key }.map { server, entries in
+            "In case `\(caseName)`, remove `\(entries.joined(separator: "` and `"))` from `mayDiffer`. "
+                + "The survey can now read `\(server)`, and such an entry can hide the loss of its data."
+        }
         if found.differences.isEmpty,
             !all.differences.isEmpty || (found.unseen.isEmpty && !all.unseen.isEmpty)
         {
@@ -89,16 +92,6 @@ package struct SurveyJudge: Codable, Sendable {
         let (result, findings) =
             found.differences.isEmpty ? ("be unproven", found.unseen) : ("fail", found.differences)
         return
-            "With `schema: \(schema)`, case `\(caseName)` would \(result): \(findings.summary). \(found.advice)"
-    }
-}
-
-extension SurveyComparison {
-    fileprivate var advice: String {
-        guard differences.isEmpty else {
-            return "If the differences from before the fault are intended, add to the case: \(declaration)"
-        }
-        return (check.map { "To check what was not seen, add to the manifest: \($0). " } ?? "")
-            + "If it may be lost, add to the case: \(declaration)"
+            "With `schema: \(schema)`, case `\(caseName)` would \(result): \(findings.summary). \(found.advice[0])"
     }
 }

@@ -1,10 +1,24 @@
 /// A part of an item that can change.
 enum Aspect: Codable, Sendable, Hashable {
-    case existence, rows, position
+    case existence, rows, repeats, position
     case column(String)
     case fact(String)
     case part(String)
     case state(String)
+
+    static let content = fact("content")
+
+    /// How `mayDiffer` names it after the word `only`.
+    var name: String {
+        switch self {
+        case .existence: "existence"
+        case .rows, .fact("size"): "content"
+        case .repeats: "repeats"
+        case .position: "position"
+        case .column(let name): "column \(name)"
+        case .fact(let name), .part(let name), .state(let name): name
+        }
+    }
 }
 
 /// One way in which an item is not as it was.
@@ -15,6 +29,8 @@ enum Change: Sendable, Equatable {
     case fewer(had: Int, has: Int)
     /// So many of its rows are missing or different; the columns, if only their values have changed.
     case otherRows(Int, of: Int, columns: [String])
+    /// So many further copies of its old rows have come.
+    case repeated(Int)
     /// These files of a cache or a backup are gone.
     case lostFiles([String])
     case behind(was: Int, now: Int)
@@ -28,7 +44,7 @@ enum Change: Sendable, Equatable {
         self =
             switch item.kind {
             case .port: .lostState(.listens)
-            case .keyspace: .fewer(had: item.count ?? 0, has: 0)
+            case .keyspace, .dump: .fewer(had: item.count ?? 0, has: 0)
             default: item.states.contains(.runs) ? .lostState(.runs) : .gone
             }
     }
@@ -38,9 +54,31 @@ enum Change: Sendable, Equatable {
         case .gone, .lostFiles, .secondPrimary: .existence
         case .lostState(let state): .state(state.rawValue)
         case .fewer, .otherRows: .rows
+        case .repeated: .repeats
         case .behind: .position
         case .otherFact(let name, _, _): .fact(name)
         case .lostPart(let name), .otherPart(let name): .part(name)
+        }
+    }
+
+    /// How bad a change is, the gravest first.
+    enum Gravity: Comparable {
+        /// Data or a service is missing.
+        case loss
+        /// A part is missing, or is wrong whatever the recovery was meant to do.
+        case damage
+        case otherContent
+        /// Such as an owner or a mode.
+        case otherSetting
+    }
+
+    var gravity: Gravity {
+        switch self {
+        case .gone, .fewer, .lostFiles, .lostState(.runs), .lostState(.listens): .loss
+        case .otherRows(_, _, []), .otherFact("size", _, "0"): .damage
+        case .lostState, .lostPart, .repeated, .behind, .secondPrimary: .damage
+        case .otherRows, .otherPart, .otherFact("content", _, _), .otherFact("type", _, _): .otherContent
+        case .otherFact: .otherSetting
         }
     }
 
@@ -63,6 +101,7 @@ enum Change: Sendable, Equatable {
         case .otherRows(let missing, let had, []): "has lost or changed \(missing) of its \(members(had))"
         case .otherRows(let missing, let had, let columns):
             "has other values of \(columns.joined(separator: ", ")) in \(missing) of its \(members(had))"
+        case .repeated(let count): "has \(members(count)) too often"
         case .lostFiles(let names):
             "has lost \(names.prefix(2).joined(separator: ", "))"
                 + (names.count > 2 ? " and \(names.count - 2) more" : "")

@@ -20,6 +20,16 @@ struct Checksums: Sendable, Equatable {
 
     /// How many of them the others lack; both must be sorted.
     func count(missingFrom others: Checksums) -> Int { values.count - shared(with: others).values.count }
+
+    /// How many further copies of them the others have; 0 if new rows may have these checksums by chance.
+    func count(repeatedIn others: Checksums) -> Int {
+        guard self != others else { return 0 }
+        let (known, kept) = (Set(values), shared(with: others).values.count)
+        let repeats = others.values.count(where: known.contains) - kept
+        let expected = Double(known.count) * Double(others.values.count - kept) / 0x1p32
+        let chance = (0..<repeats).reduce(0) { $0 + log(expected / Double($1 + 1)) }
+        return chance < log(0.0001) ? repeats : 0
+    }
 }
 
 extension Checksums: Codable {

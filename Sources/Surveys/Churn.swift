@@ -117,7 +117,9 @@ extension LabSurvey {
     /// Whether an item may be missing only because something could not be read that an earlier survey has read.
     func mayLack(_ item: Item, unlike earlier: LabSurvey) -> Bool {
         unread.contains { one in
-            one.place == item.place && one.kinds.contains(item.kind)
+            one.place == item.place
+                && (one.kinds.contains(item.kind)
+                    || one.kinds.isEmpty && !items(.machine).contains { $0.name == one.place })
                 && !earlier.unread.contains { ($0.place, $0.what) == (one.place, one.what) }
         }
     }

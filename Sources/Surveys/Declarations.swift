@@ -4,30 +4,33 @@ import Foundation
 struct Declarations: Sendable {
     let patterns: [String]
 
-    /// Whether they name an item; a database or a folder is named with all that is in it.
-    func cover(_ item: LabSurvey.Item) -> Bool {
-        guard !patterns.isEmpty else { return false }
-        return cover(item.label) || item.parentID.map(cover) == true
-            || (item.kind.isInFolder
-                && patterns.contains { fnmatch("\($0)/*", "\(item.place): folder \(item.name)", 0) == 0 })
-    }
-
-    func cover(_ label: String) -> Bool { patterns.contains { $0 == label || fnmatch($0, label, 0) == 0 } }
-
-    /// The line of a case that has these, and allows some findings too.
-    ///
-    /// Many findings in one folder or database are allowed by its name.
-    func line(adding findings: [SurveyComparison.Finding]) -> String {
-        let counts = Dictionary(grouping: findings, by: \.item.parentID).mapValues(\.count)
-        var seen: Set<String> = []
-        let entries = findings.flatMap { one in
-            one.item.parentID.flatMap { counts[$0, default: 0] > 4 ? [$0] : nil } ?? one.declarations
+    /// Those that name an item; a database or a folder is named with all that is in it.
+    func covering(_ item: LabSurvey.Item) -> [String] {
+        patterns.filter { pattern in
+            Self.matches(pattern, item.label) || item.parentID.map { Self.matches(pattern, $0) } == true
+                || item.kind.isInFolder && Self.matches("\(pattern)/*", "\(item.place): folder \(item.name)")
         }
-        let all = (patterns + entries).filter { seen.insert($0).inserted }
-        return "mayDiffer: [\(all.map(Self.quoted).joined(separator: ", "))]"
     }
 
-    static func quoted(_ label: String) -> String {
-        "\"\(label.replacing("\\", with: "\\\\").replacing("\"", with: "\\\""))\""
+    /// Those that name one aspect of an item, and nothing in it.
+    func covering(_ aspect: Aspect, of item: LabSurvey.Item) -> [String] {
+        patterns.filter { pattern in
+            let label = item.label(of: aspect)
+            return pattern.contains(": only ") == label.contains(": only ") && Self.matches(pattern, label)
+        }
+    }
+
+    func cover(_ item: LabSurvey.Item) -> Bool { !covering(item).isEmpty }
+
+    private static func matches(_ pattern: String, _ label: String) -> Bool {
+        pattern == label || fnmatch(pattern, label, 0) == 0
+    }
+}
+
+extension LabSurvey.Item {
+    /// Such as `db: column users.seen`, or `app: only mode of folder /srv/album`.
+    func label(of aspect: Aspect) -> String {
+        if case .column(let column) = aspect { return "\(place): column \(name).\(column)" }
+        return "\(place): only \(aspect.name) of \(kind.rawValue) \(name)"
     }
 }

@@ -44,12 +44,13 @@ extension SurveyComparison {
         /// Whether it is only that a service does not run, which may still be starting.
         var mayPass: Bool { item.kind.starts && changes.count == 1 && changes[0].isNotStarted }
 
-        /// The entries of `mayDiffer` that would allow it.
-        var declarations: [String] {
-            guard changes.count == 1, case .otherRows(_, _, let columns) = changes[0], !columns.isEmpty else {
-                return [item.label]
-            }
-            return columns.map(item.label(ofColumn:))
+        var gravity: Change.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
+
+        /// Whether only `schema: 4` counts it.
+        var isExtra: Bool {
+            item.isExtra
+                || changes.map(\.aspect).allSatisfy(
+                    ([.repeats] + (item.extraParts ?? []).map(Aspect.part)).contains)
         }
 
         /// What it has in common with the findings that say the same about other items.
@@ -69,11 +70,10 @@ extension SurveyComparison {
 }
 
 extension [SurveyComparison.Finding] {
-    /// Them with each sort once before any comes again, and what is lost before what has only changed.
+    /// Them with each sort once before any comes again, and the gravest first.
     var mostTellingFirst: Self {
-        let isLoss = { (one: Element) in one.hasShrunk || one.changes.first == Change(missing: one.item) }
         var seen: [SurveyComparison.Sort: Int] = [:]
-        let ranked = (filter(isLoss) + filter { !isLoss($0) }).map { one in
+        let ranked = sorted { $0.gravity < $1.gravity }.map { one in
             seen[one.sort, default: 0] += 1
             return (round: seen[one.sort, default: 0], finding: one)
         }
@@ -93,8 +93,4 @@ extension [SurveyComparison.Finding] {
         return (shown + (count > shown.count ? ["the report has \(count - shown.count) more"] : []))
             .joined(separator: "; ")
     }
-}
-
-extension LabSurvey.Item {
-    func label(ofColumn column: String) -> String { "\(place): column \(name).\(column)" }
 }

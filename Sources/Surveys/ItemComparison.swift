@@ -6,6 +6,11 @@ struct ItemComparison {
 
     var changes: [Change] {
         var found = lostRows.map { [$0] } ?? []
+        if let repeats = new.rows.flatMap({ old.rows?.count(repeatedIn: $0) }), repeats > 0,
+            !ignoring.aspects.contains(.rows)
+        {
+            found.append(.repeated(repeats))
+        }
         if let was = old.position, let now = new.position, now < was {
             found.append(.behind(was: was, now: now))
         }

@@ -1,7 +1,7 @@
 extension LabSurvey {
     /// What an item is, in the order in which differences are reported.
     package enum Kind: String, Codable, Sendable, CaseIterable {
-        case machine, server, database, table, keyspace, sequence, view, definition, role
+        case machine, server, database, table, keyspace, dump, sequence, view, definition, role
         case claim, volume, folder, repository, file, mount, secret, policy
         case configMap = "config map"
         case unit, timer, container, workload, application, node, port, firewall, crontab
@@ -18,6 +18,7 @@ extension LabSurvey {
             switch self {
             case .table: "row"
             case .keyspace: "key"
+            case .dump: "record"
             case .repository: "commit"
             case .crontab: "job"
             case .firewall: "rule"
@@ -68,6 +69,8 @@ extension LabSurvey {
         package var states: [State] = []
         /// The digests of what it must keep, by names such as `trigger audit`; it may gain more.
         var parts: [String: String] = [:]
+        /// The names of the parts that only `schema: 4` demands.
+        var extraParts: [String]?
         /// A number that must not go back.
         package var position: Int?
         /// How many rows, keys, commits, jobs or files it has, which must not become fewer.
@@ -108,6 +111,9 @@ extension LabSurvey {
             return "\(place): folder \(name[..<slash]) in \(within)"
         }
 
+        /// Whether it is a server that is read by a command that dumps it.
+        var isDumped: Bool { about["owns"] != nil }
+
         var isConfiguration: Bool { name.hasPrefix("/etc/") || name.hasSuffix(".conf") }
 
         /// The name that it shares with the items of its kind beside it, such as the files of one folder.
@@ -125,7 +131,7 @@ extension LabSurvey {
 extension LabSurvey.Item: Codable {
     private enum CodingKeys: CodingKey {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
-        case trace, server, doubt, isWhole, looksLike, isExtra
+        case trace, server, doubt, isWhole, looksLike, isExtra, extraParts
     }
 
     /// The readers leave out what is empty.
@@ -144,7 +150,7 @@ extension LabSurvey.Item: Codable {
         (position, count) = try (value(.position), value(.count))
         (rows, columns, cells) = try (value(.rows), value(.columns), value(.cells))
         (trace, server, doubt) = try (value(.trace), value(.server), value(.doubt))
-        looksLike = try value(.looksLike)
+        (looksLike, extraParts) = try (value(.looksLike), value(.extraParts))
         isWhole = try value(.isWhole) ?? false
         isExtra = try value(.isExtra) ?? false
     }

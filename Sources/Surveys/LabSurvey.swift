@@ -6,9 +6,11 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     package struct Unread: Codable, Sendable, Equatable, CustomStringConvertible {
         package var place: String
         package var what: String
-        /// The kinds of item that may be missing in that place because of it.
+        /// The kinds of item that may be missing in that place because of it; in a place that is no machine, all if empty.
         package var kinds: [Kind]
         package var reason: String
+        /// For a program whose dump has failed, the folders and files that it would have answered for.
+        var paths: [String]?
 
         package init(place: String, what: String, kinds: [Kind], reason: String) {
             (self.place, self.what, self.kinds, self.reason) = (place, what, kinds, reason)
@@ -52,9 +54,7 @@ package struct LabSurvey: Codable, Sendable, Equatable {
             unread.append(
                 Unread(place: claim.place, what: "claim \(claim.name)", kinds: [.volume], reason: reason))
         }
-        var reasons = [
-            "mongod": "the survey has no reader for it", "influxd": "the survey has no reader for it",
-        ]
+        var reasons = ["mongod": "the survey has no reader for it"]
         if !items(.server).contains(where: { $0.place == "vault" }) {
             for program in ["vault", "bao"] { reasons[program] = "`operator.env` has no VAULT_ADDR" }
         }

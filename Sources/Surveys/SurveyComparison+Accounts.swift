@@ -30,13 +30,6 @@ extension SurveyComparison {
             + byCommand + byItself).filter { seen.insert($0.subject).inserted }
     }
 
-    /// The line of a manifest that would check the first thing that was not seen; nil if no command can.
-    package var check: String? {
-        unseen.first(where: \.changes.isEmpty).map {
-            "baseline: {\(Declarations.quoted($0.item.label)): {run: A COMMAND THAT PRINTS ITS DATA}}"
-        }
-    }
-
     /// For each folder whose files are back with other times, a few words such as `app: folder /srv/mail (19 files)`.
     package var foldersWithNewTimes: [String] {
         Dictionary(grouping: retimed, by: \.subject).mapValues(\.count).sorted(by: <).map { folder, count in

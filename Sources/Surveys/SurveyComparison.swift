@@ -26,6 +26,14 @@ package struct SurveyComparison: Sendable {
     package private(set) var compared: [String: Int] = [:]
     /// The databases and volumes that were hit, if none of them had a row or a file.
     package private(set) var emptyData: [String] = []
+    /// The entries of `mayDiffer` that have allowed something.
+    package private(set) var usedDeclarations: Set<String> = []
+    /// The entries that name files which a dump now answers for, by the label of its server.
+    package private(set) var outdatedDeclarations: [String: [String]] = [:]
+    /// The programs that could not be dumped before the fault.
+    let failedDumps: [LabSurvey.Unread]
+    /// The labels of those servers of which such entries name every file that was hit, so that their data may be lost.
+    private var declaredServers: Set<String> = []
     /// The items that were read before and could not be read now, so that they may be lost.
     private var unreadable: [LabSurvey.Item] = []
     private let allowed: Declarations
@@ -44,11 +52,13 @@ package struct SurveyComparison: Sendable {
         (allowed, self.baselines) = (Declarations(patterns: patterns), Declarations(patterns: baselines))
         self.churn = churn
         unread = Set((before.unread + after.unread).map(\.description)).sorted()
+        failedDumps = before.unread.filter { $0.paths != nil }
         let (then, now) = (before.itemsByID, after.itemsByID)
         let impact = Impact(of: history, from: then, to: now, churn: churn)
         let stopped = Set(before.items(.machine).filter { now[$0.id] == nil }.map(\.place))
         let newContents = impact.newContents
         let byKind = Dictionary(grouping: before.items, by: \.kind)
+        findOutdatedDeclarations(in: before, impact)
         // A server comes before its files, which are back if it is.
         for old in LabSurvey.Kind.allCases.flatMap({ byKind[$0] ?? [] }) {
             // What is gone with its machine, its database or its folder is reported once, as that.
@@ -63,7 +73,7 @@ package struct SurveyComparison: Sendable {
             } else if let new = now[old.id] {
                 compare(old, with: new, impact)
             } else if after.mayLack(old, unlike: before) {
-                if !allowed.cover(old) { unreadable.append(old) }
+                if !allows(old) { unreadable.append(old) }
             } else if let parent = old.parentID.flatMap({ now[$0] }), parent.count != nil,
                 then[parent.id]?.count == nil,
                 !old.isWhole
@@ -107,15 +117,12 @@ package struct SurveyComparison: Sendable {
     /// The same without what only `schema: 4` demands.
     package var withoutExtras: SurveyComparison {
         var older = self
-        older.differences.removeAll(where: \.item.isExtra)
+        older.differences.removeAll(where: \.isExtra)
         older.unreadable.removeAll(where: \.isExtra)
         older.differences += unseen.filter { !$0.item.isExtra && $0.doubt == .renamed }
         older.unseen = []
         return older
     }
-
-    /// The line of a case that would allow all the differences, and all that was not seen.
-    package var declaration: String { allowed.line(adding: differences + unseen) }
 
     private mutating func compare(_ old: LabSurvey.Item, with new: LabSurvey.Item, _ impact: Impact) {
         let learned = churn.changes[old.id]
@@ -129,11 +136,15 @@ package struct SurveyComparison: Sendable {
         if comparison.ignoring != .init() { churning.append(old.id) }
         let all = comparison.changes
         guard !all.isEmpty else { return account(for: comparison, impact) }
-        comparison.ignoring.aspects.formUnion(
-            (old.columns ?? []).filter { allowed.cover(old.label(ofColumn: $0)) }.map(Aspect.column))
+        for aspect in all.map(\.aspect) + (old.columns ?? []).map(Aspect.column) where allows(aspect, of: old)
+        {
+            comparison.ignoring.aspects.insert(aspect)
+        }
         let left = comparison.changes
-        guard !left.isEmpty else { return declared.append(Finding(item: old, changes: all)) }
-        add(Finding(item: old, changes: left))
+        guard left.isEmpty else { return add(Finding(item: old, changes: left)) }
+        declared.append(Finding(item: old, changes: all))
+        // A declared mode does not show that the content is back.
+        if !all.contains(where: { Self.content.contains($0.aspect) }) { account(for: comparison, impact) }
     }
 
     private static let content: Set<Aspect> = [.fact("content"), .fact("size"), .fact("target"), .rows]
@@ -218,8 +229,34 @@ package struct SurveyComparison: Sendable {
         if !hasData { emptyData = hit.map(\.label) }
     }
 
+    /// A line that was written before its program had a reader goes on allowing the loss of that data.
+    private mutating func findOutdatedDeclarations(in before: LabSurvey, _ impact: Impact) {
+        for server in before.items(.server) where server.isDumped && !allowed.cover(server) {
+            let hit = before.items.filter { $0.isWhole && $0.server == server.label && impact.hasHit($0) }
+            let entries = Set(hit.flatMap(allowed.covering))
+            guard !entries.isEmpty else { continue }
+            outdatedDeclarations[server.label] = entries.sorted()
+            usedDeclarations.formUnion(entries)
+            if hit.allSatisfy(allowed.cover) { declaredServers.insert(server.label) }
+        }
+    }
+
+    private mutating func allows(_ item: LabSurvey.Item) -> Bool {
+        use(allowed.covering(item)) || item.server.map(declaredServers.contains) == true
+    }
+
+    private mutating func allows(_ aspect: Aspect, of item: LabSurvey.Item) -> Bool {
+        use(allowed.covering(aspect, of: item))
+    }
+
+    private mutating func use(_ entries: [String]) -> Bool {
+        usedDeclarations.formUnion(entries)
+        return !entries.isEmpty
+    }
+
     private mutating func add(_ finding: Finding) {
-        if allowed.cover(finding.item) {
+        let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
+        if allows(finding.item) || aspects.allSatisfy({ allows($0, of: finding.item) }) {
             declared.append(finding)
         } else if finding.doubt == nil {
             differences.append(finding)

@@ -5,7 +5,18 @@ package struct SurveyRequest: Encodable, Sendable {
     /// A function in `Sources/Python/survey` that asks one real program.
     package enum Reader: String, Encodable, Sendable {
         case units, cron, ports, containers, firewall, kubernetes, vault, postgres, mariadb, redis, etcd
-        case folders, claims, sqlite, files, traces
+        case programs, folders, claims, sqlite, files, traces
+    }
+
+    /// A program that a manifest's `baseline` dumps, as an entry of `programs.toml` does.
+    package struct Program: Encodable, Sendable {
+        let name: String, run: String
+        let process: [String], folders: [String], ignore: [String]
+
+        package init(name: String, run: String, process: [String], folders: [String], ignore: [String]) {
+            (self.name, self.run, self.process) = (name, run, process)
+            (self.folders, self.ignore) = (folders, ignore)
+        }
     }
 
     /// What a reader needs to know of an item that another reading has found.
@@ -31,6 +42,7 @@ package struct SurveyRequest: Encodable, Sendable {
     package var claims: [String: [String: String]] = [:]
     /// Vault's address, if no variable has it.
     package var vault: String?
+    package var programs: [Program] = []
     private var servers: [Known] = []
     private var earlier: [Known]?
 
@@ -38,7 +50,9 @@ package struct SurveyRequest: Encodable, Sendable {
     package init(_ readers: [Reader], in place: String, seconds: Int, after first: LabSurvey? = nil) {
         (self.readers, self.place, self.seconds) = (readers, place, seconds)
         earlier = first?.items.filter { item in
-            item.trace == nil ? item.kind == .secret && !item.isExtra : !item.about.isEmpty
+            item.trace == nil
+                ? [.server, .claim, .firewall].contains(item.kind) || item.kind == .secret && !item.isExtra
+                : !item.about.isEmpty
         }.map(Known.init)
     }
 
@@ -60,6 +74,7 @@ package struct SurveyRequest: Encodable, Sendable {
         "roots": PackageResources.roots_py, "lasting": PackageResources.lasting_py,
         "folders": PackageResources.folders_py, "files": PackageResources.files_py,
         "repositories": PackageResources.repositories_py, "rewritten": PackageResources.rewritten_py,
+        "dumps": PackageResources.dumps_py, "programs.toml": PackageResources.programs_toml,
     ].mapValues(text)
 
     /// The standard input of ``command``.

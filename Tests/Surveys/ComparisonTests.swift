@@ -97,12 +97,17 @@ struct ComparisonTests {
     }
 
     @Test func `the printed line allows these differences and no others`() throws {
-        let (before, after) = (
-            lab(users([1, 1, 1]), file("a[1]"), file("b")), lab(users([1, 1, 2]), file("b"))
-        )
-        let line = SurveyComparison(from: before, to: after).declaration
-        #expect(line == #"mayDiffer: ["db: file /srv/a[1]", "db: column users.seen"]"#)
-        let patterns = try JSONDecoder().decode([String].self, from: Data(line.drop { $0 != "[" }.utf8))
+        let before = lab(users([1, 1, 1]), file("a[1]"))
+        let after = lab(users([1, 1, 2]), file("a[1]", mode: "0600"))
+        let patterns = try SurveyComparison(from: before, to: after).advice.flatMap { note in
+            let list = try #require(note.firstMatch(of: /`mayDiffer: (.*?)`/)).1
+            return try JSONDecoder().decode([String].self, from: Data(list.utf8))
+        }
+        #expect(patterns == ["db: column users.seen", "db: only mode of file /srv/a[1]"])
+        #expect(
+            words(before, lab(users([1, 1, 1]), file("a[1]", "b", mode: "0600")), allowing: patterns) == [
+                "db: file /srv/a[1] has another content"
+            ])
         let allowed = SurveyComparison(from: before, to: after, allowing: patterns)
         #expect(allowed.differences.isEmpty && allowed.declared.count == 2)
         #expect(words(before, lab(users([1, 2, 2])), allowing: patterns).count == 2)
@@ -110,6 +115,38 @@ struct ComparisonTests {
             words(lab(file("in/a"), file("inn")), lab(), allowing: ["db: folder /srv/in"]) == [
                 "db: file /srv/inn is gone"
             ])
+    }
+
+    @Test func `a loss comes first, and is offered no declaration`() {
+        let found = SurveyComparison(
+            from: lab(users([1, 1, 1]), file("a"), file("b")),
+            to: lab(users([1, 1, 2]), file("a", mode: "0600")))
+        #expect(found.differences.map(\.item.name) == ["/srv/b", "users", "/srv/a"])
+        #expect(
+            found.advice[0] == "Fix the runbook or the backup. Data is lost or damaged in `db: file /srv/b`.")
+        #expect(found.advice.count == 3 && !found.advice.dropFirst().joined().contains("/srv/b"))
+    }
+
+    @Test func `only an entry that allows something counts as used`() {
+        let found = SurveyComparison(
+            from: lab(file("a"), file("b")), to: lab(file("b")),
+            allowing: ["db: file /srv/a", "db: file /srv/b"])
+        #expect(found.usedDeclarations == ["db: file /srv/a"])
+    }
+
+    @Test func `an old row must not come more often, unless it does in a control`() {
+        let (before, after) = (
+            lab(users([1, 1, 1])), lab(users([1, 1, 1], [1, 1, 1], [2, 2, 2], [2, 2, 2]))
+        )
+        #expect(words(before, after) == ["db: table users has 1 row too often (database club)"])
+        #expect(SurveyComparison(from: before, to: after).withoutExtras.differences.isEmpty)
+        #expect(words(before, after, Churn(from: before, to: after)).isEmpty)
+    }
+
+    @Test func `one of many new rows may have the checksum of an old one`() {
+        let old = Checksums(values: Array(0..<10_000))
+        #expect(old.count(repeatedIn: Checksums(values: [0] + Array(0..<11_000))) == 0)
+        #expect(old.count(repeatedIn: Checksums(values: [0, 0] + Array(0..<11_000))) == 2)
     }
 
     @Test func `what is gone with its database or machine is reported once`() {

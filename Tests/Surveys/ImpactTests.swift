@@ -94,7 +94,7 @@ struct ImpactTests {
         // In the third, the fault has deleted an old segment, and the program has written a new one.
         for atFault in [lab(), lab(log(2)), lab(log(1, 3)), lab(overwritten)] {
             let found = compare(before, atFault: atFault, lab(log(2, 3)), churn: churn)
-            #expect(found.differences.isEmpty && found.declaration == "mayDiffer: [\"\(label)\"]")
+            #expect(found.differences.isEmpty && found.unseen.map(\.item.label) == [label])
             #expect(states(found) == ["box: folder /srv/app": .notSeen] && found.withoutExtras.unseen.isEmpty)
         }
         #expect(
@@ -102,6 +102,40 @@ struct ImpactTests {
         #expect(compare(before, atFault: lab(), lab()).differences.summary == "\(label) is gone")
         let checked = compare(before, atFault: lab(), lab(log(7, born: 2)), baselines: [label])
         #expect(checked.accounts.map(\.detail) == ["by a baseline command"])
+    }
+
+    @Test func `what was not seen is offered a check first, and then a line that does not allow its absence`()
+    {
+        var before = lab(log(1))
+        before.unread = [.init(place: "box", what: "Diary", kinds: [.dump], reason: "it needs a login")]
+        before.unread[0].paths = ["/srv/app"]
+        let (after, line) = (lab(log(7, born: 2)), "box: only content of folder /srv/app/wal")
+        let note = compare(before, after).advice.joined()
+        #expect(note.hasPrefix("The reader for Diary was tried, and has failed: it needs a login. To check"))
+        #expect(
+            note.contains(#"`baseline: {"Diary": {on: box, folders: ["/srv/app"], run: "#)
+                && note.contains(line))
+        #expect(!compare(before, after, allowing: [line]).hasFindings)
+        #expect(compare(before, lab(), allowing: [line]).differences.count == 1)
+    }
+
+    @Test func `a declared mode does not excuse the content of a folder`() {
+        var (old, new) = (log(1), log(7, born: 2))
+        (old.facts, new.facts) = (["mode": "0700"], ["mode": "0755"])
+        let found = compare(lab(old), lab(new), allowing: ["box: only mode of folder /srv/app/wal"])
+        #expect(found.differences.isEmpty && found.unseen.count == 1)
+    }
+
+    @Test func `a line for a folder that a dump now reads keeps its meaning, and is called outdated`() {
+        var (diary, dump) = (Item(.server, "Diary", in: "box"), Item(.dump, "of Diary", in: "box"))
+        (diary.about, dump.server, dump.count) = (["owns": ""], diary.label, 3)
+        let (before, after) = (
+            lab(diary, dump, log(1, of: diary.label)), lab(diary, log(2, born: 2, of: diary.label))
+        )
+        #expect(compare(before, after).differences.summary == "box: dump of Diary had 3 records, has 0")
+        let declared = compare(before, after, allowing: ["box: folder /srv/app"])
+        #expect(
+            !declared.hasFindings && declared.outdatedDeclarations == [diary.label: ["box: folder /srv/app"]])
     }
 
     @Test func `a server that cannot be read is not seen if it was hit, and otherwise no finding`() {

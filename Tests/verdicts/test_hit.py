@@ -20,7 +20,8 @@ def test_what_was_not_seen_is_unproven_and_what_came_back_different_fails(new_pr
     project = new_project(LAB)
     project.drillctl("run")
     log, key = project.cases()["log deleted"], project.cases()["key deleted"]
-    assert log.said.startswith(f"unproven: not seen: {LOG} was hit") and f'mayDiffer: ["{LOG}"]' in log.notes
+    assert log.said.startswith(f"unproven: not seen: {LOG} was hit")
+    assert log.notes.index("baseline: {") < log.notes.index('mayDiffer: ["box: only content of folder')
     assert states(log) == {"box: folder /var/lib/diary": "not seen", "box: folder /etc/diary": "back"}
     assert key.said.startswith("failed: box: file /etc/diary/key has another content")
     assert project.drillctl("verify").endswith("\nverified\n")
@@ -32,6 +33,24 @@ def test_a_baseline_command_can_show_it(new_project):
     project.drillctl("run", "Restore")
     case = project.cases()["log deleted"]
     assert case["result"] == "passed" and set(states(case).values()) == {"back"}
+
+
+def test_a_dump_can_show_it(new_project):
+    project = new_project(LAB)
+    entry = "{on: box, folders: /var/lib/diary/wal, run: grep -rh old /var/lib/diary}"
+    project.edit(PROFILE, "settle:", f"baseline: {{Diary: {entry}}}\nsettle:")
+    project.drillctl("run", "Restore")
+    case = project.cases()["log deleted"]
+    assert case["result"] == "passed" and states(case)["box: server Diary"] == "back"
+
+
+def test_a_baseline_that_differs_is_counted_and_not_quoted(new_project):
+    project = new_project(LAB)
+    project.edit(PROFILE, "settle:", "baseline: {key: {on: box, run: echo hid''den $(cksum /etc/diary/key)}}\nsettle:")
+    project.drillctl("run", "NewKey")
+    case = project.cases()["key deleted"]
+    assert case.said.endswith("key is not as before the fault: it has lost 1 of its 1 lines, and gained 1")
+    assert not any(b"hidden" in file.read_bytes() for file in case.folder.iterdir() if file.is_file())
 
 
 def test_schema_3_only_warns(new_project):

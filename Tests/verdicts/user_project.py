@@ -21,7 +21,7 @@ class Case:
     def __getitem__(self, key):
         """A field as an idle host gives it. Labs side by side can starve a wait that is meant to expire."""
         verdict = self.verdict
-        if verdict["reason"].startswith("the time ran out while this host was busy"):
+        if verdict.get("cause") == "host" and "; last seen: " in verdict["reason"]:
             verdict |= {"result": "failed", "reason": verdict["reason"].partition("; last seen: ")[2]}
         return verdict.get(key)
 

@@ -12,7 +12,7 @@ extension ManifestCase {
         rules.lagging = backup.isEmpty ? entry.allowedLoss : []
         rules.skipRestart = profile.manifest.drills.first { $0.name == declared.drill }?.skipRestart
         rules.accountsForDamage = profile.manifest.version.accountsForDamage
-        rules.baselines = profile.baseline.map(\.name)
+        rules.baselines = profile.baseline.commands.map(\.name)
         rules.destroyed = Set(inject.flatMap { ($0 as? DestroyAction)?.machines ?? [] })
         scenario.rules = rules
         scenario.arrange = {

@@ -30,7 +30,7 @@ package struct ManifestProfile: DownloadingProfile {
     private(set) var health: HealthCheck
     /// The command that prints what explains a failure.
     let logs: ShellCommand?
-    let baseline: [(name: String, command: ShellCommand)]
+    let baseline: ManifestBaseline
     let stores: [StoreClientPlan]
     let cases: [ManifestCase]
     let gateComponents: [String: any GateComponent]
@@ -78,9 +78,7 @@ package struct ManifestProfile: DownloadingProfile {
         }
         afterBoot = try manifest.afterBoot.map(components.action)
         health = HealthCheck(probes: try manifest.probes.map { ($0.key, try components.probe($0.value)) })
-        baseline = try manifest.baseline.map {
-            ($0.key, try ShellCommand($0.value.mapping(keys: ShellCommand.keys), components))
-        }
+        baseline = try ManifestBaseline(manifest.baseline, components)
         stores = try manifest.stores.map { try StoreClientPlan($0, components) }
         cases = try manifest.drills.flatMap { drill in
             try drill.cases.map {

@@ -68,7 +68,7 @@ struct ManifestSystem: SurveyedSystem {
     }
 
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey {
-        try await testbed.survey(of: profile.manifest, withData: withData, after: earlier)
+        try await testbed.survey(of: profile, withData: withData, after: earlier)
     }
 
     func traces(after first: LabSurvey) async -> LabSurvey {
@@ -86,9 +86,8 @@ struct ManifestSystem: SurveyedSystem {
     }
 
     func baseline() async throws -> any Baseline {
-        var printed: [String: String] = [:]
-        for (name, command) in profile.baseline { printed[name] = try await command.output(in: testbed) }
-        return CommandBaseline(profile: profile, slowdown: testbed.slowdown, printed: printed)
+        try await CommandBaseline(
+            profile: profile, slowdown: testbed.slowdown, printed: profile.baseline.lines(in: testbed))
     }
 
     var manualSteps: ManualSteps {
@@ -137,30 +136,5 @@ struct ManifestSystem: SurveyedSystem {
             text: output.map { $0.stdout + $0.stderr } ?? "it gave no answer in time")
         log.of = "The output of \(command.summary)"
         return [log]
-    }
-}
-
-/// What the manifest's `baseline` commands printed before any fault.
-private struct CommandBaseline: Baseline {
-    let profile: ManifestProfile
-    let slowdown: Int
-    let printed: [String: String]
-
-    func change(in sandbox: Sandbox) async throws -> String? {
-        let testbed = try profile.operatorSide.testbed(in: sandbox, slowdown: slowdown)
-        for (name, command) in profile.baseline {
-            let before = printed[name, default: ""].split(separator: "\n")
-            let changes = try await command.output(in: testbed).split(separator: "\n").difference(
-                from: before)
-            guard !changes.isEmpty else { continue }
-            let lines = changes.prefix(6).map { change in
-                switch change {
-                case .remove(_, let line, _): "was `\(line)`"
-                case .insert(_, let line, _): "is `\(line)`"
-                }
-            }
-            return "\(name) is not as before the fault: \(lines.joined(separator: ", "))"
-        }
-        return nil
     }
 }

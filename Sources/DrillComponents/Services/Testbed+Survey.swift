@@ -1,5 +1,5 @@
 package import DrillEngine
-package import DrillManifest
+import DrillManifest
 import Foundation
 package import Machines
 import StrictYAML
@@ -9,9 +9,10 @@ extension Testbed {
     /// Surveys the lab from the operator's side and on each machine that runs.
     ///
     /// - Parameter first: The first survey of the same lab, if this is a later one.
-    package func survey(of manifest: ProfileManifest, withData: Bool = true, after first: LabSurvey? = nil)
+    package func survey(of profile: ManifestProfile, withData: Bool = true, after first: LabSurvey? = nil)
         async throws -> LabSurvey
     {
+        let manifest = profile.manifest
         let (machines, seconds) = (try await sandbox.runningMachines(), 60 * slowdown)
         var outside = SurveyRequest(
             withData ? [.kubernetes, .vault] : [.kubernetes], in: Self.outside, seconds: seconds, after: first
@@ -19,9 +20,13 @@ extension Testbed {
         outside.vault = manifest.vaultAddress
         let readers: [SurveyRequest.Reader] =
             [.units, .cron, .ports, .containers, .firewall, .kubernetes]
-            + (withData ? [.postgres, .mariadb, .redis, .etcd] : [])
-        let answers = try await ask(
-            machines.map { SurveyRequest(readers, in: $0, seconds: seconds, after: first) } + [outside])
+            + (withData ? [.postgres, .mariadb, .redis, .etcd, .programs] : [])
+        let requests = machines.map { machine in
+            var request = SurveyRequest(readers, in: machine, seconds: seconds, after: first)
+            request.programs = profile.baseline.programs(on: machine)
+            return request
+        }
+        let answers = try await ask(requests + [outside])
         var survey = LabSurvey(joining: answers + [LabSurvey(running: machines)])
         guard withData else { return survey }
         // Files come second. Only the API knows whose a volume is, and only a server knows where its data is.
@@ -108,7 +113,7 @@ extension ManifestProfile: SurveyedProfile {
     }
 
     package func addSurveyInputs(to key: inout CacheKey) throws {
-        for name in ["probes", "stores", "data", "gitops"] {
+        for name in ["probes", "stores", "data", "baseline", "gitops"] {
             key.add(name, string: try manifest.document.anyMapping()[name]?.canonicalText ?? "")
         }
         // The base's checkpoint has nothing of what is deployed on it.

@@ -23,6 +23,11 @@ extension CaseRun {
                 [backupError.map { "\(broken): \($0)" }, different].compactMap(\.self).joined(separator: "; ")
             )
         }
+        try await restartIfNeeded(system, by: rules)
+        noteUnusedDeclarations(of: rules)
+    }
+
+    private func restartIfNeeded(_ system: any SurveyedSystem, by rules: RecoveryRules) async throws {
         if let reason = rules.skipRestart {
             return noteOwnWords("The machines were not restarted after the recovery: \(reason)")
         }

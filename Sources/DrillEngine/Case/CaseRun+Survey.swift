@@ -77,12 +77,23 @@ extension CaseRun {
                 "The fault hit only data that was empty before the case: \(all.emptyData.joined(separator: "; ").brief). "
                     + "To drill with old data, add a step that writes some to `provision`.")
         }
-        if let advice = ruling.advice { noteOwnWords(advice) }
+        for advice in ruling.advice { noteOwnWords(advice) }
+        usedDeclarations.formUnion(all.usedDeclarations)
         course.doubt = course.doubt ?? ruling.doubt.map { (.notSeen, $0) }
         guard let objection = ruling.objection else { return nil }
         guard objection.result == .failed else { throw DrillEnding(objection) }
         if found.mayAllPass { host.noteExpiredWait(since: began) }
         return objection.reason
+    }
+
+    /// An entry that allows nothing today could hide a loss tomorrow.
+    func noteUnusedDeclarations(of rules: RecoveryRules) {
+        guard surveysData, plan.variant == nil else { return }
+        for entry in rules.mayDiffer where !usedDeclarations.contains(entry) {
+            noteOwnWords(
+                "The entry `\(entry)` of `mayDiffer` matched nothing in this run. If that stays so, remove it."
+            )
+        }
     }
 
     /// The data that has become less, as a hint at why a store takes no writes; nil if there is none.

@@ -37,6 +37,8 @@ public actor CaseRun {
     var firstSurvey: (survey: LabSurvey, seconds: Double)?
     /// What shows which files the fault has hit.
     var history = CaseHistory()
+    /// The entries of `mayDiffer` that have allowed something.
+    var usedDeclarations: Set<String> = []
     /// For how long it has waited for controls.
     var controlSeconds = 0.0
     /// Why the recovery may not survive a boot; nil once a survey has shown that nothing on a machine has changed.

@@ -66,6 +66,12 @@ extension Verdict {
             }.joined(separator: ", ")
         }
 
+        /// How much of what was hit is not shown to be back and is allowed by `mayDiffer`, such as `1 of 6`; nil if none is.
+        package var declaredShare: String? {
+            guard !declared.isEmpty else { return nil }
+            return hit.map { "\($0.count { $0.state == .declared }) of \($0.count)" } ?? "\(declared.count)"
+        }
+
         /// What was compared, such as `3500 rows, 12 units, 1 database`.
         package var scope: String {
             compared.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map { noun, count in

@@ -106,8 +106,10 @@ extension VerdictList {
             verdict.hasNoStore == true
             ? "not measured"
             : verdict.ledger.lost.map { "\($0) of \(verdict.ledger.acknowledged)\(gone)\(unread)" }
+        let declared =
+            verdict.result == .passed ? verdict.survey?.declaredShare.map { ", \($0) declared" } : nil
         return [
-            name(verdict), verdict.result.rawValue, outage ?? "-",
+            name(verdict), verdict.result.rawValue + (declared ?? ""), outage ?? "-",
             recovery + budget, lost ?? (verdict.kind == .gate ? "-" : "not read back"),
         ].map(\.withoutControls)
     }
@@ -130,7 +132,9 @@ extension VerdictList {
             var line = zip(parts, widths).enumerated().map { column, cell in
                 let text = row < cell.0.count ? cell.0[row] : ""
                 let padded = text.padded(to: cell.1 + 2)
-                guard color, column == 1, let result = Verdict.Result(rawValue: text) else { return padded }
+                guard color, column == 1,
+                    let result = Verdict.Result(rawValue: String(text.prefix { $0 != "," }))
+                else { return padded }
                 return text.painted(result.color) + padded.dropFirst(text.count)
             }.joined()
             while line.last == " " { line.removeLast() }

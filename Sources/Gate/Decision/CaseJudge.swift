@@ -65,6 +65,7 @@ struct CaseJudge {
         let judged = own.filter { $0.materials == wanted && $0.result != .unproven }
         let failed = judged.filter { $0.result == .failed }
         found.hasFailed = judged.last?.result == .failed
+        if found.obstacles.isEmpty { found.declared = judged.last { !$0.dirty }?.declared }
         if found.obstacles.isEmpty, let last = failed.last {
             found.warning =
                 "it failed \(failed.count) of \(judged.count) times with the same files, last in run \(last.run): "

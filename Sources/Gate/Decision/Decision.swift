@@ -26,6 +26,8 @@ struct DrillFinding: Sendable {
         let name: String
         /// Why no verdict counts; empty if one does.
         var obstacles: [Obstacle]
+        /// How much of what was hit in its pass is only declared, such as `1 of 6`.
+        var declared: String?
         /// What speaks against a verdict that counts all the same.
         var warning: String?
         /// Whether it failed when it was last judged with the change's files.

@@ -15,6 +15,7 @@ struct DecisionJSON: Encodable {
             var name: String
             var missing: [String]
             var warning: String?
+            var declared: String?
         }
 
         var profile: String
@@ -49,7 +50,9 @@ struct DecisionJSON: Encodable {
                 profile: drill.profile, drill: drill.drill, section: drill.section,
                 classes: drill.classes.map(\.rawValue),
                 cases: drill.cases.map {
-                    .init(name: $0.name, missing: $0.obstacles.map(\.words), warning: $0.warning)
+                    .init(
+                        name: $0.name, missing: $0.obstacles.map(\.words), warning: $0.warning,
+                        declared: $0.declared)
                 })
         }
         self.supply = supply

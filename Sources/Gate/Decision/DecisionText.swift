@@ -25,6 +25,9 @@ enum DecisionText {
             for one in drill.cases {
                 lines.append("  \(one.obstacles.isEmpty ? "passed " : "missing") \(one.name)")
                 lines += one.obstacles.map { "            \($0.words)" }
+                if let share = one.declared {
+                    lines.append("            only declared, and not shown to be back: \(share)")
+                }
                 if let warning = one.warning { lines.append("            warning: \(warning)") }
             }
         }

@@ -27,6 +27,8 @@ struct ProvenVerdict: Sendable, Equatable {
     var faultKind: String?
     /// Whether the fault was seen from another vantage than its injector's.
     var faultConfirmed = false
+    /// How much of what was hit is only declared, such as `1 of 6`; nil if none is.
+    var declared: String?
     /// The commit that it was made at.
     var commit = "unknown"
     /// Whether the checkout differed from that commit.

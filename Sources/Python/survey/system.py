@@ -29,7 +29,7 @@ def read_units(place: Place) -> None:
     asked = sorted(
         name for name in names if re.search(r"[^@]\.(service|timer|socket)$", name) and not PASSING.match(name)
     )
-    wanted = "--property=Id,ActiveState,UnitFileState,Type,TriggeredBy,MainPID,FragmentPath,Job"
+    wanted = "--property=Id,ActiveState,UnitFileState,Type,TriggeredBy,MainPID,FragmentPath,SourcePath,Job"
     shown = place.ask("systemctl", "show", "--all", wanted, "--", "multi-user.target", *asked)
     for block in shown.split("\n\n"):
         unit = dict(line.partition("=")[::2] for line in block.splitlines())
@@ -37,7 +37,8 @@ def read_units(place: Place) -> None:
             if unit["Job"]:
                 place.survey["starting"].append(f"{place.name} has not finished its boot")
             continue
-        is_enabled = unit["UnitFileState"] == "enabled"
+        script = unit["SourcePath"].partition("/etc/init.d/")[2]
+        is_enabled = unit["UnitFileState"] == "enabled" or bool(script and glob.glob(f"/etc/rc[2-5].d/S??{script}"))
         is_on_demand = bool(unit["TriggeredBy"]) or unit.get("Type") == "dbus"
         runs = unit["ActiveState"] in ("active", "reloading")
         if is_enabled or (runs and not is_on_demand and unit["UnitFileState"] != "transient"):

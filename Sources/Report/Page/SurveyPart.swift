@@ -40,7 +40,8 @@ struct SurveyPart {
             List(listTitle: "Not as before the fault", entries: survey.differences, isOpen: true),
             List(listTitle: "Hit, and not seen", entries: survey.notSeen ?? [], isOpen: true),
             List(
-                listTitle: "Different or not seen, as the case declares", entries: survey.declared,
+                listTitle: "Not shown to be back, but allowed by mayDiffer: \(survey.declaredShare ?? "")",
+                entries: survey.declared,
                 isOpen: true),
             List(listTitle: "Not read", entries: survey.notRead, isOpen: false),
             List(listTitle: "Compared only by count or size", entries: survey.onlyCounted, isOpen: false),
