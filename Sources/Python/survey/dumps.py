@@ -5,10 +5,11 @@ import glob
 import os
 import re
 import shlex
+import threading
 import tomllib
 import zlib
 from array import array
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterator
 
 from configuration import Configuration
@@ -18,60 +19,59 @@ from rows import packed
 
 # The kernel keeps only so much of a program's name.
 NAME_LENGTH = 15
+# A program's variables that would disturb the machine's own commands, and text that is no variable.
+DISTURBING = re.compile(r"LD_|BASH|TMPDIR$|.*\W|$")
 # What an entry's commands can use. programs.toml explains it.
 PRELUDE = r"""
-shopt -s inherit_errexit
-inside() { $INSIDE "$@"; }
-opened() { find "/proc/$PID/fd" -type l -printf '%l\n' 2>/dev/null | grep -E "$1" | sort -u || true; }
-option() { tr '\0' '\n' <"/proc/$PID/cmdline" | sed -En "/^--?$1\$/ {n;p;q}; s/^--?$1=//p"; }
+shopt -s inherit_errexit nullglob
+refuse() { echo "$*" >&3; exit 1; }
+inside() { $INSIDE "$@" 3>&-; }
+needs() { for one; do inside sh -c 'command -v "$0"' "$one" >&2 || refuse "$one is not installed where it runs"; done; }
+opened() { find "/proc/$PID/fd" -type l -printf '%l\n' | grep -E "$1" | sort -u || true; }
+option() { sed -zEn "/^--?($1)\$/ {n;p;q}; s/^--?($1)=//p" "/proc/$PID/cmdline" | tr -d '\0' | grep . || echo "${2-}"; }
+fits() { [ -z "$IS_FIRST" ] || [[ $(du -sm "$ROOT$1" | cut -f 1) -le 32 ]] || refuse "$1 has more than 32 MB"; }
+python() { python3 -IS -X utf8 -c "import json, re, sys; $1"; }
 records() { printf '%s%s\n' "$HEADING" "$*"; }
-refuse() { printf '%s%s\n' "$REFUSAL" "$*"; exit 1; }
 """
 
 
-class Program:
-    """One running program, and its entry."""
+class Shell:
+    """Runs the scripts of an entry for one process."""
 
-    def __init__(self, place: Place, name: str, entry: Json, process: Process) -> None:
+    def __init__(self, place: Place, entry: Json, process: Process) -> None:
         self.place, self.entry, self.process = place, entry, process
-        home, where = place.home(process)
-        self.server: Json = {"place": home, "kind": "server", "name": name + where, "isExtra": "run" not in entry}
-        # No record can begin with these by chance.
-        self.heading, self.refusal = os.urandom(8).hex(), os.urandom(8).hex()
-        own = {} if process.shares("mnt") else Configuration(place, process).variables
-        self.variables = {name: value for name, value in own.items() if not name.startswith(("LD_", "BASH"))} | {
+        own = Configuration(place, process).variables
+        self.variables = {name: value for name, value in own.items() if not DISTURBING.match(name)} | {
             "PATH": f"{own.get('PATH', os.environ['PATH'])}:{os.environ['PATH']}:/usr/sbin:/sbin",
-            "INSIDE": " ".join(process.beside()),
+            "HOME": "/root" if entry["process"] else os.path.expanduser("~"),
+            "LC_ALL": "C",
+            "INSIDE": " ".join(process.beside("--wd")),
             "PID": str(process.pid),
+            "ROOT": f"/proc/{process.pid}/root",
             "ADDRESSES": " ".join(f"{one[0]}:{one[1]}" for one in process.addresses() if not isinstance(one, str)),
-            "HEADING": self.heading,
-            "REFUSAL": self.refusal,
+            "IS_FIRST": "yes" * place.is_first,
+            # No record can begin with this by chance.
+            "HEADING": os.urandom(8).hex(),
         }
 
     def run(self, script: str) -> Iterator[bytes]:
         """What a script prints. Its errors could quote a record, so only its exit status or its refusal is told."""
-        text = f"{PRELUDE}\n{{\n{self.entry.get('setup', '')}\n{script}\n}} </dev/null 2>/dev/null"
-        refusal = self.refusal.encode()
+        text = f"{PRELUDE}\n{{\n{self.entry.get('setup', '')}\n{script}\n}} </dev/null 3>&2 2>/dev/null"
         for line in self.place.lines(["bash", "-euo", "pipefail"], text, self.variables):
-            if line.startswith(refusal):
-                raise Unreadable(line[len(refusal) :].decode(errors="replace").strip())
             yield line.removesuffix(b"\n")
 
-    def files(self) -> dict[str, str]:
-        """The inodes of the folders and files that its dump answers for, by their paths."""
-        root, found = f"/proc/{self.process.pid}/root", {}
+    def files(self) -> Iterator[tuple[str, str]]:
+        """The path and the inode of each folder and file that its dump answers for."""
+        root = self.variables["ROOT"]
         for pattern in filter(None, map(os.fsdecode, self.run(self.entry["folders"]))):
             for path in glob.glob(root + os.path.join(self.process.link("cwd"), pattern)):
                 with contextlib.suppress(FileNotFoundError):
-                    found[path[len(root) :]] = inode(os.stat(path))
-        return found
+                    yield os.path.normpath(path[len(root) :]), inode(os.stat(path))
 
-    def records(self) -> dict[str, Json]:
-        """The keys of an item for each heading that has records."""
+    def records(self) -> Iterator[tuple[str, int]]:
+        """The heading and the checksum of each record."""
         ignored = [re.compile(pattern.encode()) for pattern in self.entry.get("ignore", [])]
-        heading, name = self.heading.encode(), ""
-        counts: Counter[str] = Counter()
-        rows: dict[str, array[int]] = defaultdict(lambda: array("I"))
+        heading, name = self.variables["HEADING"].encode(), ""
         for line in self.run(self.entry["dump"]):
             if line.startswith(heading):
                 name = line[len(heading) :].decode(errors="replace")
@@ -79,45 +79,75 @@ class Program:
             for pattern in ignored:
                 line = pattern.sub(b"", line)
             if line:
-                counts[name] += 1
-                if self.place.take("rows", 1):
-                    rows[name].append(zlib.crc32(line))
-        return {
-            name: {"count": count} | ({"rows": packed(rows[name])} if len(rows[name]) == count else {})
-            for name, count in counts.items()
-        }
+                yield name, zlib.crc32(line)
 
-    def read(self) -> None:
-        """A program that cannot be dumped before the fault answers for no file, so its files are compared instead."""
-        place, files, records = self.place, {}, {}
-        if not place.is_first and (label(self.server), "") not in place.earlier:
-            return
+
+class Program:
+    """A program on a machine or in a container. If it runs there twice, the records of both count together."""
+
+    def __init__(self, place: Place, server: Json, entry: Json, processes: list[Process]) -> None:
+        self.place, self.server, self.entry, self.processes = place, server, entry, processes
+        self.files: dict[str, str] = {}
+        self.rows: dict[str, array[int]] = defaultdict(lambda: array("I"))
+
+    def dump(self) -> None:
+        place, room = self.place, self.place.room["rows"]
         with place.reading(self.server, "dump"):
-            files = self.files()
-            records = self.records()
-            if place.is_first and "run" in self.entry and not records:
+            for process in self.processes:
+                shell = Shell(place, self.entry, process)
+                self.files.update(shell.files())
+                for count, (name, checksum) in enumerate(shell.records()):
+                    # To go on would take the time of the other readers.
+                    if place.is_first and count == room:
+                        raise Unreadable(f"it has more than {room:,} records")
+                    self.rows[name].append(checksum)
+            if place.is_first and "run" in self.entry and not self.rows:
                 raise Unreadable("its command prints nothing, so it could not show a loss")
-        if place.is_first and "doubt" in self.server:
-            next(one for one in place.survey["unread"] if one["what"] == self.server["name"])["paths"] = sorted(files)
+
+    def report(self) -> None:
+        """A program that cannot be dumped before the fault answers for no file, so its files are compared instead."""
+        place, has_failed = self.place, "doubt" in self.server
+        if place.is_first and has_failed:
+            unread = next(one for one in place.survey["unread"] if one["what"] == self.server["name"])
+            unread["paths"] = sorted(self.files)
             return
-        about = {"owns": " ".join(files.values()), "process": str(self.process.pid)}
+        about = {"owns": " ".join(self.files.values()), "process": str(self.processes[0].pid)}
         server = place.add(**self.server, states=["runs"], about=about)
-        for name, keys in sorted(records.items()):
+        for name, rows in [] if has_failed else sorted(self.rows.items()):
             title = f"of {server['name']}" + (f", {name}" if name else "")
-            place.add_within(server, "dump", title, server=label(server), **keys)
+            keys: Json = {"rows": packed(rows)} if place.take("rows", len(rows)) else {}
+            place.add_within(server, "dump", title, server=label(server), count=len(rows), **keys)
 
 
 def of_manifest(entry: Json) -> Json:
     """An entry of `baseline`, in the form of those in programs.toml."""
-    dump = f"inside sh -ec {shlex.quote(entry['run'])}" if entry["process"] else entry["run"]
-    return entry | {"folders": shlex.join(["printf", r"%s\n", *entry["folders"]]), "dump": dump}
+    dump = "inside sh -ec" if entry["process"] else "3>&- bash -euo pipefail -c"
+    folders = shlex.join(["printf", r"%s\n", *entry["folders"]])
+    return entry | {"folders": folders, "dump": f"{dump} {shlex.quote(entry['run'])}"}
+
+
+def running(place: Place, name: str, entry: Json) -> Iterator[Program]:
+    """The programs of an entry. A later survey reads only those that the first one has read."""
+    names, homes = [one[:NAME_LENGTH] for one in entry["process"]], defaultdict(list)
+    for process in place.servers(*names) if names else [Process(os.getpid())]:
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            homes[place.home(process)].append(process)
+    for (home, where), processes in sorted(homes.items()):
+        server = {"place": home, "kind": "server", "name": name + where, "isExtra": "run" not in entry}
+        if place.is_first or (label(server), "") in place.earlier:
+            yield Program(place, server, entry, processes)
 
 
 def read(place: Place) -> None:
     with open(f"{os.path.dirname(__file__)}/programs.toml", "rb") as file:
         entries = tomllib.load(file)
     entries |= {entry["name"]: of_manifest(entry) for entry in place.request.get("programs", [])}
-    for name, entry in entries.items():
-        names = [one[:NAME_LENGTH] for one in entry["process"]]
-        for process in place.servers(*names) if names else [Process(os.getpid())]:
-            Program(place, name, entry, process).read()
+    programs = [program for name, entry in entries.items() for program in running(place, name, entry)]
+    threads = [threading.Thread(target=program.dump) for program in programs]
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join()
+    # They share the room for rows, so their order must be fixed.
+    for program in programs:
+        program.report()
