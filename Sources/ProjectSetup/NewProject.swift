@@ -1,6 +1,6 @@
 import Boundary
 import DrillComponents
-import DrillEngine
+package import DrillEngine
 import DrillManifest
 import Foundation
 import Runbooks
@@ -40,8 +40,6 @@ package struct NewProject: Sendable {
 
     /// Describes the lab that the repository's own inventory and playbooks build.
     ///
-    /// If that lab is up and nothing is named, it fills in the TODOs of the earlier draft instead.
-    ///
     /// - Parameters:
     ///   - inventory: The host's path of the inventory, if it is not to be searched for.
     ///   - runbook: That of the runbook, likewise.
@@ -49,11 +47,6 @@ package struct NewProject: Sendable {
     package func describe(inventory: String?, runbook: String?, playbooks: [String] = []) async throws
         -> Result
     {
-        if inventory == nil, runbook == nil, playbooks.isEmpty,
-            var completion = try DraftCompletion(of: name, in: tree.folder)
-        {
-            return try await completion.write()
-        }
         try refuseToOverwrite()
         if tree.paths.count > 2000 { Reporter.shared.tell("reading \(tree.paths.count) files …") }
         let lab = try await AnsibleLab(
@@ -97,6 +90,26 @@ package struct NewProject: Sendable {
             "after `drillctl up`, run `drillctl init` again: it fills in probes, stores and drills")
         try removeDraft()
         return try write(files, map: draft.map, runbook: page, adding: result)
+    }
+
+    /// Adds probes, stores and drills to the profile; nil unless its lab is up.
+    ///
+    /// - Parameters:
+    ///   - runbook: The host's path of the runbook of a built-in base, if it is not to be searched for.
+    ///   - environment: Reads the profile as it is at that time.
+    package func complete(runbook: String?, in environment: () throws -> DrillEnvironment) async throws
+        -> Result?
+    {
+        guard var completion = try DraftCompletion(of: name, in: tree.folder),
+            runbook == nil || completion.hasBase
+        else { return nil }
+        let whole = RepositoryContents.Project(
+            folder: "", playbooks: [], configuration: nil, requirements: [])
+        let pages = try completion.hasBase ? RepositoryContents(of: tree).runbooks(of: whole) : []
+        let (found, skipped) = try runbooks(named: runbook, among: pages)
+        var result = try await completion.write(runbook: found.first, in: environment)
+        result.notes += skipped
+        return result
     }
 
     /// Copies a built-in profile, with its rows of the map, to be changed into the user's own.
@@ -203,7 +216,7 @@ package struct NewProject: Sendable {
     func refuseToOverwrite() throws {
         let unedited = try DraftRecord(of: name, in: tree).unedited
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(tree.folder)/\(folder)")) ?? []
-        // No draft writes images, and a user may save his before the first.
+        // The folder of images is always the user's own, and may be there before the first `init`.
         let own = names.filter { !unedited.contains("\(folder)/\($0)") && $0 != GitOps.imagesFolder }.sorted()
         guard !own.isEmpty else { return }
         throw DrillError(

@@ -49,8 +49,9 @@ extension SurveyComparison {
         /// Whether only `schema: 4` counts it.
         var isExtra: Bool {
             item.isExtra
-                || changes.map(\.aspect).allSatisfy(
-                    ([.repeats] + (item.extraParts ?? []).map(Aspect.part)).contains)
+                || changes.map(\.aspect).allSatisfy {
+                    $0 == .repeats || item.extras?.contains($0 == .rows ? "rows" : $0.name) == true
+                }
         }
 
         /// What it has in common with the findings that say the same about other items.

@@ -69,8 +69,8 @@ extension LabSurvey {
         package var states: [State] = []
         /// The digests of what it must keep, by names such as `trigger audit`; it may gain more.
         var parts: [String: String] = [:]
-        /// The names of the parts that only `schema: 4` demands.
-        var extraParts: [String]?
+        /// The names of the facts, states and parts that only `schema: 4` demands.
+        var extras: [String]?
         /// A number that must not go back.
         package var position: Int?
         /// How many rows, keys, commits, jobs or files it has, which must not become fewer.
@@ -131,7 +131,7 @@ extension LabSurvey {
 extension LabSurvey.Item: Codable {
     private enum CodingKeys: CodingKey {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
-        case trace, server, doubt, isWhole, looksLike, isExtra, extraParts
+        case trace, server, doubt, isWhole, looksLike, isExtra, extras
     }
 
     /// The readers leave out what is empty.
@@ -150,7 +150,7 @@ extension LabSurvey.Item: Codable {
         (position, count) = try (value(.position), value(.count))
         (rows, columns, cells) = try (value(.rows), value(.columns), value(.cells))
         (trace, server, doubt) = try (value(.trace), value(.server), value(.doubt))
-        (looksLike, extraParts) = try (value(.looksLike), value(.extraParts))
+        (looksLike, extras) = try (value(.looksLike), value(.extras))
         isWhole = try value(.isWhole) ?? false
         isExtra = try value(.isExtra) ?? false
     }

@@ -182,7 +182,11 @@ package struct SurveyComparison: Sendable {
     private mutating func compare(
         ofServer old: LabSurvey.Item, with new: LabSurvey.Item?, isRead: Bool, _ impact: Impact
     ) {
-        guard !old.isExtra else { return }
+        // The owner and the mode of a single file may be all that protects a key in it.
+        guard
+            !old.isExtra
+                || old.kind == .file && new != nil && impact.first[old.server ?? ""]?.isDumped == true
+        else { return }
         if let new {
             let changes = ItemComparison(old: old, new: new, ignoring: churn.changes[old.id] ?? .init())
                 .changes

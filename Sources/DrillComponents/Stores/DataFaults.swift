@@ -41,14 +41,10 @@ struct DatabaseDrop: Action, Component {
     static let keys = ["kind", "on", "pod", "container", "port", "database"]
 
     private let store: MachineStore
-    private let script: String
 
     init(_ keys: YAMLMapping, _ components: Components) throws {
         let kind = try keys["kind"]?.choice("kind", among: ["postgres", "mariadb"])
         store = try MachineStore(kind.flatMap(MachineStore.Kind.init) ?? .postgres, keys, components)
-        let name = store.settings["database", default: ""].replacing("\"", with: "\"\"")
-        let sql = "\\connect template1\nDROP DATABASE \"\(name)\" WITH (FORCE)"
-        script = store.kind == .postgres ? "\(store.client) <<<\(sql.asShellWord)" : store.deletion
     }
 
     var summary: String { "database \(store.settings["database", default: ""]) dropped" }
@@ -66,7 +62,7 @@ struct DatabaseDrop: Action, Component {
         ]
     }
 
-    func perform(in testbed: Testbed) async throws { try await store.mustRun(script, in: testbed) }
+    func perform(in testbed: Testbed) async throws { try await store.mustRun(store.drop, in: testbed) }
 }
 
 extension MachineStore {

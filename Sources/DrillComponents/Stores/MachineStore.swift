@@ -147,7 +147,7 @@ package struct MachineStore: Sendable, Equatable {
     }
 
     /// Deletes all data of the database or folder, and not only the records.
-    var deletion: String {
+    package var deletion: String {
         switch kind {
         case .postgres: "\(client) <<<\(Self.dropTables.asShellWord)"
         case .mariadb:
@@ -156,6 +156,13 @@ package struct MachineStore: Sendable, Equatable {
         case .sqlite: "rm \(word("path")); rm -f \(word("path"))-{wal,shm,journal}"
         case .folder: "find \(word("path"))/ -xdev -mindepth 1 -delete"
         }
+    }
+
+    /// Drops its database, whoever is connected to it.
+    package var drop: String {
+        let name = settings["database", default: ""].replacing("\"", with: "\"\"")
+        let sql = "\\connect template1\nDROP DATABASE \"\(name)\" WITH (FORCE)"
+        return kind == .postgres ? "\(client) <<<\(sql.asShellWord)" : deletion
     }
 
     /// An emptied Redis must take no record, as a database without its table does.

@@ -7,121 +7,189 @@ import Machines
 import Runbooks
 import StrictYAML
 
-/// Fills in the TODOs of a drafted manifest from the lab that is up.
-///
-/// It replaces only text that is still exactly as `init` drafted it.
+/// What a running lab has, as far as it has worked when it was tried.
+struct LabContents: Sendable {
+    var services: [FoundService] = []
+    var probes: [(name: String, yaml: String)] = []
+    var data: [FoundData] = []
+    /// The labels of the servers that have data, and no store.
+    var otherServers: [String] = []
+    /// A drill for a service that starts again by itself, in case that no section starts one.
+    var crash: DraftedDrill?
+    /// What was found and is not covered, in sentences.
+    var gaps: [String] = []
+}
+
+/// The second `init`: adds probes and stores from the lab that is up, and a drill for each section that has none.
 struct DraftCompletion {
-    private let profile: ManifestProfile
+    private var profile: ManifestProfile
     private let project: Checkout
     private let lab: RunningLab
-    private var manifest: String
+    private var edit: ProjectEdit
     private var result = NewProject.Result()
 
-    private var manifestFile: String { "\(profile.folder)/\(ProfileManifest.fileName)" }
+    var hasBase: Bool { profile.manifest.base != nil }
 
-    /// Nil unless a profile has TODOs, and its lab is up.
+    /// Nil unless the lab of a profile is up.
     init?(of name: String, in repository: String) throws {
-        let (folder, file) = ("drills/\(name)", "drills/\(name)/\(ProfileManifest.fileName)")
-        guard let text = HostFiles.text("\(repository)/\(file)"), text.has("\"TODO: a command") else {
-            return nil
-        }
         let project = Checkout(path: repository)
         // A draft that no longer fits the repository is written again.
-        guard
-            let profile = try? ManifestProfile(
-                name: name, manifest: ProfileManifest(folder: "\(repository)/\(folder)", name: file),
-                collections: project.ansibleCollections),
-            let lab = try RunningLab(of: profile)
-        else { return nil }
-        (self.profile, self.project, self.lab, manifest) = (profile, project, lab, text)
+        guard let profile = try? Self.profile(name, of: project), let lab = try RunningLab(of: profile) else {
+            return nil
+        }
+        (self.profile, self.project, self.lab) = (profile, project, lab)
+        edit = try ProjectEdit(
+            ofProfile: name, manifestFile: "\(profile.folder)/\(ProfileManifest.fileName)",
+            mapFile: project.recoveryMap)
     }
 
-    mutating func write() async throws -> NewProject.Result {
-        Reporter.shared.tell("reading the lab \(lab.id), and trying probes, stores and faults on it …")
-        let original = manifest
-        let store = lab.machines.map(ProjectDraft.openStore).first(where: manifest.has)
-        let started = try await PlayCheck(of: profile, cache: .standard()).startedUnits
-        let tried = try await Reporter.shared.preparing("trying the lab") { [lab] in
-            try await TriedLab(lab, started: started, triesStores: store != nil)
+    private static func profile(_ name: String, of project: Checkout) throws -> ManifestProfile {
+        let manifest = try ProfileManifest(
+            folder: "\(project.path)/drills/\(name)", name: "drills/\(name)/\(ProfileManifest.fileName)")
+        return try ManifestProfile(name: name, manifest: manifest, collections: project.ansibleCollections)
+    }
+
+    /// Saves after each drill, so that Ctrl-C keeps what is drafted.
+    ///
+    /// - Parameter found: The page that seems to be the runbook, for a manifest that names none.
+    mutating func write(runbook found: RunbookChoice?, in environment: () throws -> DrillEnvironment)
+        async throws -> NewProject.Result
+    {
+        Reporter.shared.tell("reading the lab \(lab.id), and trying probes and stores on it …")
+        let isFirst = try edit.removeOpenDrill(on: lab.machines) || edit.names(under: "drills") == nil
+        let contents =
+            try await hasBase ? readCluster(runbook: found, isFirst: isFirst) : readMachines(isFirst: isFirst)
+        result.notes += contents.gaps.map { "not covered: \($0)" }
+        try fill(
+            "stores", with: contents.data.map { ($0.name, $0.yaml) },
+            replacing: lab.machines.map(ProjectDraft.openStore))
+        try fill("probes", with: contents.probes, replacing: [ProjectDraft.openProbe])
+        try save()
+        profile = try Self.profile(profile.name, of: project)
+        var trials = SectionTrials(of: profile, contents)
+        let sections = try await openSections()
+        if !sections.isEmpty {
+            try await trials.run(sections, in: environment().prepare()) { section, outcome in
+                switch outcome {
+                case .drill(let drill): try add([drill])
+                case .none(let reason): leaveOut(section.title, because: reason)
+                }
+                try save()
+            }
         }
-        result.notes = tried.gaps.map { "not covered: \($0)" }
-        if manifest.has(ProjectDraft.openProbe) {
-            let new = tried.probes.filter { !profile.manifest.probes.map(\.key).contains($0.name) }
-            manifest.replace(
-                ProjectDraft.openProbe, with: new.map { "  \($0.name): \($0.command.yaml)\n" }.joined())
-            result.choices.append("probes: \(new.map(\.name).joined(separator: ", "))")
+        if isFirst, let crash = contents.crash,
+            try !edit.rows.contains(where: { $0.cases == [crash.caseName] })
+        {
+            try add([crash])
+            try save()
         }
-        if let store {
-            let own = profile.manifest.stores.map(\.key).filter { $0 != "data" }
-            let new = tried.data.filter { !own.contains($0.name) }
-            manifest.replace(store, with: new.map { "  \($0.name): \($0.yaml)\n" }.joined())
-            if new.isEmpty, own.isEmpty { manifest.replace("\nstores:\n", with: "\nstores: {}\n") }
-            result.choices.append(
-                "stores: \(new.isEmpty ? "none was found" : new.map(\.label).joined(separator: ", "))")
-        }
-        let others = try await addDrills(for: tried)
-        guard HostFiles.text(manifestFile) == original else {
-            throw DrillError(
-                "\(manifestFile) was edited in the meantime, so it was not changed",
-                next: "run `drillctl init` again")
-        }
-        for (file, text) in [(manifestFile, manifest)] + others where HostFiles.text(file) != text {
-            try HostFiles.write(text, to: file)
-            result.written.append(project.relativePath(of: file))
-        }
+        result.notes += trials.notes + (isFirst ? trials.dataWithoutBackup : [])
+        if result.written.isEmpty { result.notes.append("nothing was added") }
         return result
     }
 
-    /// Puts the first drills in the place of the drafted one; returns the other files that change, with their texts.
-    private mutating func addDrills(for tried: TriedLab) async throws -> [(String, String)] {
-        let (map, runbook) = (try RecoveryMap(contentsOf: project.recoveryMap), try profile.runbook())
-        let (rows, name) = (map.rows(profile: profile.name), profile.name)
-        guard let row = rows.first(where: { $0.cases == [ProjectDraft.firstCase] }),
-            profile.manifest.drills.first(where: { $0.name == row.drill })?.cases.count == 1,
-            let drafted = lab.machines.map({ ProjectDraft.openDrill(row.drill, on: $0) }).first(
-                where: manifest.has),
-            !manifest.has(drafted + "    "),
-            HostFiles.text(project.recoveryMap)?.has(MapDraft.row(name, row.section, drill: row.drill))
-                == true
-        else {
+    private mutating func readMachines(isFirst: Bool) async throws -> LabContents {
+        let started = try await PlayCheck(of: profile, cache: .standard()).startedUnits
+        let tried = try await Reporter.shared.preparing("trying the lab") { [lab] in
+            try await TriedLab(lab, started: started)
+        }
+        guard isFirst else { return tried.contents }
+        try add([tried.powerCut])
+        if !tried.notBooted.isEmpty {
             result.notes.append(
-                "no drill was added, since you have edited the drafted one or its row in RECOVERY_MAP.md")
-            return []
+                "a boot does not start \(tried.notBooted.map(\.label).inWords), so PowerCut will fail")
         }
-        let isNew = HostFiles.text(runbook.path) == ProjectDraft.emptyRunbook
-        let waivers = map.waivers.filter {
-            HostFiles.text(project.recoveryMap)?.has(MapDraft.waiver(name, $0.section, until: $0.until))
-                == true
-        }
-        let open = ([row.section] + waivers.map(\.section)).compactMap {
-            try? runbook.section(titled: $0, drill: $0, case: nil)
-        }
-        let first = try await FirstDrills(
-            for: tried, sections: isNew ? nil : open.filter { !$0.steps.isEmpty })
-        let drills = first.drills.filter {
-            $0.name == row.drill || !profile.manifest.drills.map(\.name).contains($0.name)
-        }
-        manifest.replace(drafted, with: drills.map(\.yaml).joined())
-        result.choices.append("drills: \(drills.map(\.name).joined(separator: ", "))")
-        result.notes += first.notes
+        guard HostFiles.text(profile.runbookPath) == ProjectDraft.emptyRunbook,
+            let service = tried.contents.services.first(where: { !$0.isStock })
+        else { return tried.contents }
+        let block = "```sh\nssh \(service.machine) sudo \(service.start.script)\n```"
+        try HostFiles.write(
+            "# Recovery\n\n## \(service.stem) is down\n\nStart it:\n\n\(block)\n", to: profile.runbookPath)
+        result.written.append(project.relativePath(of: profile.runbookPath))
+        return tried.contents
+    }
 
-        let played = drills.map(\.section)
-        let newRows = drills.map {
-            MapDraft.row(
-                name, $0.section, drill: $0.name, case: $0.caseName, classes: $0.classes, loss: $0.lossBudget)
+    private mutating func readCluster(runbook found: RunbookChoice?, isFirst: Bool) async throws
+        -> LabContents
+    {
+        let tried = try await Reporter.shared.preparing("trying the lab") { [lab] in
+            try await TriedCluster(lab)
         }
-        var text = try String(contentsOfFile: project.recoveryMap, encoding: .utf8)
-        text.replace(MapDraft.row(name, row.section, drill: row.drill), with: newRows.joined(separator: "\n"))
-        for waiver in waivers where played.contains(waiver.section) {
-            text.replace(MapDraft.waiver(name, waiver.section, until: waiver.until) + "\n", with: "")
+        let hasRunbook = profile.manifest.hasRunbook
+        let procedures = try hasRunbook ? profile.runbook().procedures : found?.procedures ?? []
+        var draft = ClusterDrills(following: procedures.filter(\.hasSteps))
+        if isFirst {
+            draft.addDisasters(
+                worker: lab.machines.dropFirst().last, usesVault: profile.gitOps?.usesVault == true)
         }
-        let unplayed = (first.newSections.isEmpty ? [row.section] : first.newSections.map(\.title)).filter {
-            !played.contains($0)
+        if let found, !hasRunbook {
+            try edit.add(
+                ["path: \(ProjectDraft.quoted(found.path))", "reading: wide"] + draft.settings,
+                under: "runbook")
+            result.choices.append("runbook: \(found.path)")
+        } else if isFirst, !draft.settings.isEmpty {
+            result.notes +=
+                ["you have written `runbook` yourself; the new drills need these keys in it:"]
+                + draft.settings.map { "  \($0)" }
         }
-        text.replace(
-            MapDraft.waiversHead,
-            with: MapDraft.waiversHead + unplayed.map { "\n" + MapDraft.waiver(name, $0) }.joined())
-        let page = "# Recovery\n" + first.newSections.map { "\n## \($0.title)\n\n\($0.text)\n" }.joined()
-        return [(project.recoveryMap, text)] + (first.newSections.isEmpty ? [] : [(runbook.path, page)])
+        result.notes += draft.notes
+        try add(draft.drills)
+        return tried.contents
+    }
+
+    /// Adds entries to a key that has a TODO, or that the manifest lacks.
+    private mutating func fill(
+        _ key: String, with entries: [(name: String, yaml: String)], replacing todos: [String]
+    ) throws {
+        guard try edit.remove(drafted: todos) || edit.names(under: key) == nil else { return }
+        let own = try edit.names(under: key) ?? []
+        let new = entries.filter { !own.contains($0.name) }
+        try edit.add(new.map { "\($0): \($1)" }, under: key)
+        result.choices.insert(
+            "\(key): \(new.isEmpty ? "none was found" : new.map(\.name).joined(separator: ", "))", at: 0)
+    }
+
+    /// The sections without a drill that a drill could follow; each is waived until it has one.
+    private mutating func openSections() async throws -> [Section] {
+        guard profile.manifest.hasRunbook else { return [] }
+        let runbook = try profile.runbook()
+        let followed = try edit.rows.flatMap { row in
+            runbook.sections(titled: row.section, drill: row.drill).map(\.title).filter { $0 != row.section }
+        }
+        // In a README, the first `init` may have chosen one part of a longer chapter.
+        let titles = try (runbook.procedures.map(\.title) + edit.removedSections).distinct.filter {
+            try edit.isOpen($0) && !followed.contains($0)
+        }
+        try edit.waive(titles.filter(runbook.procedures.map(\.title).contains))
+        try save()
+        var open: [Section] = []
+        for title in titles {
+            guard let section = try? runbook.section(titled: title, drill: title, case: nil),
+                !section.steps.isEmpty
+            else { continue }
+            let map = try RecoveryMap(
+                text: ProjectDraft.map(rows: [MapDraft.row(profile.name, title, drill: "Trial")]), name: "")
+            let judgement = try await RunbookJudgement(
+                of: runbook, rows: map.rows, profile: profile.knowledge(cache: .standard()),
+                only: [DrillCase(drill: "Trial", name: ProjectDraft.firstCase)])
+            if let obstacle = judgement.obstacles.first {
+                leaveOut(title, because: "\(obstacle); next: run `drillctl runbook check --suggest`")
+            } else {
+                open.append(section)
+            }
+        }
+        return open
+    }
+
+    private mutating func add(_ drills: [DraftedDrill]) throws {
+        for drill in drills { result.choices.append("drill \(try edit.add(drill)): \(drill.section)") }
+    }
+
+    private mutating func leaveOut(_ title: String, because reason: String) {
+        result.choices.append("no drill for \"\(title)\": \(reason)")
+    }
+
+    private mutating func save() throws {
+        result.written = try (result.written + edit.save().map(project.relativePath)).distinct
     }
 }

@@ -7,8 +7,8 @@ struct FoundData: Sendable {
     var store: MachineStore
     /// The store's name in the manifest.
     var name: String
-    /// A scheduled job that seems to copy it, and that has run without an error.
-    var backup: LabCommand?
+    /// The claims in which it is kept.
+    var claims: [String] = []
 
     init(
         _ kind: MachineStore.Kind, _ name: String, in place: MachineStore.Place, _ settings: [String: String?]
@@ -90,23 +90,14 @@ struct FoundData: Sendable {
             }.joined()
     }
 
-    /// Whether a script or a section copies this data, one way or the other.
-    func isCopied(by text: String) -> Bool {
-        switch store.kind {
-        case .postgres:
-            return text.has(anyOf: ["pg_dumpall", "pg_basebackup", "pgbackrest", "wal-g"])
-                || text.has(anyOf: ["pg_dump", "pg_restore", "psql"])
-                    && text.has(store.settings["database", default: ""])
-        case .mariadb:
-            return text.has(anyOf: ["mariabackup", "--all-databases"])
-                || text.has(anyOf: ["mysql", "mariadb"]) && text.has(store.settings["database", default: ""])
-        case .redis: return text.has(anyOf: [".rdb", "--rdb", "/var/lib/redis"])
-        case .sqlite, .folder:
-            let folders = String(store.settings["path", default: ""].dropFirst()).upwards.dropLast()
-            let paths = text.split { $0.isWhitespace || "\"'=:;".contains($0) }.map {
-                $0.split(separator: "/").joined(separator: "/")
-            }
-            return paths.contains(where: folders.contains)
-        }
+    /// Whether it is one of the databases of a server.
+    var isInServer: Bool { [.postgres, .mariadb].contains(store.kind) }
+
+    func isServed(by server: LabSurvey.Item) -> Bool {
+        guard server.name.lowercased().hasPrefix(store.kind.rawValue) else { return false }
+        let home = server.about["where", default: ""]
+        guard let machine = store.machine else { return home.hasPrefix("in pod \(namespace)/") }
+        return server.place == machine
+            && home.firstMatch(of: /in container (\S+)/).map { String($0.1) } == store.settings["container"]
     }
 }

@@ -48,6 +48,9 @@ struct FoundService: Sendable, Hashable {
                     + #" | grep -Ex "running (healthy)?""#)
     }
 
+    /// Succeeds once it runs, even if it is not healthy yet.
+    var runs: LabCommand { isUnit ? probe : command(inspect("{{.State.Running}}") + " | grep -x true") }
+
     var start: LabCommand { command("\(manager) start \(word)") }
     var stop: LabCommand { command("\(manager) stop \(word)") }
 

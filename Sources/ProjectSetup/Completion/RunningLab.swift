@@ -7,11 +7,12 @@ import Machines
 import Runbooks
 import Surveys
 
-/// The lab of `drillctl up`, on which `init` tries what it is about to write.
+/// A lab on which `init` tries what it is about to write.
 struct RunningLab: Sendable {
     let id: String
     let machines: [String]
-    private let way: WayIn
+    private let execute:
+        @Sendable (_ words: [String], _ machine: String?, _ input: String) async throws -> String
 
     /// The lab that is up for a profile; nil if there is none.
     init?(of profile: ManifestProfile) throws {
@@ -20,7 +21,33 @@ struct RunningLab: Sendable {
         }
         guard let entry = labs.first(where: { $0.record?.profile == profile.name }), let way = entry.wayIn
         else { return nil }
-        (id, machines, self.way) = (entry.id, profile.manifest.machines.map(\.name), way)
+        (id, machines) = (entry.id, profile.manifest.machines.map(\.name))
+        execute = { words, machine, input in
+            let command =
+                machine.map { ["ssh", $0, "sudo", "timeout", "120"] + words.map(\.asShellWord) } ?? words
+            let result = try await HostCommand.run(
+                way.command(command, terminal: nil), input: Array(input.utf8), deadline: .seconds(180),
+                outputLimit: 64 << 20)
+            guard result.succeeded else {
+                throw NotYet(
+                    result.errorText.split(separator: "\n").last.map(String.init)
+                        ?? "exit status \(result.exit)")
+            }
+            return result.text
+        }
+    }
+
+    /// A sandbox of this process.
+    init(_ testbed: Testbed, of profile: ManifestProfile) {
+        (id, machines) = ("\(testbed.sandbox.id)", profile.manifest.machines.map(\.name))
+        execute = { words, machine, input in
+            do {
+                return try await testbed.output(of: words, on: machine, input: input, timeout: .seconds(150))
+            } catch  where !Task.isCancelled {
+                // A job may never end, and a section may switch a machine off.
+                throw NotYet("\(error)")
+            }
+        }
     }
 
     /// What a command prints.
@@ -28,17 +55,11 @@ struct RunningLab: Sendable {
     /// - Throws: `NotYet` with its last words if it fails.
     @discardableResult
     func output(of command: LabCommand, input: String = "") async throws -> String {
-        let bash = ["bash", "-euo", "pipefail", "-c", command.script]
-        let words =
-            command.machine.map { ["ssh", $0, "sudo", "timeout", "120"] + bash.map(\.asShellWord) } ?? bash
-        let result = try await HostCommand.run(
-            way.command(words, terminal: nil), input: Array(input.utf8), deadline: .seconds(180),
-            outputLimit: 64 << 20)
-        guard result.succeeded else {
-            throw NotYet(
-                result.errorText.split(separator: "\n").last.map(String.init) ?? "exit status \(result.exit)")
-        }
-        return result.text
+        try await execute(["bash", "-euo", "pipefail", "-c", command.script], command.machine, input)
+    }
+
+    func lines(of command: LabCommand, input: String = "") async throws -> [String] {
+        try await output(of: command, input: input).split(separator: "\n").map(String.init)
     }
 
     func succeeds(_ command: LabCommand) async throws -> Bool {
@@ -55,19 +76,42 @@ struct RunningLab: Sendable {
         return printed != nil
     }
 
+    private static let record = "it's a trial"
+
+    /// Runs one of a store's scripts.
+    @discardableResult
+    func run(_ script: String, of store: MachineStore, record number: Int = 0) async throws -> String {
+        let command = LabCommand("set -- \(number); \(store.script(script))", on: store.machine)
+        return try await output(of: command, input: script == store.write ? "\(Self.record)\n" : "")
+    }
+
+    /// Writes a record with a number to some stores, and returns those that have taken it.
+    @discardableResult
+    func write(_ number: Int, to stores: [FoundData]) async -> [FoundData] {
+        var written: [FoundData] = []
+        for one in stores where (try? await run(one.store.write, of: one.store, record: number)) != nil {
+            written.append(one)
+        }
+        return written
+    }
+
+    /// The highest number of a store's records; nil if it has none, or does not answer.
+    func lastRecord(of store: MachineStore) async -> Int? {
+        try? await run(store.readAll, of: store).split(separator: "\n").compactMap {
+            Int($0.prefix(while: \.isNumber))
+        }.max()
+    }
+
     /// The first of some stores that takes a record and gives it back.
     ///
     /// - Throws: `NotYet` with the first one's error if none does.
     func firstThatWorks(of stores: [MachineStore]) async throws -> MachineStore {
         var failure: NotYet?
         for store in stores {
-            func command(_ script: String) -> LabCommand {
-                LabCommand("set -- 0; \(store.script(script))", on: store.machine)
-            }
             do {
-                try await output(of: command(store.prepare))
-                try await output(of: command(store.write), input: "it's a trial\n")
-                if try await output(of: command(store.readAll)).has("0\tit's a trial") { return store }
+                try await run(store.prepare, of: store)
+                try await run(store.write, of: store)
+                if try await run(store.readAll, of: store).has("0\t\(Self.record)") { return store }
             } catch let error as NotYet {
                 failure = failure ?? error
             }
@@ -78,7 +122,7 @@ struct RunningLab: Sendable {
     /// Reads all machines once they have booted.
     func survey(
         with readers: [SurveyRequest.Reader] = [
-            .units, .ports, .containers, .postgres, .mariadb, .folders, .sqlite, .files,
+            .units, .ports, .containers, .postgres, .mariadb, .etcd, .programs, .folders, .sqlite, .files,
         ]
     ) async throws -> LabSurvey {
         try await eventually("the machines have booted", within: .seconds(300), every: .seconds(2)) {

@@ -20,21 +20,6 @@ extension NewProject {
     /// Whether there is an Ansible inventory, from which a lab of the user's own machines can be made.
     package func hasInventory() throws -> Bool { try !RepositoryContents(of: tree).inventories.isEmpty }
 
-    /// Drafts the drills of a profile on a built-in base; nil unless it has none yet, and its lab is up.
-    ///
-    /// - Parameter runbook: The host's path of the runbook, if it is not to be searched for.
-    package func draftDrillsForPods(runbook: String?) async throws -> Result? {
-        guard let completion = try ClusterCompletion(of: name, in: tree.folder) else { return nil }
-        let whole = RepositoryContents.Project(
-            folder: "", playbooks: [], configuration: nil, requirements: [])
-        let (found, skipped) = try runbooks(
-            named: runbook, among: RepositoryContents(of: tree).runbooks(of: whole))
-        var result = try await completion.write(runbook: found.first)
-        result.choices.insert(contentsOf: found.prefix(1).map { "runbook: \($0.path)" }, at: 0)
-        result.notes += skipped
-        return result
-    }
-
     /// Describes the repository's Applications on a built-in base.
     package func describeApplications(on base: String, say: @escaping @Sendable (String) -> Void) async throws
         -> Result

@@ -5,7 +5,7 @@ import Foundation
 import Runbooks
 import Surveys
 
-/// The probes, stores and backups of a running cluster that have worked when they were tried.
+/// The probes and stores of a running cluster that have worked when they were tried.
 struct TriedCluster {
     /// What the API says, as far as it matters here; names are `NAMESPACE/NAME`.
     private struct Objects: Decodable {
@@ -17,20 +17,12 @@ struct TriedCluster {
             let claims: [String]
         }
 
-        struct CronJob: Decodable {
-            let name: String
-            let claims: [String]
-            /// Its commands and variables, with the scripts that it mounts.
-            let text: String
-        }
-
         let pods: [Pod]
-        let cronJobs: [CronJob]
         let hosts: [String]
     }
 
     private static let listObjects = #"""
-        kubectl get pods,cronjobs,configmaps,ingresses,ingressroutes.traefik.io --all-namespaces --output=json | jq '
+        kubectl get pods,ingresses,ingressroutes.traefik.io --all-namespaces --output=json | jq '
             def named(name): "\(.metadata.namespace)/\(name)";
             def claims(spec): [named(spec.volumes[]?.persistentVolumeClaim.claimName // empty)];
             .items as $all | {
@@ -39,34 +31,22 @@ struct TriedCluster {
                         name: named(.metadata.name), containers: [.spec.containers[].name], claims: claims(.spec),
                         workload: named(if $owner.kind == "ReplicaSet" then "deployment/" + ($owner.name | sub("-[^-]*$"; ""))
                             else .metadata.name end)}],
-                cronJobs: [$all[] | select(.kind == "CronJob") | .spec.jobTemplate.spec.template.spec as $pod
-                    | [named($pod.volumes[]?.configMap.name // empty)] as $maps | {
-                        name: named(.metadata.name), claims: claims($pod),
-                        text: [.metadata.name, $pod, ($all[] | select(.kind == "ConfigMap" and (named(.metadata.name) | IN($maps[]))).data)] | tostring}],
                 hosts: [$all[].spec | (.rules[]?.host // empty), (.routes[]?.match | scan("Host[(]`([^`]+)`")[0])] | unique}'
         """#
 
     private let lab: RunningLab
     private let objects: Objects
-    private(set) var probes: [(name: String, yaml: String)] = []
-    private(set) var data: [FoundData] = []
-    /// The CronJob that seems to copy each store and has run without an error, by the store's name.
-    private(set) var backups: [String: String] = [:]
-    /// The claims in which each store has its data, by its name.
-    private(set) var claims: [String: [String]] = [:]
-    /// What was found and is not covered, in sentences.
-    private(set) var gaps: [String] = []
+    private(set) var contents = LabContents()
 
     init(_ lab: RunningLab) async throws {
         self.lab = lab
         objects = try await JSONDecoder().decode(
             Objects.self, from: Data(lab.output(of: LabCommand(Self.listObjects)).utf8))
-        probes = objects.pods.map { $0.name.prefix { $0 != "/" } }.distinct.map {
+        contents.probes = objects.pods.map { $0.name.prefix { $0 != "/" } }.distinct.map {
             ("pods in \($0)", "{use: kubernetes.pods-ready, namespace: \($0)}")
         }
         for host in objects.hosts where !host.hasPrefix("*") { try await addProbe(of: host) }
         try await addStores()
-        for job in objects.cronJobs { try await addBackup(job) }
     }
 
     private mutating func addProbe(of host: String) async throws {
@@ -74,15 +54,15 @@ struct TriedCluster {
             let ask = LabCommand("curl -s -m 5 -o /dev/null -w '%{http_code}' \(url) || true")
             guard let status = Int(try await lab.output(of: ask)), (200..<500).contains(status), status != 404
             else { continue }
-            return probes.append(
+            return contents.probes.append(
                 (host, "{use: http, url: '\(url)'\(status < 300 ? "" : ", status: \(status)")}"))
         }
-        gaps.append("\(host) has no page at /, so it has no probe of its own")
+        contents.gaps.append("\(host) has no page at /, so it has no probe of its own")
     }
 
     private mutating func addStores() async throws {
         let survey = try await lab.survey(with: [.postgres, .mariadb, .redis])
-        gaps += survey.unread.map { "\($0) could not be read" }
+        contents.gaps += survey.unread.map { "\($0) could not be read" }
         let databases = (survey.items(.database) + survey.items(.server)).compactMap {
             database($0, in: survey)
         }
@@ -98,10 +78,10 @@ struct TriedCluster {
             }
             do {
                 found.store = try await lab.firstThatWorks(of: [store] + others)
-                data.append(found)
-                claims[found.name] = pod?.claims ?? (store.kind == .folder ? [store.whereabouts] : [])
+                found.claims = pod?.claims ?? (store.kind == .folder ? [store.whereabouts] : [])
+                contents.data.append(found)
             } catch let error as NotYet {
-                gaps.append("\(found.label) has no store: \(error)")
+                contents.gaps.append("\(found.label) has no store: \(error)")
             }
         }
     }
@@ -127,22 +107,5 @@ struct TriedCluster {
 
     private func pod(of data: FoundData) -> Objects.Pod? {
         objects.pods.first { data.store.place == .pod($0.workload) }
-    }
-
-    private mutating func addBackup(_ job: Objects.CronJob) async throws {
-        let copied = data.filter { one in
-            guard backups[one.name] == nil else { return false }
-            guard one.store.kind == .folder else { return one.isCopied(by: job.text) }
-            return job.claims.contains(one.store.whereabouts)
-                && job.text.contains(/backup|\b(restic|borg|kopia|rsync|rclone|tar|cp)\b/)
-        }
-        guard let first = copied.first else { return }
-        do {
-            try await lab.output(of: LabCommand(CronJobRun(job.name).script))
-            for one in copied { backups[one.name] = job.name }
-        } catch let error as NotYet {
-            gaps.append(
-                "the CronJob \(job.name), which seems to back up \(first.label), fails here: \(error)")
-        }
     }
 }

@@ -69,7 +69,9 @@ struct InventoryCandidate: Comparable {
             isYAML
             ? text.has(anyOf: ["hosts:", "\"hosts\"", "ansible_host"])
             : !text.hasPrefix("#!") && !text.isEmpty
-        let isDynamic = hasItsName && (text.hasPrefix("#!") || "\n\(text)".contains("\nplugin:"))
+        // Ansible calls an inventory script with --list, and expects the hosts' variables in `_meta`.
+        let isScript = text.hasPrefix("#!") && text.has(anyOf: ["--list", "_meta"])
+        let isDynamic = hasItsName && (isScript || "\n\(text)".contains("\nplugin:"))
         let marks =
             isYAML
             ? ["\nall:", " ansible_host:", "\"ansible_host\""]

@@ -71,7 +71,7 @@ class Place:
         `data` is the folder of its data, below /proc/PID.
         """
         home, where = self.home(process)
-        about = {"folder": inode(process.status(data)), "where": where.strip()}
+        about = {"folder": inode(process.status(data)), "where": where.strip(), "process": str(process.pid)}
         return self.add("server", name.format(where=where), ["runs"], place=home, about=about, **more)
 
     def take(self, what: str, amount: int) -> bool:

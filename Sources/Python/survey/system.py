@@ -29,7 +29,7 @@ def read_units(place: Place) -> None:
     asked = sorted(
         name for name in names if re.search(r"[^@]\.(service|timer|socket)$", name) and not PASSING.match(name)
     )
-    wanted = "--property=Id,ActiveState,UnitFileState,Type,TriggeredBy,MainPID,FragmentPath,SourcePath,Job"
+    wanted = "--property=Id,ActiveState,UnitFileState,Type,TriggeredBy,MainPID,FragmentPath,SourcePath,InvocationID,Job"
     shown = place.ask("systemctl", "show", "--all", wanted, "--", "multi-user.target", *asked)
     for block in shown.split("\n\n"):
         unit = dict(line.partition("=")[::2] for line in block.splitlines())
@@ -43,7 +43,7 @@ def read_units(place: Place) -> None:
         runs = unit["ActiveState"] in ("active", "reloading")
         if is_enabled or (runs and not is_on_demand and unit["UnitFileState"] != "transient"):
             states = ["runs" if runs else None, "starts at boot" if is_enabled else None]
-            about = {"file": unit["FragmentPath"], "pid": unit.get("MainPID", "0")}
+            about = {"file": unit["FragmentPath"], "pid": unit.get("MainPID", "0"), "start": unit["InvocationID"]}
             place.add("timer" if unit["Id"].endswith(".timer") else "unit", unit["Id"], states, about=about)
 
 

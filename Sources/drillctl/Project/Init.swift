@@ -13,12 +13,15 @@ struct Init: AsyncParsableCommand {
             current folder, and prints what it chose and what else it found. Writes a commented manifest and \
             an inventory for the sandbox into drills/NAME/, and RECOVERY_MAP.md and .gate/ at the top. The \
             inventory's addresses become `production`, which no sandbox may reach. It creates the key that \
-            signs evidence, unless you have one. After `drillctl up`, run it again: it fills in probes, \
-            stores and drills from the running lab.
+            signs evidence, unless you have one.
+
+            After `drillctl up`, run it again. It fills in probes and stores from the running lab. Then it runs your \
+            backup jobs in a scratch sandbox, follows each section that has no drill, and drafts a drill that destroys \
+            what the section has put back. Ctrl-C keeps what is drafted.
 
             In a repository with Argo CD Applications and no inventory, or with --from one-node or three-nodes, \
             it describes a cluster for `drillctl watch`. It first downloads that cluster's tools, to render your \
-            charts. After `drillctl up`, a second run drafts probes, stores, backups and drills for your pods.
+            charts.
 
             With --package and --sha256 it also writes the gate's workflow for Gitea or GitHub Actions, here \
             and in each clone that the profile seeds. In an existing project, it writes only these workflows.
@@ -99,7 +102,7 @@ struct Init: AsyncParsableCommand {
         let project = try NewProject(named: name, around: FileManager.default.currentDirectoryPath)
         if from == nil, inventory == nil, playbook.isEmpty, !refresh {
             let drafted = try await Interrupt.guarding("the reading of the lab") { [runbook] in
-                try await project.draftDrillsForPods(runbook: runbook)
+                try await project.complete(runbook: runbook) { try DrillEnvironment(profile: name) }
             }
             if let drafted {
                 show(drafted)

@@ -1,0 +1,15 @@
+package import Foundation
+package import Machines
+
+extension Sandbox {
+    /// Whether the server of its buckets has stored something since a moment.
+    package func hasObjects(writtenSince moment: Date) -> Bool {
+        let files = FileManager.default.enumerator(atPath: "\(shared)/\(Site.kept)/buckets")
+        while files?.nextObject() != nil {
+            if let written = files?.fileAttributes?[.modificationDate] as? Date, written > moment {
+                return true
+            }
+        }
+        return false
+    }
+}

@@ -1,0 +1,54 @@
+import Evidence
+import Foundation
+import Machines
+import Operator
+package import Runbooks
+package import Surveys
+
+/// A sandbox in which sections are followed only to see what they do; it leaves no evidence.
+package struct ScratchLab: Sendable {
+    package let system: any SurveyedSystem
+    private let profile: any Profile
+    private let secrets: [String: String]
+    private let journal: Journal
+
+    /// Restores one for some work, and deletes it afterwards.
+    package static func with(_ fixture: DrillFixture, _ work: (ScratchLab) async throws -> Void) async throws
+    {
+        let (builder, profile, purpose) = (
+            fixture.builder, fixture.environment.profile, "a trial of the runbook's sections"
+        )
+        let sandbox =
+            try await builder.hasRoomForGuest(of: fixture.checkpoint)
+            ? builder.restoreAsGuest(fixture.checkpoint, purpose: purpose)
+            : builder.restore(fixture.checkpoint, purpose: purpose)
+        try await sandbox.closing { sandbox in
+            guard let system = try profile.system(in: sandbox) as? any SurveyedSystem else {
+                throw NotYet("the lab cannot be surveyed")
+            }
+            try await Inspection(profile: profile, system: system).proveIsolation { _ in }
+            let secrets = try profile.secrets(in: sandbox.safe)
+            let journal = try Journal(
+                creating: URL(filePath: sandbox.log("sections")), redactor: Redactor(secrets))
+            try await work(ScratchLab(system: system, profile: profile, secrets: secrets, journal: journal))
+        }
+    }
+
+    package func survey(after earlier: LabSurvey? = nil) async throws -> LabSurvey {
+        try await system.settledSurvey(after: earlier)
+    }
+
+    /// Follows a section; returns why it has not reached its end, or nil if it has.
+    package func follow(_ section: Section, stepDeadline: Duration) async throws -> String? {
+        let player = SectionPlayer(
+            system: system, journal: journal, secrets: secrets,
+            learnSecrets: { try? journal.learn(profile.secrets(in: system.sandbox.safe)) },
+            human: try profile.manualSteps(), title: section.title, stepDeadline: stepDeadline, say: { _ in })
+        let (outcome, _) = try await player.follow(section)
+        try Task.checkCancellation()
+        return outcome.message.map(redact)
+    }
+
+    /// A text from the lab without its secrets.
+    package func redact(_ text: String) -> String { journal.redact(text) }
+}

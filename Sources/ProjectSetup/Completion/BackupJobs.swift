@@ -1,0 +1,112 @@
+import DrillComponents
+import DrillEngine
+import Foundation
+import Machines
+import Runbooks
+import Surveys
+
+/// The scheduled jobs of a scratch lab, with what each was seen to write.
+struct BackupJobs {
+    struct Job {
+        /// The action that runs it.
+        let yaml: String
+        /// The files that it has written, by their machines.
+        var files: [String: Set<String>] = [:]
+        var writesObjects = false
+    }
+
+    /// Those that have succeeded, by their numbers: each store took a record with that number just before the job ran.
+    private(set) var jobs: [Int: Job] = [:]
+    private(set) var failures: [String] = []
+    private let lab: RunningLab
+
+    /// Prints the command of each cron job and timer that no package has brought.
+    private static let list = #"""
+        set +e; shopt -s nullglob
+        for timer in /etc/systemd/system/timers.target.wants/*; do
+            dpkg -S "${timer##*/}" &>/dev/null || echo "systemctl start --wait $(systemctl show --value --property=Unit "${timer##*/}")"
+        done
+        for file in /etc/cron.*ly/*; do dpkg -S "$file" &>/dev/null || echo "$file"; done
+        for table in /etc/crontab /etc/cron.d/* /var/spool/cron/crontabs/*; do
+            [[ $table = /etc/cron.d/* ]] && dpkg -S "$table" &>/dev/null && continue
+            [[ $table = /var/* ]] && owner=${table##*/} || owner=
+            variables=$(sed -En 's/^\s*(\w+)\s*=\s*/export \1=/p' "$table" | grep -Ev '^export (MAILTO|SHELL)=' | tr '\n' ';')
+            shell=$(sed -En 's/^SHELL\s*=\s*//p' "$table" | tail -n 1)
+            sed -En "/run-parts.*cron\./d; s/\\\\%/%/g; s/^\s*(@\w+ly|@midnight|[0-9*]\S*(\s+\S+){4})\s/$owner /p" "$table" |
+                while read -r user line; do line=$variables$line; echo "runuser -l $user -s ${shell:-/bin/sh} -c ${line@Q}"; done
+        done; true
+        """#
+    private static let listCronJobs = #"""
+        kubectl get cronjobs --all-namespaces --request-timeout=10s --output=json | jq -r '.items[].metadata | "\(.namespace)/\(.name)"'
+        """#
+    private static let stamp = "/dev/shm/drill-stamp"
+    private static let notBackups = [
+        "/proc", "/sys", "/dev", "/run", "/usr/lib", "/usr/share", "/var/log", "*/containerd", "*/overlay2",
+        "*/systemd",
+    ]
+
+    /// Runs each job once.
+    init(in lab: RunningLab, of sandbox: Sandbox, survey: LabSurvey, beforeEach: (Int) async throws -> Void)
+        async throws
+    {
+        self.lab = lab
+        var found: [(yaml: String, command: LabCommand)] = []
+        for machine in lab.machines {
+            found += try await lab.lines(of: LabCommand(Self.list, on: machine)).map {
+                LabCommand($0, on: machine)
+            }.map { ($0.yaml, $0) }
+        }
+        if !survey.items(.node).isEmpty {
+            found += ((try? await lab.lines(of: LabCommand(Self.listCronJobs))) ?? []).map {
+                ("{use: cronjob.run, cronJob: \($0)}", LabCommand(CronJobRun($0).script))
+            }
+        }
+        for (number, one) in zip(1..., found) {
+            Reporter.shared.tell("running job \(number) of \(found.count): \(one.yaml)")
+            try await beforeEach(number)
+            try await forgetReads()
+            var job = Job(yaml: one.yaml)
+            let began = Date()
+            do { try await lab.output(of: one.command) } catch let error as NotYet {
+                failures.append("the job \(one.yaml) fails in the lab: \(error)")
+                continue
+            }
+            for machine in lab.machines {
+                let pruned = (Self.notBackups + survey.rewrittenPaths(on: machine)).map {
+                    "-path \($0.asShellWord) -prune -o "
+                }
+                let find = "find / \(pruned.joined()) -type f -size +0 -cnewer \(Self.stamp) -print || true"
+                job.files[machine] = Set(try await lab.lines(of: LabCommand(find, on: machine)))
+            }
+            job.writesObjects = sandbox.hasObjects(writtenSince: began)
+            jobs[number] = job
+        }
+    }
+
+    /// The files that any of them has written, by their machines.
+    var files: [String: Set<String>] { jobs.values.reduce(into: [:]) { $0.merge($1.files) { $0.union($1) } } }
+
+    /// Sets the files' times of access back, since a file system notes only the first read of a day.
+    func forgetReads() async throws {
+        _ = try await withFiles("xargs -0r touch -ac -d @0 || true; sleep 0.02; touch \(Self.stamp)")
+    }
+
+    /// For each job of which files have been read since then, and not written, the largest of them.
+    func reads() async throws -> [Int: String] {
+        let find =
+            #"find -files0-from - -maxdepth 0 -anewer \#(Self.stamp) ! -cnewer \#(Self.stamp) -printf '%s %p\n'"#
+        let read = try await withFiles("\(find) | sort -rn | cut -d ' ' -f 2- || true")
+        return jobs.compactMapValues { job in
+            job.files.compactMap { machine, files in read[machine]?.first(where: files.contains) }.min()
+        }
+    }
+
+    private func withFiles(_ script: String) async throws -> [String: [String]] {
+        var printed: [String: [String]] = [:]
+        for machine in lab.machines {
+            let input = files[machine, default: []].map { "\($0)\0" }.joined()
+            printed[machine] = try await lab.lines(of: LabCommand(script, on: machine), input: input)
+        }
+        return printed
+    }
+}

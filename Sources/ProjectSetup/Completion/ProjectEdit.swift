@@ -1,0 +1,156 @@
+import Boundary
+import DrillManifest
+import Foundation
+import Machines
+import Runbooks
+import StrictYAML
+
+/// Adds to a manifest and its map as text, so that all which the user has written stays as it is.
+///
+/// It removes only text that is still exactly as the first `init` drafted it.
+struct ProjectEdit {
+    private(set) var manifest: String
+    private(set) var map: String
+    /// The sections whose drafted rows were removed.
+    private(set) var removedSections: [String] = []
+    private let profile: String, manifestFile: String, mapFile: String
+    /// What each file had when it was last read or written.
+    private var stored: [String: String]
+
+    init(ofProfile profile: String, manifestFile: String, mapFile: String) throws {
+        (self.profile, self.manifestFile, self.mapFile) = (profile, manifestFile, mapFile)
+        manifest = try String(contentsOfFile: manifestFile, encoding: .utf8)
+        map = try String(contentsOfFile: mapFile, encoding: .utf8)
+        stored = [manifestFile: manifest, mapFile: map]
+    }
+
+    /// The names below one of the manifest's keys; nil if it lacks that key.
+    func names(under key: String) throws -> [String]? {
+        try YAMLNode(parsing: manifest, file: manifestFile).anyMapping()[key].map {
+            ((try? $0.entries()) ?? []).map(\.key)
+        }
+    }
+
+    /// Removes the first of some drafted texts that the manifest has; returns whether it had one.
+    mutating func remove(drafted texts: [String]) -> Bool {
+        guard let text = texts.first(where: manifest.has), !manifest.has(text + "    ") else { return false }
+        manifest.replace(text, with: "")
+        return true
+    }
+
+    /// Removes the drill that has only TODOs, with its row; returns whether there was one.
+    mutating func removeOpenDrill(on machines: [String]) throws -> Bool {
+        for drill in try names(under: "drills") ?? []
+        where remove(drafted: machines.map { ProjectDraft.openDrill(drill, on: $0) }) {
+            removedSections = try rows.filter { $0.drill == drill }.map(\.section)
+            for section in removedSections {
+                map.replace(MapDraft.row(profile, section, drill: drill) + "\n", with: "")
+            }
+            return true
+        }
+        return false
+    }
+
+    /// Adds lines at the end of one of the manifest's keys.
+    mutating func add(_ new: [String], under key: String) throws {
+        var lines = manifest.components(separatedBy: "\n")
+        if try names(under: key) == nil { lines += ["\(key):", ""] }
+        let isHead = { (line: String) in
+            line.hasPrefix("\(key):")
+                && line.dropFirst(key.count + 1).wholeMatch(of: /\s*(\{\})?\s*(#.*)?\s*/) != nil
+        }
+        guard let head = lines.firstIndex(where: isHead) else {
+            throw DrillError(
+                "nothing can be added to `\(key)` in \(manifestFile)",
+                next: "write each of its entries on a line of its own")
+        }
+        let block = lines[(head + 1)...].prefix { $0.first.map { $0.isWhitespace || $0 == "#" } ?? true }
+        let indent = block.lazy.compactMap { $0.prefixMatch(of: /( +)[^#\s]/)?.1 }.first
+        lines[head].replace(/^(\w+:)( *\{\})?/) { $0.1 + (indent == nil && new.isEmpty ? " {}" : "") }
+        lines.insert(
+            contentsOf: new.map { (indent ?? "  ") + $0 },
+            at: (block.lastIndex { $0.hasPrefix(" ") } ?? head) + 1)
+        manifest = lines.joined(separator: "\n")
+    }
+
+    /// Adds a drill and its row, and returns its name.
+    ///
+    /// If the map has a row for its section already, the drill gets the names in that row.
+    mutating func add(_ drafted: DraftedDrill) throws -> String {
+        var drill = drafted
+        let (rows, drills) = (try rows, try names(under: "drills") ?? [])
+        if let row = rows.first(where: {
+            $0.section == drill.section && $0.cases.count == 1 && !drills.contains($0.drill)
+        }) {
+            (drill.name, drill.caseName) = (row.drill, row.cases[0])
+        } else {
+            let taken = drills + rows.map(\.drill)
+            for number in 2...taken.count + 2 where taken.contains(drill.name) {
+                drill.name = "\(drafted.name)\(number)"
+            }
+            append(
+                MapDraft.row(
+                    profile, drill.section, drill: drill.name, case: drill.caseName, classes: drill.classes,
+                    loss: drill.lossBudget),
+                toTableWith: "recovery budget")
+        }
+        for waiver in try waivers where waiver.section == drill.section {
+            map.replace(draft(of: waiver), with: "")
+        }
+        try add(drill.lines, under: "drills")
+        return drill.name
+    }
+
+    /// Whether a section has neither a drill nor a waiver in the user's own words.
+    func isOpen(_ section: String) throws -> Bool {
+        let drills = try names(under: "drills") ?? []
+        return try !rows.contains { $0.section == section && drills.contains($0.drill) }
+            && waivers.allSatisfy { $0.section != section || map.has(draft(of: $0)) }
+    }
+
+    /// Waives those of some sections that the map does not have.
+    mutating func waive(_ sections: [String]) throws {
+        let known = try rows.map(\.section) + waivers.map(\.section)
+        for section in sections where !known.contains(section) {
+            if !map.has("waived until") { map += "\n\(MapDraft.waiversHead)\n" }
+            append(MapDraft.waiver(profile, section), toTableWith: "waived until")
+        }
+    }
+
+    /// Writes the files that have changed, and returns them.
+    mutating func save() throws -> [String] {
+        for (file, text) in stored where (try? String(contentsOfFile: file, encoding: .utf8)) != text {
+            throw DrillError(
+                "\(file) was edited in the meantime, so it was not changed", next: "run `drillctl init` again"
+            )
+        }
+        _ = try (rows, names(under: "drills"))
+        let changed = [(manifestFile, manifest), (mapFile, map)].filter { stored[$0] != $1 }
+        for (file, text) in changed {
+            try HostFiles.write(text, to: file)
+            stored[file] = text
+        }
+        return changed.map(\.0)
+    }
+
+    var rows: [RecoveryMap.Row] {
+        get throws { try RecoveryMap(text: map, name: mapFile.fileName).rows(profile: profile) }
+    }
+
+    private var waivers: [RecoveryMap.Waiver] {
+        get throws {
+            try RecoveryMap(text: map, name: mapFile.fileName).waivers.filter { $0.profile == profile }
+        }
+    }
+
+    private func draft(of waiver: RecoveryMap.Waiver) -> String {
+        MapDraft.waiver(profile, waiver.section, until: waiver.until) + "\n"
+    }
+
+    private mutating func append(_ row: String, toTableWith column: String) {
+        var lines = map.components(separatedBy: "\n")
+        guard let head = lines.firstIndex(where: { $0.hasPrefix("|") && $0.has(column) }) else { return }
+        lines.insert(row, at: lines[head...].prefix { $0.hasPrefix("|") }.endIndex)
+        map = lines.joined(separator: "\n")
+    }
+}
