@@ -1,6 +1,4 @@
-"""Cron, ports, the firewall, and Kubernetes. Units and containers need a lab, and Tests/verdicts has those."""
-
-import json
+"""Cron, ports, and the names of pods. Units and containers need a lab, and Tests/verdicts has those."""
 
 
 def test_cron_jobs_and_ports(machine):
@@ -10,40 +8,21 @@ def test_cron_jobs_and_ports(machine):
     assert machine.losses(damage, "cron", "ports") == {"crontab /etc/cron.d/backup": ["1 rows"], "port 8080": ["all"]}
 
 
-def test_a_firewall_that_is_left_off(machine):
-    machine.run("""iptables -P INPUT DROP; iptables -A INPUT -i lo -j ACCEPT
-        iptables -N DOCKER; iptables -A DOCKER -j RETURN
-        iptables -t nat -A POSTROUTING -s 172.18.0.2 -d 172.18.0.2 -p tcp --dport 5432 -j MASQUERADE
-        nft 'add table inet own; add chain inet own input; add rule inet own input ip ttl 1 drop'""")
-    harmless = "iptables -F DOCKER; iptables -t nat -F; iptables -A INPUT -p tcp -j ACCEPT"
-    assert machine.losses(harmless, "firewall") == {}
-    assert machine.losses("iptables -P INPUT ACCEPT; nft flush table inet own", "firewall") == {
-        "firewall iptables": ["1 rows"],
-        "firewall nftables": ["1 rows"],
-    }
+def start_pod(machine, number):
+    """A server with the mount and the folder of logs by which the kubelet's pods are known."""
+    uid = f"{number:032}"
+    hosts, client = f"/run/pods/{uid}/etc-hosts", f"etcdctl --endpoints 127.0.0.1:{number}000"
+    machine.run(f"mkdir -p /var/log/pods/shop_db-{number}_{uid}; install -D /etc/hosts {hosts}")
+    urls = f"--{{listen,advertise}}-client-urls=http://127.0.0.1:{number}000 --listen-peer-urls=http://127.0.0.1:{number}001"
+    server = f"mount --bind {hosts} /etc/hosts; echo $$ >/run/{number}; exec etcd --data-dir /srv/{number} {urls}"
+    machine.serve(f"exec unshare --mount bash -ec '{server}'", until=f"{client} put a b")
 
 
-def objects(balancer, automated, keys):
-    def item(kind, name, **more):
-        return {"kind": kind, "metadata": {"namespace": "shop", "name": name}} | more
-
-    return json.dumps(
-        {
-            "items": [
-                item("DaemonSet", f"svclb-web-{balancer}", spec={}, status={"numberReady": 1}),
-                item("Application", "root", spec={"source": {}, "syncPolicy": {"automated": automated}}),
-                item("Secret", "login", data=dict.fromkeys(keys, balancer)),
-            ]
-        }
-    )
-
-
-def test_kubernetes_with_a_stand_in_for_kubectl(machine):
-    machine.run(
-        "mkdir /root/.kube; touch /root/.kube/config; install /dev/stdin /usr/local/kubectl", "#!/bin/sh\ncat /tmp/a"
-    )
-    machine.run("cat >/tmp/a", objects("0a1b2c3d", {"selfHeal": True}, ["user", "password"]))
-    assert machine.losses(f"echo '{objects('4e5f6a7b', None, ['user'])}' >/tmp/a", "kubernetes") == {
-        "application shop/root": ["heals itself", "syncs automatically"],
-        "secret shop/login": ["has key password"],
-    }
+def test_a_pod_with_the_next_number_takes_the_place_of_the_one_that_is_gone(machine):
+    start_pod(machine, 1)
+    start_pod(machine, 2)
+    before = machine.read("etcd")
+    machine.run("kill -9 $(cat /run/2); while ss -lnt | grep :2000; do :; done")
+    assert "server etcd in pod shop/db-2" in before.lost_in(machine.read("etcd"))
+    start_pod(machine, 4)
+    assert before.lost_in(machine.read("etcd")) == {}

@@ -1,15 +1,24 @@
-"""Reads the nodes, workloads, claims and Applications of a Kubernetes cluster, wherever a kubeconfig is at hand."""
+"""Reads each kind of object that a Kubernetes cluster has, wherever a kubeconfig is at hand."""
 
+import contextlib
+import http.client
 import json
 import os
 import re
 import shutil
+import socket
+import subprocess
+import tempfile
+import time
+from collections.abc import Iterator
 
-from place import KUBERNETES, Json, Place, Unreadable
+import manifests
+from place import KUBERNETES, Json, Place, Unreadable, predecessors
 
-KINDS = "nodes,deployments,statefulsets,daemonsets,cronjobs,persistentvolumes,persistentvolumeclaims,secrets,configmaps"
-# Their programs make these again by themselves.
-GENERATED = re.compile(r"(kube-(system|public|node-lease)/.*|.*/(kube-root-ca\.crt|sh\.helm\.release\..*))")
+# These groups and kinds only record what happens, or ask for something to be done once.
+RECORDS = ("coordination.k8s.io", "metrics.k8s.io", "Event", "Job", "CertificateSigningRequest")
+# A kind of any other group is named with it, as in `Node.longhorn.io`.
+BUILT_IN = re.compile(r"\w*|(rbac\.|flowcontrol\.)?\w+\.k8s\.io")
 
 
 def find_kubectl() -> list[str]:
@@ -17,8 +26,59 @@ def find_kubectl() -> list[str]:
     for config in map(os.path.expanduser, (own, "/etc/rancher/k3s/k3s.yaml", "/etc/kubernetes/admin.conf")):
         for program in (["kubectl"], ["k3s", "kubectl"]):
             if os.path.exists(config) and shutil.which(program[0]):
-                return [*program, f"--kubeconfig={config}", "--request-timeout=20s"]
+                return [*program, f"--kubeconfig={config}"]
     return []
+
+
+class Api:
+    """The API server behind `kubectl proxy`, which logs in as the kubeconfig says, and is one process for all kinds."""
+
+    def __init__(self, path: str) -> None:
+        self.path = path
+
+    def get(self, url: str) -> Json:
+        with contextlib.closing(http.client.HTTPConnection("localhost")) as connection:
+            connection.sock = socket.socket(socket.AF_UNIX)
+            connection.sock.settimeout(20)
+            connection.sock.connect(self.path)
+            connection.request("GET", url, headers={"Accept": "application/json"})
+            response = connection.getresponse()
+            if response.status != 200:
+                raise Unreadable(f"kubectl gets no answer for {url}: status {response.status}")
+            answer: Json = json.load(response)
+            return answer
+
+    def kinds(self, place: Place) -> Iterator[tuple[str, str]]:
+        """The name and the URL of each kind that is stored. A group lists its preferred version first."""
+        seen = set()
+        versions = [one["groupVersion"] for group in self.get("/apis")["groups"] for one in group["versions"]]
+        for version in ["v1", *versions]:
+            group = version.rpartition("/")[0]
+            resources: list[Json] = []
+            url = f"/apis/{version}" if group else "/api/v1"
+            with place.reading(f"the API {version}", place=KUBERNETES):
+                resources = self.get(url)["resources"] if group not in RECORDS else []
+            for one in resources:
+                kind = one["kind"] if BUILT_IN.fullmatch(group) else f"{one['kind']}.{group}"
+                if {"list", "create"} <= set(one["verbs"]) and kind not in RECORDS and (group, kind) not in seen:
+                    seen.add((group, kind))
+                    yield kind, f"{url}/{one['name']}"
+
+
+@contextlib.contextmanager
+def connected(kubectl: list[str]) -> Iterator[Api]:
+    with tempfile.TemporaryDirectory(dir="/dev/shm") as folder:
+        command = ["timeout", "600", *kubectl, "proxy", f"--unix-socket={folder}/api"]
+        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as proxy:
+            try:
+                said = "kubectl has ended"
+                for said in proxy.stdout or ():
+                    if said.startswith("Starting to serve"):
+                        yield Api(f"{folder}/api")
+                        return
+                raise Unreadable(said.strip())
+            finally:
+                proxy.terminate()
 
 
 def whereabouts(volume: Json) -> dict[str, str]:
@@ -30,7 +90,7 @@ def whereabouts(volume: Json) -> dict[str, str]:
     return {"volume": volume["metadata"]["name"], "path": path, "node": nodes[0] if nodes else ""}
 
 
-def add_application(place: Place, name: str, spec: Json) -> None:
+def add_application(place: Place, name: str, spec: Json) -> Json:
     automated = spec.get("syncPolicy", {}).get("automated")
     states = []
     if automated is not None and automated.get("enabled") is not False:
@@ -41,42 +101,74 @@ def add_application(place: Place, name: str, spec: Json) -> None:
         ]
     sources = spec.get("sources") or [spec.get("source", {})]
     facts = {"revision": ", ".join(source.get("targetRevision") or "HEAD" for source in sources)}
-    place.add("application", name, states, place=KUBERNETES, facts=facts, isExtra=True)
+    return place.add("application", name, states, place=KUBERNETES, facts=facts, isExtra=True)
+
+
+def claim_names(place: Place, objects: list[Json]) -> dict[str, str]:
+    """The old names of the claims that an operator has made again with the next number."""
+    claims = {manifests.name_of(one): one["metadata"] for one in objects if one["kind"] == "PersistentVolumeClaim"}
+    known = {item["name"] for item in place.earlier.values() if item["kind"] == "claim"}
+    return predecessors({name for name in claims if claims[name].get("ownerReferences")} - known, known - set(claims))
+
+
+def add_main_item(place: Place, one: Json, volumes: dict[str, dict[str, str]], claims: dict[str, str]) -> Json | None:
+    """Reports what an object does, if its kind has an item of its own."""
+    name, spec, status = manifests.name_of(one), one.get("spec", {}), one.get("status", {})
+    match one["kind"]:
+        case "Node":
+            return place.add("node", name, [None if spec.get("unschedulable") else "takes new pods"], place=KUBERNETES)
+        case "PersistentVolumeClaim":
+            volume = volumes.get(spec.get("volumeName"), {}) if status.get("phase") == "Bound" else {}
+            states = ["has a volume" if volume else None]
+            return place.add("claim", claims.get(name, name), states, place=KUBERNETES, about=volume)
+        case "Secret" | "ConfigMap" if manifests.must_stay(one):
+            kind = "secret" if one["kind"] == "Secret" else "config map"
+            keys = [f"has key {key}" for key in one.get("data") or {}]
+            return place.add(kind, name, keys, place=KUBERNETES, isExtra=True)
+        case "CronJob":
+            return place.add("cron job", name, [None if spec.get("suspend") else "runs"], place=KUBERNETES)
+        case "Application.argoproj.io":
+            return add_application(place, name, spec)
+        case "Deployment" | "StatefulSet" | "DaemonSet":
+            # k3s names a load balancer after the UID of its Service.
+            name = re.sub(r"(/svclb-.*)-[0-9a-f]{8}$", r"\1", name)
+            states = ["has a ready pod" if status.get("readyReplicas") or status.get("numberReady") else None]
+            facts = {"replicas": str(spec["replicas"])} if "replicas" in spec else {}
+            return place.add("workload", name, states, place=KUBERNETES, facts=facts, about={"kind": one["kind"]})
+    return None
+
+
+def add_fields(place: Place, one: Json, main: Json | None) -> None:
+    """Only `schema: 4` demands the fields, so they are an item of their own unless the main item is such a one."""
+    parts = manifests.parts(one, place.is_first)
+    name = f"of {one['kind']} {manifests.name_of(one)}"
+    if not main:
+        place.add("definition", name, place=KUBERNETES, parts=parts, isExtra=True)
+    elif main.get("isExtra"):
+        main["parts"] = parts
+    else:
+        place.add_within(main, "definition", name, parts=parts, isExtra=True)
 
 
 def read(place: Place) -> None:
     if not (kubectl := find_kubectl()):
         return
-    everywhere = ["--all-namespaces", "--output=json"]
-    try:
-        listed = place.ask(*kubectl, "get", f"{KINDS},applications.argoproj.io", *everywhere)
-    except Unreadable as error:
-        if "resource type" not in str(error):
-            raise
-        listed = place.ask(*kubectl, "get", KINDS, *everywhere)
-    objects = json.loads(listed)["items"]
-    place.add("server", "Kubernetes", place=KUBERNETES, isExtra=True)
+    objects = []
+    with connected(kubectl) as api:
+        kinds = list(api.kinds(place))
+        server = place.add("server", "Kubernetes", place=KUBERNETES, isExtra=True)
+        for kind, url in kinds:
+            if time.monotonic() > place.deadline:
+                raise Unreadable("it gave no answer in time")
+            listed = None
+            with place.reading(f"the kind {kind}", place=KUBERNETES):
+                listed = api.get(url)["items"] or []
+                objects += [one | {"kind": kind} for one in listed]
+            if listed is None:
+                server["doubt"] = f"its objects of the kind {kind} could not be read"
     volumes = {one["metadata"]["name"]: whereabouts(one) for one in objects if one["kind"] == "PersistentVolume"}
+    claims, delivered = claim_names(place, objects), set(manifests.delivered_secrets(objects))
     for one in objects:
-        kind, meta, spec, status = one["kind"], one["metadata"], one.get("spec", {}), one.get("status", {})
-        name = f"{meta.get('namespace')}/{meta['name']}"
-        if kind == "Node":
-            place.add("node", meta["name"], [None if spec.get("unschedulable") else "takes new pods"], place=KUBERNETES)
-        elif kind == "PersistentVolumeClaim":
-            volume = volumes.get(spec.get("volumeName"), {}) if status.get("phase") == "Bound" else {}
-            place.add("claim", name, ["has a volume" if volume else None], place=KUBERNETES, about=volume)
-        elif kind == "CronJob":
-            place.add("cron job", name, [None if spec.get("suspend") else "runs"], place=KUBERNETES)
-        elif kind == "Application":
-            add_application(place, name, spec)
-        elif kind in ("Secret", "ConfigMap"):
-            # Only the keys are compared: a recovery may well lease a new password.
-            if not meta.get("ownerReferences") and not GENERATED.fullmatch(name):
-                keys = [f"has key {key}" for key in one.get("data") or {}]
-                place.add("secret" if kind == "Secret" else "config map", name, keys, place=KUBERNETES, isExtra=True)
-        elif kind != "PersistentVolume":
-            # k3s names a load balancer after the UID of its Service.
-            name = re.sub(r"(/svclb-.*)-[0-9a-f]{8}$", r"\1", name)
-            states = ["has a ready pod" if status.get("readyReplicas") or status.get("numberReady") else None]
-            facts = {"replicas": str(spec["replicas"])} if "replicas" in spec else {}
-            place.add("workload", name, states, place=KUBERNETES, facts=facts, about={"kind": kind})
+        main = add_main_item(place, one, volumes, claims)
+        if manifests.must_stay(one) and not (one["kind"] == "Secret" and manifests.name_of(one) in delivered):
+            add_fields(place, one, main)

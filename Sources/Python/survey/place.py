@@ -22,6 +22,8 @@ Json = dict[str, Any]
 KUBERNETES = "kubernetes"
 # The part of a pod's name that is new whenever the pod is.
 POD_SUFFIX = re.compile(r"(-[b-df-hj-np-tv-xz24-9]{6,10})?-[b-df-hj-np-tv-xz24-9]{5}$")
+# An operator such as CloudNativePG counts its instances from 1, and gives a replaced one the next number.
+SERIAL = re.compile(r"-[1-9]\d*(?=(-[a-z]+)*$)")
 
 
 class Unreadable(Exception):
@@ -31,6 +33,25 @@ class Unreadable(Exception):
 def label(item: Json) -> str:
     """How messages and `mayDiffer` name an item."""
     return f"{item['place']}: {item['kind']} {item['name']}"
+
+
+def predecessors(new: Iterable[str], gone: Iterable[str]) -> dict[str, str]:
+    """Pairs new names with those that are gone, where only a serial number differs, as in `db-4` and `db-2`."""
+    found, left = {}, sorted(gone)
+    for name in sorted(new):
+        if old := next((old for old in left if SERIAL.sub("-", old) == SERIAL.sub("-", name)), None):
+            found[name] = old
+            left.remove(old)
+    return found
+
+
+def pod_of(process: Process) -> str | None:
+    """Its pod as NAMESPACE/NAME, without the part that is always new."""
+    if pod := re.search(r"/pods/([0-9a-f-]{32,36})/etc-hosts /etc/hosts ", process.read("mountinfo")):
+        for namespace, name, uid in (folder.split("_") for folder in os.listdir("/var/log/pods")):
+            if uid == pod[1]:
+                return f"{namespace}/{POD_SUFFIX.sub('', name)}"
+    return None
 
 
 class Place:
@@ -71,7 +92,7 @@ class Place:
         `data` is the folder of its data, below /proc/PID.
         """
         home, where = self.home(process)
-        about = {"folder": inode(process.status(data)), "where": where.strip()}
+        about = {"folder": inode(process.status(data)), "where": where.strip(), "node": self.name}
         return self.add("server", name.format(where=where), ["runs"], place=home, about=about, **more)
 
     def take(self, what: str, amount: int) -> bool:
@@ -155,11 +176,24 @@ class Place:
     def container_of(self, process: Process) -> Json | None:
         return next((one for one in self.containers if process.shares("mnt", one["State"]["Pid"])), None)
 
+    def first_name(self, pod: str, program: str) -> str:
+        """The name that the first survey had for a server's pod, which is another if the pod has replaced one."""
+        servers = [
+            item["about"] for item in self.earlier.values() if "node" in item["about"] and item["kind"] == "server"
+        ]
+        nodes = {about["where"].removeprefix("in pod "): about["node"] for about in servers}
+        # A StatefulSet counts from 0, and keeps its names.
+        if not nodes or pod in nodes or SERIAL.sub("-0", pod) in nodes:
+            return pod
+        here = set(filter(None, map(pod_of, self.servers(program))))
+        new, absent = here - set(nodes), set(nodes) - here
+        # One that was on another machine may still run there, and so is only the second choice.
+        gone = [name for name in absent if nodes[name] == self.name]
+        return (predecessors(new, absent) | predecessors(new, gone)).get(pod, pod)
+
     def home(self, process: Process) -> tuple[str, str]:
         """The place of a process, and words such as ` in container db` for the names of its items."""
-        if pod := re.search(r"/pods/([0-9a-f-]{32,36})/etc-hosts /etc/hosts ", process.read("mountinfo")):
-            for namespace, name, uid in (folder.split("_") for folder in os.listdir("/var/log/pods")):
-                if uid == pod[1]:
-                    return KUBERNETES, f" in pod {namespace}/{POD_SUFFIX.sub('', name)}"
+        if pod := pod_of(process):
+            return KUBERNETES, f" in pod {self.first_name(pod, process.program)}"
         container = self.container_of(process)
         return self.name, f" in container {container['Name']}" if container else ""

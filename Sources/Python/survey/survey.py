@@ -8,7 +8,6 @@ import threading
 from place import KUBERNETES, Json, Place
 from rows import DATABASE_KINDS
 
-KUBERNETES_KINDS = ("server", "node", "workload", "cron job", "claim", "application", "secret", "config map")
 FILE_KINDS = ("folder", "volume", "file", "repository", "database")
 # By the names of SurveyRequest.Reader: the function, the kinds of item that it finds, and their place if it is fixed.
 READERS = {
@@ -17,8 +16,8 @@ READERS = {
     "ports": ("system.read_ports", ("port",), None),
     "containers": ("system.read_containers", ("container",), None),
     "firewall": ("firewall.read", ("firewall",), None),
-    "kubernetes": ("kubernetes.read", (*KUBERNETES_KINDS, *FILE_KINDS), KUBERNETES),
-    "vault": ("vault.read", ("server", "mount", "policy", "secret"), "vault"),
+    "kubernetes": ("kubernetes.read", (), KUBERNETES),
+    "vault": ("vault.read", (), "vault"),
     "postgres": ("postgres.read", DATABASE_KINDS, None),
     "mariadb": ("mariadb.read", DATABASE_KINDS, None),
     "redis": ("redis.read", ("server", "keyspace"), None),
