@@ -1,4 +1,4 @@
-"""Reads Vault's mounts, policies and secret paths from the operator's side. It never asks for a secret's value."""
+"""Reads Vault's mounts, policies, roles and settings from the operator's side. It never asks for a secret's value."""
 
 import contextlib
 import glob
@@ -10,12 +10,26 @@ import ssl
 import time
 import urllib.parse
 from collections.abc import Iterator
+from typing import Any
 
 from place import Json, Place, Unreadable, label
 from rows import digest
 
 VAULT = "vault"
 MOST_FOLDERS = 1000
+# By their paths, what is left out of all that Vault can list.
+LEFT_OUT = re.compile(
+    # Most of sys/ operates the server. Mounts and policies have their own items.
+    r"sys/(?!policies/password|quotas/(config|rate-limit)|config/cors)"
+    # An identity is also listed by its name. A login makes one again for a user who has none.
+    r"|identity/([\w-]+/id$|entity/name/entity_[0-9a-f]{8})"
+)
+# The fields that are new when the same thing is written again, or that move with time and with each rotation.
+PASSING = re.compile(r"id|modify_index|(creation|last_update)_time|(last|next)_\w*rotation\w*|latest_version")
+UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+AUDITED_HEADERS = "sys/config/auditing/request-headers"
+OF_A_MOUNT = ("config", "options", "description", "local", "seal_wrap")
+OF_A_SECRET = ("custom_metadata", "max_versions", "cas_required", "delete_version_after")
 
 
 def tokens() -> Iterator[str]:
@@ -48,13 +62,15 @@ class Vault:
                 return
         raise Unreadable("no root token in /safe, ~/.vault-token or VAULT_TOKEN is accepted")
 
-    def ask(self, method: str, path: str) -> Json:
-        self.connection.request(method, f"/v1/{urllib.parse.quote(path)}", headers={"X-Vault-Token": self.token})
+    def ask(self, method: str, path: str, key: str = "data", empty: tuple[int, ...] = (404,)) -> Json:
+        """One key of an answer. `empty` has the statuses that mean that there is nothing."""
+        url = f"/v1/{urllib.parse.quote(path)}" + "?help=1" * (key == "openapi")
+        self.connection.request(method, url, headers={"X-Vault-Token": self.token})
         response = self.connection.getresponse()
         body = response.read()
-        if response.status not in (200, 404):
+        if response.status not in (200, 204, *empty):
             raise (PermissionError if response.status == 403 else Unreadable)(f"{path}: status {response.status}")
-        return json.loads(body).get("data") or {}
+        return json.loads(body or "{}").get(key) or {}
 
     def paths(self, root: str) -> Iterator[str]:
         folders = [""]
@@ -65,14 +81,98 @@ class Vault:
             folders += [key for key in keys if key.endswith("/")]
             yield from (key for key in keys if not key.endswith("/"))
 
+    def records(self, mount: str) -> Iterator[tuple[str, Json]]:
+        """The settings, roles, users and keys of a mount, by its own description of its API.
 
-def has_value(vault: Vault, metadata: str) -> bool:
+        Only settings and the entries of lists are read, since reading another path may issue credentials.
+        """
+        described = self.ask("GET", mount, "openapi").get("paths")
+        if described is None:
+            raise Unreadable(f"{mount} does not describe its paths")
+        methods = {mount + re.sub(r"\{\w+\}", "{}", path).strip("/"): one for path, one in described.items()}
+        stored = {path for path, one in methods.items() if "get" in one and "post" in one}
+        for path, one in methods.items():
+            if "{}" in path or LEFT_OUT.match(path):
+                continue
+            if path in stored and "config" in path.removeprefix(mount):
+                # Some engines refuse to show a setting that was never made.
+                yield path, self.ask("GET", path, empty=(400, 404, 500))
+            elif any(parameter["name"] == "list" for parameter in one.get("get", {}).get("parameters", [])):
+                for entry in sorted({path, path.removesuffix("s")}):
+                    if f"{entry}/{{}}" in stored:
+                        yield from self.entries(path, entry, has_role_id=f"{entry}/{{}}/role-id" in stored)
+
+    def entries(self, listing: str, folder: str, has_role_id: bool) -> Iterator[tuple[str, Json]]:
+        for key in self.paths(f"{listing}/"):
+            if LEFT_OUT.match(path := f"{folder}/{key}"):
+                continue
+            record = self.ask("GET", path) | (self.ask("GET", f"{path}/role-id") if has_role_id else {})
+            # An authority that is imported again gets a new id.
+            if UUID.fullmatch(key) and (own := record.get("certificate") or record.get("subject_key_id")):
+                path, record["id"] = f"{folder}/{digest(own.encode())[:8]}", key
+            # These are the time until a password's next rotation, and the users who have logged in.
+            record |= {"ttl": None} if "last_vault_rotation" in record else {}
+            record |= {"member_entity_ids": None} if record.get("type") == "external" else {}
+            yield path, record
+
+
+def lasting(value: Any, names: dict[str, str]) -> Any:
+    """A value with names in place of the ids that Vault has drawn. Vault keeps no order among what has an id."""
+    if isinstance(value, dict):
+        # Only an alias has Vault's own fields inside a record. Other mappings have what a user has written.
+        keys = [key for key in value if "canonical_id" not in value or not PASSING.fullmatch(key)]
+        return {key: lasting(value[key], names) for key in keys} or None
+    if isinstance(value, list):
+        found = [lasting(one, names) for one in value]
+        return (found if found == value else sorted(found, key=str)) or None
+    return names.get(value, value)
+
+
+def parts(record: Json, names: dict[str, str]) -> dict[str, str]:
+    """The digests of a record's fields. A key may gain versions."""
+    fields = {f"setting {name}": lasting(value, names) for name, value in record.items() if not PASSING.fullmatch(name)}
+    if isinstance(fields.get("setting keys"), dict):
+        fields |= {f"version {number}": key for number, key in fields.pop("setting keys").items()}
+    return {name: digest(json.dumps(value, sort_keys=True).encode()) for name, value in fields.items()}
+
+
+def has_value(metadata: Json) -> bool:
     """Version 2 of the store also lists a secret that is deleted or destroyed."""
-    found = vault.ask("GET", metadata)
-    newest = found.get("versions", {}).get(str(found.get("current_version")))
+    newest = metadata.get("versions", {}).get(str(metadata.get("current_version")))
     # A time of deletion may be only planned.
     now = time.strftime("%Y-%m-%dT%H:%M:%S~", time.gmtime())
     return bool(newest) and not newest["destroyed"] and not "" < newest["deletion_time"] < now
+
+
+def key_names(subkeys: Json | None, prefix: str = "key ") -> Iterator[str]:
+    for name, inner in (subkeys or {}).items():
+        yield prefix + name
+        yield from key_names(inner, f"{prefix}{name}.")
+
+
+def read_secrets(place: Place, vault: Vault, mount: Json, is_versioned: bool) -> None:
+    """Only version 2 of the store shows the names of a secret's keys without their values."""
+    path = mount["name"]
+    for secret in vault.paths(path + ("metadata/" if is_versioned else "")):
+        if not place.is_first and (f"{VAULT}: secret {path}{secret}", f"mount {path}") not in place.earlier:
+            continue
+        if not is_versioned:
+            place.add_within(mount, "secret", path + secret)
+        elif has_value(metadata := vault.ask("GET", f"{path}metadata/{secret}")):
+            own = parts({name: metadata.get(name) for name in OF_A_SECRET}, {})
+            own |= dict.fromkeys(key_names(vault.ask("GET", f"{path}subkeys/{secret}").get("subkeys")), "")
+            place.add_within(mount, "secret", path + secret, parts=own, extras=list(own))
+
+
+def read_records(place: Place, vault: Vault, mount: Json, accessors: dict[str, str]) -> None:
+    records = dict(vault.records(mount["name"]))
+    if mount["name"] == "sys/":
+        records |= {f"sys/audit/{name}": device for name, device in vault.ask("GET", "sys/audit").items()}
+        records[AUDITED_HEADERS] = vault.ask("GET", AUDITED_HEADERS).get("headers", {})
+    names = accessors | {record["id"]: path for path, record in records.items() if "id" in record}
+    for path, record in records.items():
+        if record:
+            place.add_within(mount, "definition", f"of {path}", parts=parts(record, names), isExtra=True)
 
 
 def read_server(place: Place, vault: Vault, server: str) -> None:
@@ -81,18 +181,21 @@ def read_server(place: Place, vault: Vault, server: str) -> None:
         facts = {"content": digest(" ".join(rules.split()).encode())}
         place.add("policy", name, place=VAULT, facts=facts, server=server)
     logins = {f"auth/{path}": mount for path, mount in vault.ask("GET", "sys/auth").items()}
+    accessors = {mount["accessor"]: path for path, mount in logins.items()}
     for path, mount in (vault.mounts | logins).items():
-        item = place.add("mount", path, place=VAULT, facts={"type": mount["type"]}, server=server)
+        own = parts({name: mount.get(name) for name in OF_A_MOUNT}, {})
+        keys: Json = {"facts": {"type": mount["type"]}, "parts": own, "extras": list(own)}
+        item = place.add("mount", path, place=VAULT, server=server, **keys)
         if mount["type"] == "kv":
-            is_versioned = (mount.get("options") or {}).get("version") == "2"
-            for secret in vault.paths(path + ("metadata/" if is_versioned else "")):
-                is_compared = place.is_first or (f"{VAULT}: secret {path}{secret}", f"mount {path}") in place.earlier
-                if is_compared and (not is_versioned or has_value(vault, f"{path}metadata/{secret}")):
-                    place.add_within(item, "secret", path + secret)
+            read_secrets(place, vault, item, is_versioned=(mount.get("options") or {}).get("version") == "2")
+        with place.reading(item, "definition"):
+            read_records(place, vault, item, accessors)
 
 
 def read(place: Place) -> None:
     if address := os.environ.get("VAULT_ADDR") or os.environ.get("BAO_ADDR") or place.request.get("vault"):
         item = place.add("server", "Vault", place=VAULT, isExtra=True)
-        with place.reading(item, "mount", "policy", "secret"):
-            read_server(place, Vault(address), label(item))
+        with place.reading(item, "mount", "policy", "secret", "definition"):
+            read_server(place, vault := Vault(address), label(item))
+            if vault.ask("LIST", "sys/namespaces", empty=(403, 404)).get("keys"):
+                item["doubt"] = "only its root namespace was read"
