@@ -99,6 +99,7 @@ wanted=(
 [ -z "$tests" ] || wanted+=(
     qemu-guest-agent python3-venv python3-jsonschema faketime
     postgresql mariadb-server-core mariadb-client-core redis-tools etcd-server etcd-client sqlite3 iptables nftables acl attr
+    ipset git-lfs
 )
 [ -z "$tests$downloads" ] || wanted+=(squid haproxy)
 # Each of these packages starts a service for the whole host. Drills and tests start their own, so those are kept off.
