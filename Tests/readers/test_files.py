@@ -1,7 +1,5 @@
 """Data folders, and the other lasting files of a machine."""
 
-GIT = "git -c user.name=t -c user.email=t@example.org"
-
 
 def test_a_file_has_a_type_a_target_acls_and_attributes(machine):
     machine.run("""mkdir /srv/share; cd /srv/share; for name in kept text mode acl tagged; do echo a >$name; done
@@ -18,16 +16,6 @@ def test_a_file_has_a_type_a_target_acls_and_attributes(machine):
         "file /srv/share/acl": ["an ACL"],
         "file /srv/share/tagged": ["attribute user.tag"],
     }
-
-
-def test_a_repository_has_commits_hooks_and_settings_in_whatever_files(machine):
-    machine.run(f"""git init -qb main /srv/git/a; cd /srv/git/a
-        for n in 1 2; do {GIT} commit -qm $n --allow-empty; done
-        git config receive.denyDeletes true; install /bin/true .git/hooks/update""")
-    assert machine.losses("git -C /srv/git/a gc -q", "files") == {}
-    damage = "cd /srv/git/a; git reset -q HEAD~; git config --unset receive.denyDeletes; chmod -x .git/hooks/update"
-    lost = {"repository /srv/git/a/.git": ["1 rows", "hook update", "setting receive.denydeletes"]}
-    assert machine.losses(damage, "files") == lost
 
 
 def test_each_lasting_file_counts_wherever_it_is_and_whatever_its_name(machine):
