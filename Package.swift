@@ -94,7 +94,7 @@ let package = Package(
                 "survey": [
                     "start", "survey", "place", "processes", "configuration", "rows", "system", "firewall",
                     "kubernetes", "vault", "postgres", "mariadb", "sqlite", "redis", "etcd", "roots",
-                    "lasting", "dumps", "folders", "files", "repositories", "rewritten",
+                    "lasting", "dumps", "manifests", "folders", "files", "repositories", "rewritten",
                 ]
             ]),
         module("Evidence", ["Basics", "Ledger", "StrictYAML", "CCrypto"]),

@@ -75,6 +75,7 @@ package struct SurveyRequest: Encodable, Sendable {
         "folders": PackageResources.folders_py, "files": PackageResources.files_py,
         "repositories": PackageResources.repositories_py, "rewritten": PackageResources.rewritten_py,
         "dumps": PackageResources.dumps_py, "programs.toml": PackageResources.programs_toml,
+        "manifests": PackageResources.manifests_py,
     ].mapValues(text)
 
     /// The standard input of ``command``.
