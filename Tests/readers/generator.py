@@ -44,6 +44,10 @@ class Subject(ABC):
     def oracle(self):
         """All that must stay, as hashable facts, found in a way that the reader does not use. New facts are no loss."""
 
+    def outlasts_restore(self, fact):
+        """Whether a right restore keeps this fact. One with an internal id can only show a damage."""
+        return True
+
     def lost(self, before, after):
         """What the engine would report of two readings."""
         return before.lost_in(after)
@@ -65,6 +69,7 @@ class Round:
 
         subject.restore(chance)
         changed, reported = self.compare()
+        changed = list(filter(subject.outlasts_restore, changed))
         assert not changed, f"by the oracle, the restore was not right: {changed[:3]}"
         self.counts["right restores"] += 1
         if reported or self.reading.unread:

@@ -1,5 +1,10 @@
 """Redis and etcd."""
 
+import json
+import re
+
+from databases import AWKWARD, Database
+
 # Debian's redis-server is a link to this program, in a package that also starts a service.
 REDIS = "ln -sf /usr/bin/redis-check-rdb /tmp/redis-server; mkdir -p /srv/redis; cd /srv/redis; exec /tmp/redis-server"
 CLI = "REDISCLI_AUTH=right redis-cli"
@@ -46,3 +51,107 @@ def test_etcd_is_read_in_its_own_network_with_its_own_certificate(machine):
     damage = f"{client} del /dns/a; {client} del /leader/a; {client} put /dns/c 3"
     assert machine.losses(damage, "etcd", "files") == {"keyspace /dns/*": ["1 rows"]}
     assert machine.first["folder /srv/etcd/member"]["server"] == "box: server etcd"
+
+
+def test_a_node_of_a_redis_cluster_is_read_though_its_first_port_is_the_bus(machine):
+    machine.serve(f"{REDIS} --cluster-enabled yes --cluster-port 6000", until="redis-cli ping")
+    machine.serve("redis-cli cluster addslotsrange 0 16383", until="redis-cli -e set page:1 a")
+    assert machine.losses("redis-cli set page:1 b", "redis") == {"keyspace page:*": ["1 rows"]}
+
+
+def test_counting_and_a_longer_list_lose_nothing(machine):
+    machine.serve(REDIS, until="redis-cli pfadd visitors a b && redis-cli rpush queue a b")
+    assert machine.losses("redis-cli <<<$'PFCOUNT visitors\\nLPUSH queue c\\nRPUSH queue d'", "redis") == {}
+
+
+def start_etcd(machine, port=2379, variables=""):
+    url = f"http://127.0.0.1:{port}"
+    server = f"""{variables} etcd --data-dir /srv/etcd{port} --listen-client-urls {url} --advertise-client-urls {url} \
+        --listen-peer-urls http://127.0.0.1:{port + 1} --heartbeat-interval 20 --election-timeout 100 --bcrypt-cost 4"""
+    machine.serve(
+        f"echo $$ >/tmp/pid; exec env {server}", f": </dev/tcp/127.0.0.1/{port}; etcdctl --endpoints {url} get a"
+    )
+
+
+def test_an_apps_etcd_is_read_beside_that_of_kubernetes(machine):
+    start_etcd(machine)
+    start_etcd(machine, 2479)
+    machine.run("ln -s /bin/sh /tmp/kube-apiserver; etcdctl --endpoints 127.0.0.1:2479 put /dns/a 1")
+    api = "/tmp/kube-apiserver -c 'sleep 99; :' --etcd-servers=http://127.0.0.1:2379"
+    machine.serve(api, until="pgrep -x kube-apiserver")
+    assert machine.losses("etcdctl --endpoints 127.0.0.1:2479 del /dns/a", "etcd") == {"keyspace /dns/*": ["all"]}
+    assert "reader" in machine.first["server etcd"]["about"]
+    assert "reader" not in machine.first["server etcd on port 2479"]["about"]
+
+
+def test_etcd_is_read_with_the_password_that_it_was_configured_with(machine):
+    start_etcd(machine, variables="ETCD_ROOT_PASSWORD=right")
+    machine.run("etcdctl put /dns/a 1; etcdctl user add root:right; etcdctl auth enable")
+    assert machine.losses("etcdctl --user root:right auth disable", "etcd") == {"server etcd": ["asks for a login"]}
+
+
+class Redis(Database):
+    readers = ("redis",)
+    awkward = [*AWKWARD, r"\r\n", r"\x00"]
+    EMPTY = "FLUSHALL\nFUNCTION FLUSH\nACL DELUSER app\n"
+
+    def start(self):
+        self.machine.run("touch /srv/users")
+        self.machine.serve(f"{REDIS} --enable-debug-command yes --aclfile /srv/users", until="redis-cli ping")
+
+    def ask(self, commands):
+        return self.machine.run("redis-cli --no-raw", commands)
+
+    def fill(self, random):
+        assert "(error)" not in (answers := self.ask(self.EMPTY + self.script(random))), answers
+
+    def restore(self, random):
+        self.machine.run("redis-cli save; redis-cli acl save; cp /srv/redis/dump.rdb /tmp")
+        self.ask(self.EMPTY + "SHUTDOWN NOSAVE")
+        self.machine.run("mv /tmp/dump.rdb /srv/redis")
+        self.start()
+
+    def apply(self, damage):
+        self.ask(damage)
+
+    def oracle(self):
+        """The server's own digest of all keys, and what that leaves out."""
+        answers = self.ask("DEBUG DIGEST\nDUMP events\nDUMP empty\nFUNCTION DUMP\nACL GETUSER app")
+        return set(re.sub(r"(?m)^( *\d+\) )+", "", answers).splitlines()) - {"(nil)", '""', "(empty array)"}
+
+
+class Etcd(Database):
+    readers = ("etcd",)
+    LEASE = "lease() { etcdctl lease grant 9999 | cut -d' ' -f2; }\n"
+    awkward = AWKWARD
+
+    def start(self):
+        self.machine.run("mount -t tmpfs tmpfs /srv")
+        start_etcd(self.machine)
+
+    def fill(self, random):
+        commands = ["del --from-key ''", "user delete app || :", "role delete reader || :"]
+        commands += self.script(random).splitlines()
+        self.machine.run(self.LEASE + "".join(f"etcdctl {one}\n" for one in commands))
+
+    def restore(self, random):
+        self.machine.run("""etcdctl snapshot save /srv/snapshot; kill -9 $(</tmp/pid); rm -r /srv/etcd2379
+            etcdctl snapshot restore /srv/snapshot --data-dir /srv/etcd2379""")
+        start_etcd(self.machine)
+
+    def apply(self, damage):
+        super().apply(f"{self.LEASE}etcdctl {damage}")
+
+    def oracle(self):
+        """The client asks over gRPC, and not through the gateway."""
+        script = "etcdctl get --from-key '' -w json; etcdctl user get app || :; etcdctl role get reader || :"
+        keys, *access = self.machine.run(script).splitlines()
+        return access + [(one["key"], one.get("value")) for one in json.loads(keys)["kvs"] if "lease" not in one]
+
+
+def test_generated_redis(generate):
+    generate(Redis)
+
+
+def test_generated_etcd(generate):
+    generate(Etcd)

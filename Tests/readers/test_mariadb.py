@@ -1,4 +1,10 @@
+import base64
+import io
+import re
+import tarfile
+
 import pytest
+from databases import Database
 
 WIKI = """
 CREATE DATABASE wiki; USE wiki;
@@ -13,16 +19,20 @@ CREATE OR REPLACE USER reader@localhost; GRANT SELECT ON wiki.* TO reader@localh
 
 
 def sql(text):
-    return f"mariadb --socket=/tmp/my.sock <<'END'\n{text}\nEND\n"
+    return f"mariadb --socket=/tmp/my.sock --default-character-set=utf8mb4 <<'END'\n{text}\nEND\n"
 
 
-@pytest.fixture
-def wiki(machine):
+def start(machine):
     options = "--datadir=/srv/my --innodb-log-file-size=4M --innodb-flush-method=nosync"
     machine.run(f"""mkdir /etc/mysql; touch /etc/mysql/debian.cnf
         grep ^mysql: /etc/passwd || echo mysql:x:990:990::/: >>/etc/passwd
         mariadb-install-db --user=mysql --skip-test-db --force {options}""")
     machine.serve(f"exec mariadbd --user=mysql --socket=/tmp/my.sock {options}", until=sql("SELECT 1"))
+
+
+@pytest.fixture
+def wiki(machine):
+    start(machine)
     machine.run(sql(WIKI))
     return machine
 
@@ -34,12 +44,66 @@ def test_each_loss_is_seen_and_the_same_made_again_is_none(wiki):
     assert wiki.losses(sql(damage), "mariadb") == {
         "database wiki": ["grants SELECT to 'reader'@'localhost'"],
         "definition of procedure purge_all": ["all"],
-        "definition of event nightly": ["content"],
+        "definition of event nightly": ["content", "its definition"],
         "sequence page": ["position"],
-        "table page": ["2 rows", "index by_title", "trigger tidy"],
+        "table page": [
+            "2 rows",
+            "index by_title",
+            "the definition of index by_title",
+            "the settings of trigger tidy",
+            "trigger tidy",
+        ],
     }
 
 
 def test_without_the_password_of_root_it_gets_in_as_the_owner_of_the_data(wiki):
     wiki.run(sql("ALTER USER root@localhost IDENTIFIED BY 'unknown'"))
     assert wiki.read("mariadb")["table page"]["count"] == 2
+
+
+class MariaDB(Database):
+    readers = ("mariadb",)
+    EMPTY = """DROP DATABASE IF EXISTS wiki; DROP USER IF EXISTS app@localhost; DROP ROLE IF EXISTS editor, reader;
+        DROP SERVER IF EXISTS there;"""
+    # The server's own tables, and its checksums of the others.
+    ORACLE = """USE mysql; CHECKSUM TABLE wiki.page, wiki.`old link`, wiki.log, wiki.price, wiki.up, wiki.down;
+        SELECT user, json_remove(priv, '$.password_last_changed'), priv LIKE '%changed":0%' FROM global_priv;
+        SELECT name, type, security_type, param_list, body, definer FROM proc;
+        SELECT name, body, execute_at, starts, status, on_completion FROM event;
+        SELECT id, type FROM information_schema.innodb_sys_foreign; SHOW INDEX FROM wiki.search;"""
+    GRANTS = ("db", "tables_priv", "columns_priv", "procs_priv", "proxies_priv", "roles_mapping", "servers")
+
+    def start(self):
+        start(self.machine)
+
+    def fill(self, random):
+        self.machine.run(sql(self.EMPTY + self.script(random)))
+
+    def restore(self, random):
+        dump = "mariadb-dump --socket=/tmp/my.sock --hex-blob"
+        self.machine.run(
+            f"{dump} --routines --events --dump-history --databases wiki >/tmp/dump\n"
+            f"{dump} mysql global_priv {' '.join(self.GRANTS)} >/tmp/grants\n"
+            + sql(f"{self.EMPTY}\nsource /tmp/dump\nUSE mysql\nsource /tmp/grants\nFLUSH PRIVILEGES")
+        )
+
+    def apply(self, damage):
+        super().apply(sql(f"USE wiki; {damage}"))
+
+    def oracle(self):
+        yield from self.machine.run(
+            sql(self.ORACLE + "".join(f"SELECT * FROM {one};" for one in self.GRANTS))
+        ).splitlines()
+        # The files in which it keeps definitions, without their times and their random versions.
+        files = self.machine.run("shopt -s nullglob; cd /srv/my/wiki; tar -c *.frm *.TRG *.opt *.par | base64")
+        with tarfile.open(fileobj=io.BytesIO(base64.b64decode(files))) as archive:
+            for file in archive:
+                text = archive.extractfile(file).read()
+                yield file.name, text[82:] if text[0] == 0xFE else re.sub(rb"(timestamp|created)=.*", b"", text)
+
+    def outlasts_restore(self, fact):
+        return isinstance(fact, str) and not fact.startswith(("search", "wiki.up", "wiki.down"))
+
+
+def test_generated(generate):
+    generate(MariaDB)

@@ -1,6 +1,7 @@
 import glob
 
 import pytest
+from databases import Database
 
 BIN = max(glob.glob("/usr/lib/postgresql/*/bin"))
 AS_OWNER = "setpriv --reuid=postgres --regid=postgres --clear-groups"
@@ -15,7 +16,7 @@ CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; E
 CREATE TRIGGER audit BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION audit();
 CREATE POLICY own ON orders USING (id > 0); ALTER TABLE orders ENABLE ROW LEVEL SECURITY;
 GRANT SELECT ON orders TO app, lease; GRANT EXECUTE ON FUNCTION audit TO lease;
-SELECT lo_from_bytea(0, 'scan');
+SELECT lo_from_bytea(7, 'scan');
 """
 
 
@@ -56,7 +57,7 @@ def test_each_loss_of_data_or_structure_is_seen(shop):
         "definition of function audit()": ["content"],
         "sequence orders_id_seq": ["position"],
         "view unpaid": ["view unpaid"],
-        "table of large objects": ["1 rows"],
+        "table of large objects": ["1 rows", "grants SELECT on 7 to postgres", "grants UPDATE on 7 to postgres"],
         "table orders": [
             *["1 rows", "column note", "grants SELECT to app", "index by_state"],
             *["policy own", "row security orders", "trigger audit"],
@@ -80,3 +81,78 @@ def test_its_files_are_one_item_but_for_its_settings(shop):
     read = shop.read("postgres", "folders", folders=["/srv/pg"])
     assert read["folder /srv/pg"]["server"] == "box: server PostgreSQL"
     assert "file /srv/pg/pg_hba.conf" in read and "file /srv/pg/PG_VERSION" not in read
+
+
+def test_what_a_lease_has_made_may_get_another_owner_but_a_lease_must_not_become_one(shop):
+    made = """GRANT CREATE ON SCHEMA public TO lease; SET ROLE lease; CREATE TABLE made (id serial, lease int);
+        GRANT SELECT ON made TO app; CREATE FUNCTION one() RETURNS int RETURN 1; CREATE TYPE mood AS ENUM ();"""
+    shop.run(sql(made))
+    assert shop.losses(sql("REASSIGN OWNED BY lease TO app; DROP OWNED BY lease"), "postgres") == {}
+    assert shop.losses(sql("ALTER FUNCTION one OWNER TO lease; ALTER TABLE made DROP lease"), "postgres") == {
+        "definition of function one()": ["has an owner that does not expire"],
+        "table made": ["column lease"],
+    }
+
+
+def test_a_sequence_is_compared_by_its_next_value(shop):
+    assert shop.losses(sql("ALTER SEQUENCE orders_id_seq RESTART WITH 3"), "postgres") == {}
+    lost = shop.losses(sql("SELECT setval('orders_id_seq', 2, false)"), "postgres")
+    assert lost == {"sequence orders_id_seq": ["position"]}
+
+
+def test_of_an_extensions_tables_only_the_rows_that_a_dump_has_are_compared(shop):
+    own = """CREATE TABLE metadata AS SELECT unnest('{uuid,mine}'::text[]) AS key; CREATE TABLE runs AS SELECT 1;
+        ALTER EXTENSION unaccent ADD TABLE metadata; ALTER EXTENSION unaccent ADD TABLE runs;
+        UPDATE pg_extension SET extconfig = ARRAY['metadata'::regclass], extcondition = ARRAY[$$WHERE key <> 'uuid'$$]
+        WHERE extname = 'unaccent';"""
+    shop.run(sql(own))
+    assert shop.losses(sql("TRUNCATE runs; DELETE FROM metadata WHERE key = 'uuid'"), "postgres") == {}
+    assert shop.losses(sql("TRUNCATE metadata"), "postgres") == {"table metadata": ["1 rows"]}
+
+
+class PostgreSQL(Database):
+    readers = ("postgres",)
+    EMPTY = r"""SELECT 'DROP SUBSCRIPTION feed' FROM pg_subscription \gexec
+        \c template1
+        DROP DATABASE shop; DROP TABLESPACE IF EXISTS fast;
+        SELECT format('DROP OWNED BY %I; DROP ROLE %1$I', rolname) FROM pg_roles WHERE oid >= 16384 \gexec
+        """
+    # The raw rows of all tables, and those of the catalogues that are younger than the server.
+    ORACLE = r"""\pset tuples_only
+        \pset format unaligned
+        SELECT format($$SELECT %L, to_jsonb(t) - '{relfilenode,relpages,reltuples,relallvisible,relfrozenxid,
+                relminmxid,log_cnt}'::text[] FROM (SELECT * FROM ONLY %1$s WHERE %s) t$$, oid::regclass,
+            CASE WHEN oid < 16384 THEN 'xmin::text::int > ' || :born ELSE 'true' END)
+        FROM pg_class WHERE relkind IN ('r', 'S') AND relname !~ '^(sql_|pg_statistic$)' \gexec"""
+
+    def start(self):
+        start(self.machine)
+        self.born = self.machine.run(sql("COPY (SELECT txid_current()) TO STDOUT", "postgres"))
+        # Each database costs a dump for each reading.
+        only_one = sql("ALTER DATABASE postgres RENAME TO shop", "template1")
+        self.machine.run("install -d -o postgres /srv/fast\n" + only_one)
+
+    def fill(self, random):
+        self.machine.run(sql(f"{self.EMPTY}CREATE DATABASE shop;\n\\c shop\n{self.script(random)}"))
+
+    def restore(self, random):
+        login = "-h /tmp -U postgres"
+        self.machine.run(
+            f"{BIN}/pg_dumpall {login} -g | grep -vx 'CREATE ROLE postgres;' >/tmp/globals\n"
+            f"{BIN}/pg_dump {login} --no-sync -Fc -f /tmp/dump shop\n"
+            + sql(self.EMPTY + r"\i /tmp/globals")
+            + f"{BIN}/pg_restore {login} --exit-on-error --create -d template1 /tmp/dump"
+        )
+
+    def apply(self, damage):
+        super().apply(sql(f"BEGIN; {damage}; COMMIT"))
+
+    def oracle(self):
+        return self.machine.run(sql(f"\\set born {self.born}{self.ORACLE}")).splitlines()
+
+    def outlasts_restore(self, fact):
+        return not fact.startswith("pg_")
+
+
+def test_generated(generate):
+    generate(PostgreSQL)

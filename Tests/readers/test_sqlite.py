@@ -1,3 +1,5 @@
+from databases import Database
+
 NOTES = """
 CREATE VIRTUAL TABLE notes USING fts5(body); INSERT INTO notes VALUES ('soup'), ('bread');
 CREATE TABLE notes_tags (id INTEGER PRIMARY KEY AUTOINCREMENT, tag); INSERT INTO notes_tags (tag) VALUES ('a'), ('b');
@@ -35,3 +37,30 @@ def test_one_is_found_under_any_name_and_behind_many_folders(machine):
 def test_a_damaged_one_says_why_it_was_not_read(machine):
     machine.run(sql(NOTES) + "truncate --size=5000 /srv/app/notes.db")
     assert "could not be read" in machine.read("files")["database /srv/app/notes.db"]["doubt"]
+
+
+class SQLite(Database):
+    readers = ("sqlite", "folders")
+    request = {"folders": ["/srv/app"]}
+
+    def start(self):
+        self.machine.run("mkdir /srv/app; mount -t tmpfs tmpfs /srv/app")
+
+    def fill(self, random):
+        self.machine.run("rm -f /srv/app/*\n" + sql(self.script(random)))
+
+    def restore(self, random):
+        backup = random.choice([".backup /tmp/copy", "VACUUM INTO '/tmp/copy'"])
+        self.machine.run(sql(backup) + "rm /srv/app/*\n" + sql(".restore /tmp/copy") + "rm /tmp/copy")
+
+    def apply(self, damage):
+        super().apply(sql(f"PRAGMA writable_schema = ON; {damage}"))
+
+    def oracle(self):
+        """The shell's dump, and the app's two numbers in the file's header."""
+        header = "for at in 60 68; do od -j $at -N 4 /srv/app/notes.db; done"
+        return self.machine.run(sql(".dump") + header).splitlines()
+
+
+def test_generated(generate):
+    generate(SQLite)

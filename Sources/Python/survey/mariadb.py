@@ -2,23 +2,26 @@
 
 import itertools
 import os
+import re
 from collections import defaultdict
 from collections.abc import Iterator
 
 from configuration import Configuration
 from place import Json, Place, Unreadable, label
 from processes import Process
-from rows import DATABASE_KINDS, add_tables, definition
+from rows import DATABASE_KINDS, add_extras, add_statement, definition, parse, position, printed_rows
 
 # The client may be beside the server, in a folder that only the container's own PATH has.
 CLIENT = 'PATH=$PATH:$0:$0/../bin; exec "$(command -v mariadb || command -v mysql)" "$@"'
 OPTIONS = ("--batch", "--skip-column-names", "--quick", "--default-character-set=utf8mb4")
 OWN = "NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')"
-# Each line has a kind, a database, a table and one fact. MySQL 8 would answer from a cache that is a day old.
+# Each line has a kind, a database, a table and a fact. MySQL 8 would answer from a cache that is a day old.
 CATALOG = f"""USE information_schema; /*!80003 SET SESSION information_schema_stats_expiry = 0 */;
     SELECT 'database', schema_name, '', default_character_set_name FROM schemata WHERE schema_name {OWN};
-    SELECT IF(table_type = 'VIEW', 'view', 'table'), table_schema, table_name, '' FROM tables
-        WHERE table_schema {OWN} AND table_type <> 'SEQUENCE' AND NOT engine <=> 'MEMORY' ORDER BY data_length;
+    SELECT 'relation', table_schema, table_name, IF(engine <=> 'MEMORY', engine, table_type) FROM tables
+        WHERE table_schema {OWN} ORDER BY data_length;
+    SELECT 'end', table_schema, table_name, column_name FROM columns
+        WHERE table_schema {OWN} AND generation_expression = 'ROW END';
     SELECT 'column', table_schema, table_name, column_name FROM columns
         WHERE table_schema {OWN} ORDER BY ordinal_position;
     SELECT 'next', table_schema, table_name, auto_increment FROM tables WHERE table_schema {OWN} AND auto_increment;
@@ -26,8 +29,15 @@ CATALOG = f"""USE information_schema; /*!80003 SET SESSION information_schema_st
     SELECT 'state', REPLACE(table_schema, CHAR(92), ''), '', CONCAT('grants ', privilege_type, ' to ', grantee)
         FROM schema_privileges;
     SELECT 'role', '', grantee, CONCAT('has ', privilege_type) FROM user_privileges;
+    SELECT 'start', event_schema, CONCAT('event ', event_name), TIME(starts) FROM events
+        WHERE TIME(CONVERT_TZ(starts, time_zone, '+00:00')) <> TIME(created);
+    SELECT 'account', user, host, '' FROM mysql.user;
+    SELECT 'global', 'server', server_name, CONCAT_WS(' ', host, db, username, port, socket) FROM mysql.servers;
+    SELECT 'global', 'function', name, dl FROM mysql.func;
+    SELECT 'global', 'plugin', name, dl FROM mysql.plugin;
 """
 # For each table of the catalogue: an entry's database, the table that it belongs to, its name, and what defines it.
+# This is what all schemas compare. SHOW CREATE, which mariadb-dump prints too, adds the rest.
 DEFINED = {
     "columns": ("table_schema", "table_name", "'column ', column_name", "column_type, is_nullable, column_default"),
     "statistics": ("table_schema", "table_name", "'index ', index_name", "seq_in_index, column_name, non_unique"),
@@ -47,10 +57,30 @@ DEFINED = {
         "status, interval_value, interval_field, event_definition",
     ),
 }
-DEFINITIONS = "USE information_schema;" + "".join(
-    f"SELECT {schema}, {table}, CONCAT({name}), HEX(CONCAT_WS(' ', {what})) FROM {source} WHERE {schema} {OWN};"
+DEFINITIONS = "".join(
+    f"SELECT 'part', {schema}, {table}, CONCAT(HEX(CONCAT_WS(' ', {what})), ' ', {name}) FROM {source}"
+    f" WHERE {schema} {OWN};\n"
     for source, (schema, table, name, what) in DEFINED.items()
 )
+# SHOW CREATE has a trigger as it was typed, and a dump types it differently.
+TRIGGERS = """SELECT 'trigger', trigger_schema, event_object_table,
+    CONCAT(HEX(CONCAT_WS(' ', definer, action_order, sql_mode)), ' ', trigger_name) FROM triggers;"""
+# As rows.WORD, with this dialect's escapes and comments. One that begins with `!` is run.
+WORD = re.compile(
+    r"""(?:--(?=\s)|#)[^\n]*|/\*(?!M?!).*?\*/|('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`|\w+|\S)""", re.DOTALL
+)
+# Left out of SHOW CREATE: a counter, which is a sequence here; an event's start, which CATALOG has unless it is just
+# the time at which the event was made; and the character sets that MySQL spells out after a dump has been loaded.
+UNSTEADY = re.compile(r" AUTO_INCREMENT=\d+| STARTS '[^']*'| CHARACTER SET \w+(?= COLLATE)|\b_(utf8\w*|latin1)(?=')")
+# Only that there is a password is compared: its hash may have a salt, and images make some passwords at random.
+PASSWORD = re.compile(r"(?s)\b(PASSWORD|USING|AS) '(?:[^'\\]|\\.)+'")
+GRANT = re.compile(r"GRANT (.*?)(?: ON (.*?))? TO (`(?:[^`]|``)*`|PUBLIC)")
+ESCAPES = {"n": "\n", "t": "\t", "0": "\0"}
+
+
+def fields(line: bytes) -> list[str]:
+    cells = line[:-1].decode(errors="replace").split("\t")
+    return [re.sub(r"\\(.)", lambda found: ESCAPES.get(found[1], found[1]), cell) for cell in cells]
 
 
 def quoted(name: str) -> str:
@@ -64,12 +94,14 @@ class Server:
         """Tries the passwords that it was configured with, Debian's own login, and the owner of its data."""
         self.place = place
         configured, owner = Configuration(place, process), process.status("cwd")
-        sockets = [f"--socket={path}" for path in process.addresses() if isinstance(path, str)]
+        # MySQL also has a socket for another protocol, which usually has the longer name.
+        paths = sorted((path for path in process.addresses() if isinstance(path, str)), key=len)
+        sockets = [[f"--socket={path}"] for path in paths] or [[]]
         # Debian's unit hides /root from the server, and /root/.my.cnf may have the password.
         is_inside = bool(place.home(process)[1]) or not process.shares("pid")
 
         def client(*options: str, user: int = 0, group: int = 0) -> list[str]:
-            command = ["sh", "-c", CLIENT, os.path.dirname(process.link("exe")), *options, *OPTIONS, *sockets[:1]]
+            command = ["sh", "-c", CLIENT, os.path.dirname(process.link("exe")), *options, *OPTIONS]
             return process.beside(*command, user=user, group=group) if is_inside or user else command
 
         users = dict.fromkeys([*configured.values("(MARIADB|MYSQL)_ROOT_USER"), "root"])
@@ -78,9 +110,13 @@ class Server:
         logins.append((client("--defaults-extra-file=/etc/mysql/debian.cnf"), ""))
         logins.append((client("--user=mysql", user=owner.st_uid, group=owner.st_gid), ""))
         errors = []
-        for self.command, self.password in logins:
+        # The facts of the catalogue, by their kind and then by database and table.
+        self.catalog: dict[str, dict[tuple[str, str], list[str]]] = defaultdict(lambda: defaultdict(list))
+        for socket, (command, self.password) in itertools.product(sockets, logins):
+            self.command = command + socket
             try:
-                self.table("SELECT count(*) FROM mysql.user")
+                for kind, schema, table, fact in map(fields, list(self.lines(CATALOG + DEFINITIONS + TRIGGERS))):
+                    self.catalog[kind][schema, table].append(fact)
                 return
             except Unreadable as error:
                 errors.append(error)
@@ -88,53 +124,138 @@ class Server:
 
     def lines(self, script: str) -> Iterator[bytes]:
         variables = {"HOME": "/root"} | ({"MYSQL_PWD": self.password} if self.password else {})
-        return self.place.lines(self.command, script, variables)
+        return self.place.lines(self.command, f"SET sql_mode = '', time_zone = '+00:00';\n{script}", variables)
 
-    def table(self, script: str) -> list[list[str]]:
-        return [line[:-1].decode(errors="replace").split("\t") for line in self.lines(script)]
-
-    def structure(self) -> dict[tuple[str, str], dict[str, str]]:
-        """The digests of all definitions, by database and table."""
+    def parts(self, kind: str, schema: str, table: str) -> dict[str, str]:
         texts = defaultdict(list)
-        for schema, table, name, text in self.table(DEFINITIONS):
-            texts[schema, table, name].append(bytes.fromhex(text).decode(errors="replace"))
-        found: dict[tuple[str, str], dict[str, str]] = defaultdict(dict)
-        for (schema, table, name), lines in texts.items():
-            found[schema, table][name] = definition("\n".join(sorted(lines)))
-        return found
+        for text, _, name in (fact.partition(" ") for fact in self.catalog[kind][schema, table]):
+            texts[name].append(UNSTEADY.sub("", bytes.fromhex(text).decode(errors="replace")))
+        return {name: definition(parse("\n".join(sorted(lines)), WORD)) for name, lines in texts.items()}
+
+    def accounts(self) -> dict[tuple[str, str], list[str]]:
+        """The statements that make each user and role, and give it its grants."""
+        script = ""
+        for user, host in self.catalog["account"]:
+            # A role of MariaDB has no host.
+            name = f"{quoted(user)}@{quoted(host)}" if host else quoted(user)
+            script += f"SHOW CREATE USER {name};" * bool(host) + f"SHOW GRANTS FOR {name}; SELECT '';\n"
+        lines = iter([fields(line)[0] for line in self.lines(script)])
+        return {account: list(itertools.takewhile(bool, lines)) for account in self.catalog["account"]}
+
+
+class Relation:
+    """A table, a view or a sequence: what to ask about it, and how to read the answers."""
+
+    def __init__(self, server: Server, key: tuple[str, str]) -> None:
+        self.server, self.key, self.most = server, key, server.place.room["rows"]
+        self.type, self.columns = server.catalog["relation"][key][0], server.catalog["column"][key]
+        # Any restart empties a table in memory.
+        self.has_rows = self.type not in ("VIEW", "SEQUENCE", "MEMORY")
+
+    def questions(self) -> Iterator[str]:
+        name = quoted(self.key[1])
+        yield f"SHOW CREATE {'SEQUENCE' if self.type == 'SEQUENCE' else 'TABLE'} {name}"
+        if self.has_rows:
+            # The client prints NULL and 'NULL' alike.
+            cells = ", ".join(f"CONCAT('=', {quoted(column)})" for column in self.columns)
+            yield f"SELECT @n := count(*) FROM {name}; SELECT '', {cells} FROM {name} WHERE @n <= {self.most}"
+        if self.type == "SEQUENCE":
+            yield f"SELECT next_not_cached_value, increment, cycle_option FROM {name}"
+        if self.type == "SYSTEM VERSIONED":
+            # A history cannot be edited, and is deleted from its oldest end.
+            end = quoted((self.server.catalog["end"][self.key] or ["row_end"])[0])
+            yield (f"SELECT IF(count(*) > @n, min({end}), '') FROM {name} FOR SYSTEM_TIME ALL")
+
+    def read(self, database: Json, output: Iterator[bytes]) -> Json:
+        server, place, name = self.server, self.server.place, self.key[1]
+        statement = parse(UNSTEADY.sub("", fields(next(output))[1]), WORD)
+        keys = printed_rows(place, output, self.columns, self.most) if self.has_rows else {}
+        if self.type == "SEQUENCE":
+            following, step, cycles = map(int, fields(next(output)))
+            keys["position"] = None if cycles else position((following if step >= 0 else -following) - 1)
+        oldest = next(output).strip() if self.type == "SYSTEM VERSIONED" else None
+        kind = self.type.lower() if self.type in ("VIEW", "SEQUENCE") else "table"
+        keys |= {"parts": server.parts("part", *self.key), "isExtra": self.type in ("SEQUENCE", "MEMORY")}
+        item = place.add_within(database, kind, name, server.catalog["state"][self.key], **keys)
+        parts = {f"the settings of trigger {one}": text for one, text in server.parts("trigger", *self.key).items()}
+        add_extras(item, parts=parts | ({"its history": definition(oldest)} if oldest else {}))
+        if kind == "table":
+            add_statement(item, statement)
+        else:
+            add_extras(item, parts={"its definition": definition(statement)})
+        for number in server.catalog["next"][self.key] * (self.type != "MEMORY"):
+            place.add_within(database, "sequence", name, position=position(int(number) - 1))
+        return item
+
+
+def read_database(server: Server, schema: str, database: Json) -> Iterator[tuple[str, Json]]:
+    """Reports all that is in it, and gives each item with the name that GRANT has for it."""
+    relations = [Relation(server, key) for key in server.catalog["relation"] if key[0] == schema]
+    programs = [
+        (*re.findall(r"(package body|\w+) (.*)", name)[0], content)
+        for name, content in server.parts("part", schema, "").items()
+    ]
+    script = ["START TRANSACTION WITH CONSISTENT SNAPSHOT", f"SHOW CREATE DATABASE {quoted(schema)}"]
+    script += [f"SHOW CREATE {kind} {quoted(name)}" for kind, name, _ in programs]
+    script += [question for relation in relations for question in relation.questions()]
+    output = server.lines(f"USE {quoted(schema)};\n" + ";\n".join(script))
+    add_extras(database, parts={"its settings": definition(next(output))})
+    for kind, name, content in programs:
+        # The last three fields are the character sets that were in use when it was made.
+        statement = parse(UNSTEADY.sub("", " ".join(fields(next(output))[:-3])), WORD)
+        item = server.place.add_within(database, "definition", f"of {kind} {name}", facts={"content": content})
+        add_extras(item, parts={"its definition": definition(statement)})
+        for start in server.catalog["start"][schema, f"{kind} {name}"]:
+            add_extras(item, facts={"start": start})
+        yield f"{kind.upper()} {quoted(schema)}.{quoted(name)}", item
+    for relation in relations:
+        yield f"{quoted(schema)}.{quoted(relation.key[1])}", relation.read(database, output)
+    # The client's exit status is checked at the end of its output.
+    next(output, None)
+
+
+def add_account(role: Json, grantee: str, statements: list[str], objects: dict[str, Json]) -> None:
+    """Gives each grant to the item that it is about, or else to the role, in the catalogue's words."""
+    settings = [PASSWORD.sub(r"\1", sql) for sql in statements if not GRANT.match(sql)]
+    add_extras(role, parts={"its login settings": definition(settings)})
+    for grant in filter(None, map(GRANT.match, statements)):
+        # SHOW GRANTS also has those that a role inherits.
+        if not grantee.startswith(f"'{grant[3].strip('`')}'@"):
+            continue
+        rights = [
+            f"{right} ({column})" if column else right
+            for right, columns in re.findall(r"(\S[^,(]*?)(?: \((.*?)\))?(?:, ?|$)", grant[1])
+            for column in columns.split(", ")
+            if right != "USAGE"
+        ]
+        options = re.findall(r"WITH (\w+ OPTION)", grant.string)
+        if grant[2] is None:
+            add_extras(role, (f"belongs to {one}" for one in rights))
+            add_extras(role, (f"may grant {one}" for one in rights if options))
+        elif item := objects.get(grant[2].replace("\\", "")):
+            add_extras(item, (f"grants {right} to {grantee}" for right in rights + options))
+        else:
+            add_extras(role, (f"has {right} on {grant[2]}".removesuffix(" on *.*") for right in rights + options))
 
 
 def read_server(place: Place, process: Process, item: Json) -> None:
-    server, home, where = Server(place, process), item["place"], item["name"].removeprefix("MariaDB")
+    server, where = Server(place, process), item["name"].removeprefix("MariaDB")
     item["isExtra"] = False
-    catalog: dict[str, dict[tuple[str, str], list[str]]] = defaultdict(lambda: defaultdict(list))
-    for kind, schema, table, fact in server.table(CATALOG):
-        catalog[kind][schema, table].append(fact)
-    parts = server.structure()
-    for (_, user), states in catalog["role"].items():
-        place.add("role", user.replace("'", "") + where, states, place=home, server=label(item))
+    catalog, accounts = server.catalog, server.accounts()
+    add_extras(item, parts={" ".join(key): definition(facts) for key, facts in catalog["global"].items()})
+    own: Json = {"place": item["place"], "server": label(item)}
+    objects = {}
     for (schema, _), (encoding,) in catalog["database"].items():
         about = {"engine": "mariadb", "where": where.strip(), "database": schema}
-        more = {"place": home, "facts": {"encoding": encoding}, "about": about, "server": label(item)}
+        more = own | {"facts": {"encoding": encoding}, "about": about}
         database = place.add("database", schema + where, catalog["state"][schema, ""], **more)
-        for name, digest in parts[schema, ""].items():
-            place.add_within(database, "definition", f"of {name}", facts={"content": digest})
-        for key in (key for key in catalog["view"] if key[0] == schema):
-            place.add_within(database, "view", key[1], catalog["state"][key], parts=parts[key])
-        tables: list[Json] = []
-        most = place.room["rows"]
-        script = f"USE {quoted(schema)};\nSET time_zone = '+00:00'; START TRANSACTION WITH CONSISTENT SNAPSHOT;\n"
-        for key in (key for key in catalog["table"] if key[0] == schema):
-            name, columns, keys = key[1], catalog["column"][key], {"parts": parts[key]}
-            tables.append(
-                {"name": name, "columns": columns, "states": catalog["state"][key], "keys": keys, "most": most}
-            )
-            script += f"SELECT @n := count(*) FROM {quoted(name)};\n"
-            script += f"SELECT '', {', '.join(map(quoted, columns))} FROM {quoted(name)} WHERE @n <= {most};\n"
-            for number in catalog["next"][key]:
-                place.add_within(database, "sequence", name, position=min(int(number) - 1, 2**63 - 1))
-        with place.reading(database, "table"):
-            add_tables(place, database, tables, server.lines(script))
+        objects[f"{quoted(schema)}.*"] = database
+        with place.reading(database, "table", "view", "sequence", "definition"):
+            objects.update(read_database(server, schema, database))
+    for (user, host), statements in accounts.items():
+        grantee = f"'{user}'@'{host}'"
+        states, name = catalog["role"]["", grantee], grantee.replace("'", "").removesuffix("@")
+        add_account(place.add("role", name + where, states, isExtra=not states, **own), grantee, statements, objects)
 
 
 def read(place: Place) -> None:

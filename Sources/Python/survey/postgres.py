@@ -4,34 +4,36 @@ import itertools
 import json
 import os
 import re
-from collections import defaultdict
 from collections.abc import Iterator
 
 from configuration import Configuration
 from place import Json, Place, Unreadable, label
 from processes import Process
-from rows import DATABASE_KINDS, add_tables, definition
+from rows import DATABASE_KINDS, WORD, Words, add_extras, definition, parse, position, printed_rows, table_parts
 
 # The same rows must give the same text, whatever a restored database has for defaults.
-OPTIONS = "-c timezone=UTC -c datestyle=ISO -c bytea_output=hex -c lock_timeout=5s -c jit=off -c search_path=public"
+OPTIONS = (
+    "-c timezone=UTC -c datestyle=ISO -c intervalstyle=postgres -c extra_float_digits=3 -c bytea_output=hex"
+    " -c lock_timeout=5s -c jit=off -c search_path=public"
+)
 # A role that expires is a lease, such as Vault makes. From version 16 on, its maker belongs to it.
 LASTING = "coalesce(rolvaliduntil, 'infinity') = 'infinity'"
 
 
-def grants(acl: str, kind: str, owner: str) -> str:
-    """SQL for an object's states: what others may do with it, and whether everybody may."""
-    given = f"aclexplode(coalesce({acl}, acldefault('{kind}', {owner})))"
-    return f"""ARRAY(
-        SELECT format('grants %s to %s', privilege_type, coalesce(rolname, 'PUBLIC'))
-        FROM {given} LEFT JOIN pg_roles r ON r.oid = grantee WHERE grantee <> {owner} AND {LASTING}
-        UNION SELECT 'keeps PUBLIC out' WHERE NOT EXISTS (SELECT FROM {given} WHERE grantee = 0))"""
+def access(acl: str, kind: str, owner: str) -> str:
+    """SQL for what `add_access` needs: an object's owner, and who may do what with it."""
+    return f"""'owner', (SELECT rolname FROM pg_roles r WHERE r.oid = {owner} AND {LASTING}), 'grants', ARRAY(
+        SELECT json_build_array(privilege_type, coalesce(rolname, 'PUBLIC'), is_grantable)
+        FROM aclexplode(coalesce({acl}, acldefault(({kind})::"char", {owner})))
+        LEFT JOIN pg_roles r ON r.oid = grantee WHERE {LASTING})"""
 
 
 SERVER = f"""SELECT json_build_object(
     'cluster', (pg_control_system()).system_identifier::text, 'isStandby', pg_is_in_recovery(),
     'isConnecting', pg_is_in_recovery() AND current_setting('primary_conninfo', true) <> ''
         AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
-    'leases', ARRAY(SELECT quote_ident(rolname) FROM pg_roles WHERE NOT {LASTING}),
+    'leases', ARRAY(SELECT rolname FROM pg_roles WHERE NOT {LASTING}),
+    'defaults', ARRAY(SELECT unnest(setconfig) FROM pg_db_role_setting WHERE setrole = 0 AND setdatabase = 0),
     'roles', ARRAY(
         SELECT json_build_object('name', rolname, 'states', ARRAY(
             SELECT 'belongs to ' || rolname FROM pg_auth_members JOIN pg_roles g ON g.oid = roleid
@@ -40,68 +42,208 @@ SERVER = f"""SELECT json_build_object(
             UNION SELECT 'logs in' WHERE rolcanlogin UNION SELECT 'has a password' WHERE rolpassword IS NOT NULL))
         FROM pg_authid r WHERE rolname !~ '^pg_' AND {LASTING}),
     'databases', ARRAY(
-        SELECT json_build_object('name', datname, 'states', {grants("datacl", "d", "datdba")}, 'facts',
-            json_build_object('owner', pg_get_userbyid(datdba), 'encoding', pg_encoding_to_char(encoding)))
-        FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY datname))"""
+        SELECT json_build_object('name', datname, {access("datacl", "'d'", "datdba")}, 'isOpen', datallowconn,
+            'isTemplate', datistemplate, 'limit', datconnlimit::text, 'encoding', pg_encoding_to_char(encoding))
+        FROM pg_database WHERE datname NOT IN ('template0', 'template1') ORDER BY datname))"""
 
-# An unlogged table is emptied by any crash. A standby's sequences run ahead of its primary's.
-RELATIONS = f"""SELECT to_json(ARRAY(SELECT json_build_object(
-    'name', c.oid::regclass::text,
-    'kind', CASE WHEN relkind = 'S' THEN 'sequence' WHEN relkind IN ('r', 'p') THEN 'table' ELSE 'view' END,
-    'hasRows', relkind = 'r' AND relpersistence = 'p',
-    'facts', json_build_object('owner', pg_get_userbyid(relowner)),
-    'qualified', format('%I.%I', nspname, relname),
-    'states', {grants("relacl", "r", "relowner")} || ARRAY(SELECT 'is filled' WHERE relkind = 'm' AND relispopulated),
-    'columns', ARRAY(
-        SELECT attname FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum),
-    'position', (SELECT coalesce(pg_sequence_last_value(c.oid), 0) FROM pg_sequence WHERE seqrelid = c.oid
-        AND seqincrement > 0 AND NOT seqcycle AND relpersistence = 'p' AND NOT pg_is_in_recovery()))
-    FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+# Prints a line of JSON for each relation, and after it a table's count and rows, or a sequence's position. Left out:
+# - the rows of an unlogged table, which any crash empties, and of a materialized view, which a restore computes again;
+# - the rows that an extension does not register for dumps, since it makes them itself;
+# - the position of a sequence that cycles, or is on a standby, where it runs ahead of the primary's;
+# - which large object a grant is on, beyond the first hundred, since there may be millions.
+RELATIONS = rf"""BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;
+WITH relations AS (
+    SELECT relpages, relname, json_build_object(
+        'name', c.oid::regclass::text, 'bare', relname, 'qualified', format('%I.%I', nspname, relname),
+        'kind', CASE WHEN relkind = 'S' THEN 'sequence' WHEN relkind IN ('r', 'p') THEN 'table' ELSE 'view' END,
+        {access("relacl", "CASE relkind WHEN 'S' THEN 's' ELSE 'r' END", "relowner")},
+        'states', ARRAY(SELECT 'is filled' WHERE relkind = 'm' AND relispopulated), 'step', seqincrement,
+        'extras', ARRAY(SELECT 'is stored by ' || amname FROM pg_am WHERE oid = relam
+            UNION SELECT 'fires trigger ' || tgname FROM pg_trigger
+                WHERE tgrelid = c.oid AND relispartition AND tgenabled = 'O' AND tgconstraint = 0
+            UNION SELECT 'checks foreign keys' WHERE relkind = 'r' AND NOT EXISTS (
+                SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgisinternal AND tgenabled IN ('D', 'R'))),
+        'columns', ARRAY(SELECT attname FROM pg_attribute
+            WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum)) AS about,
+        CASE WHEN relpersistence = 'p' AND (relkind = 'r' OR NOT seqcycle AND NOT pg_is_in_recovery())
+            AND (e.oid IS NULL OR c.oid = ANY (extconfig)) THEN format(
+                '(SELECT * FROM ONLY %s %s) r', c.oid::regclass, extcondition[array_position(extconfig, c.oid)])
+        END AS source, relkind = 'S' AS is_sequence
+    FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace LEFT JOIN pg_sequence ON seqrelid = c.oid
+        LEFT JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e'
+        LEFT JOIN pg_extension e ON e.oid = refobjid
     WHERE relkind IN ('r', 'p', 'v', 'm', 'S') AND nspname !~ '^(pg_|information_schema$)'
-    ORDER BY relpages, relname))"""
-LARGE_OBJECTS = {
-    "name": "of large objects",
-    "source": "(SELECT oid, md5(lo_get(oid)) FROM pg_largeobject_metadata) o",
-    "columns": ["oid", "content"],
-    "states": [],
-    "keys": {},
-}
-DUMP = ("--no-password", "--schema-only", "--create", "--no-blobs", "--no-comments", "--lock-wait-timeout=5000")
+    UNION ALL SELECT NULL, NULL, json_build_object(
+        'name', 'of large objects', 'kind', 'table', 'columns', ARRAY['oid', 'content'], 'extras', ARRAY(
+            SELECT DISTINCT format('grants %s on %s to %s',
+                privilege_type, CASE WHEN rank <= 100 THEN o.oid::text ELSE 'others' END, coalesce(rolname, 'PUBLIC'))
+            FROM (SELECT oid, lomacl, lomowner, rank() OVER (ORDER BY oid) FROM pg_largeobject_metadata) o,
+                aclexplode(coalesce(lomacl, acldefault('L', lomowner)))
+            LEFT JOIN pg_roles r ON r.oid = grantee WHERE {LASTING})),
+        '(SELECT oid, md5(lo_get(oid)) FROM pg_largeobject_metadata) r', false)
+SELECT format('SELECT %L', json_build_array(about, source IS NOT NULL)),
+    CASE WHEN is_sequence THEN 'SELECT last_value, is_called::int FROM ' ELSE 'SELECT count(*) FROM ' END || source,
+    CASE WHEN NOT is_sequence THEN $$COPY (SELECT '', * FROM $$ || source
+        || ' WHERE (SELECT count(*) FROM ' || source || ') <= ' || :most || ') TO STDOUT' END
+FROM relations ORDER BY relpages, relname \gexec
+COMMIT;"""
+DUMP = ("pg_dump", "--no-password", "--schema-only", "--create", "--no-blobs", "--lock-wait-timeout=5000")
+# A password that is set again has another salt, so only `has a password` is compared.
+GLOBALS = ("pg_dumpall", "--no-password", "--globals-only", "--no-role-passwords")
 # What pg_dump writes above each object, and the lines between objects.
-HEADING = re.compile(r"^--\n-- Name: (.*); Type: ([A-Z ]+); Schema: (.*); Owner: .*\n--\n", re.MULTILINE)
-BETWEEN = re.compile(r"(SET \w+ = |SELECT pg_catalog\.set_config|\\|--)")
-QUALIFIED = re.compile(r'(?:\w+|"(?:[^"]|"")+")\.(?:\w+|"(?:[^"]|"")+")')
+HEADING = re.compile(r"(?m)^--\n-- Name: (.*); Type: ([A-Z ]+); Schema: (.*); Owner: (.*?)(; Tablespace: .*)?\n--\n")
+BETWEEN = re.compile(r"SET \w+ = [^$]*;$|SELECT pg_catalog\.set_config|\\(connect|(un)?restrict|encoding) |--|$")
+# A comment or a command of psql, or else a statement as the first group.
+STATEMENT = re.compile(r"""(?:--|\\).*|(\w(?:[^;'"]|'[^']*'|"[^"]*")*);""")
+NAME = r'(?:\w+|"(?:[^"]|"")+")'
+OWNER = re.compile(rf"(?m)^ALTER [A-Z ]+ (.*) OWNER TO {NAME};$")
 OF_A_RELATION = re.compile(
     r"(FOREIGN )?TABLE.*|.*(VIEW|CONSTRAINT)|SEQUENCE.*|INDEX.*|TRIGGER|POLICY|RULE|DEFAULT|ROW .*"
 )
+CAST = rf"::(?:\w+ varying|double precision|\w+ with(?:out)? time zone|{NAME}(?:\.{NAME})?)(?:\[\])?"
+WORD_OR_CAST = re.compile(WORD.pattern.replace("|(", f"|({CAST}|", 1), re.DOTALL)
+# A constant without a name, as in the second half of a UNION, is named after its type once it has been loaded.
+NAMED_BY_TYPE = re.compile(r'(::"?(\w+)"?) AS "?\2\b"?|(::\w+ (?:varying|precision|with\w* time zone)) AS "?\w+"?')
 
 
-def structure(dump: str, relations: set[str], leases: list[str]) -> dict[str | None, dict[str, str]]:
-    """The digests of all that a dump of the schema defines, by the relation that it belongs to."""
-    found: dict[str | None, dict[str, str]] = defaultdict(dict)
-    pieces = HEADING.split(dump)[1:]
-    for name, kind, schema, sql in zip(*[iter(pieces)] * 4, strict=True):
-        lines = [line for line in sql.splitlines() if line and not BETWEEN.match(line)]
-        lines = [line for line in lines if not any(f" {lease}" in line for lease in leases)]
-        relation = next((one for one in QUALIFIED.findall(sql) if one in relations), None)
-        if relation and kind == "ACL" and re.match("TABLE|COLUMN|SEQUENCE", name):
-            # The catalogue has given the grants on all of it.
-            if name.startswith("COLUMN"):
-                found[relation][f"grants on {name.partition(' ')[2]}"] = definition("\n".join(lines))
-        elif relation and kind == "TABLE":
-            # It may gain columns.
-            for line in (line for line in lines if line.startswith("    ")):
-                words = re.findall(r'"(?:[^"]|"")+"|\S+', line)
-                part = f"constraint {words[1]}" if words[0] == "CONSTRAINT" else f"column {words[0]}"
-                found[relation][part] = definition(line)
-        elif relation and OF_A_RELATION.fullmatch(kind):
-            lines = [line for line in lines if " OWNER TO " not in line]
-            part = f"{kind.lower().removeprefix('fk ')} {name.split()[-1]}"
-            found[relation][part] = definition("\n".join(lines))
-        elif lines and kind != "DATABASE" and not name.startswith("DATABASE "):
-            within = "" if schema in ("-", "public") else f" in schema {schema}"
-            found[None][f"{kind.lower()} {name}{within}"] = definition("\n".join(lines))
+def settled(words: Words, depth: int = 0) -> Words:
+    """Undoes what the server spells differently once a definition has been dumped and loaded; `depth` counts `[`."""
+    found: Words = []
+    for word in words:
+        if isinstance(word, list):
+            inner = settled(word, depth)
+            # BETWEEN is dumped as `(a AND b)`, which is then merged into the AND around it.
+            joiners = [[one for one in ("AND", "OR") if one in level] for level in (words, inner)]
+            is_merged = not found and len(joiners[0]) == 1 and joiners[0] == joiners[1] and words[1] in joiners[0]
+            is_one = len(inner) == 1 or inner[:1] == ["ARRAY"] and inner[-1] == "]"
+            found += inner if is_merged or is_one else [inner]
+        # The cast of an array moves to its elements.
+        elif not (word.startswith("::") and (depth or found[-1:] == ["]"])):
+            depth += (word == "[") - (word == "]")
+            found.append(word)
     return found
+
+
+def words_of(sql: str) -> Words:
+    return parse(NAMED_BY_TYPE.sub(r"\1\3", sql), WORD_OR_CAST)
+
+
+def unquoted(name: str) -> str:
+    return name[1:-1].replace('""', '"') if name.startswith('"') else name
+
+
+def statements(sql: str, leases: set[str]) -> str:
+    """A piece of a dump without the lines between objects, and those that give something to a lease."""
+
+    def lasts(line: str) -> bool:
+        roles = re.findall(rf"\b(?:TO|FROM|ROLE|FOR|GRANT|AUTHORIZATION) (?=({NAME}))", line) if leases else []
+        return leases.isdisjoint(map(unquoted, roles))
+
+    lines = sql.split("\n")
+    while lines and BETWEEN.match(lines[-1]):
+        lines.pop()
+    return "\n".join(filter(lasts, lines)).strip()
+
+
+def add_owner(item: Json, owner: str | None) -> None:
+    """What a lease has made gets another owner when the lease ends, so then there is none to compare."""
+    if owner:
+        item.setdefault("facts", {})["owner"] = owner
+        item.setdefault("states", []).append("has an owner that does not expire")
+
+
+def add_access(item: Json, owner: str | None, grants: list[tuple[str, str, bool]]) -> None:
+    states = {f"grants {what} to {role}" for what, role, _ in grants if role != owner}
+    states |= set() if any(role == "PUBLIC" for _, role, _ in grants) else {"keeps PUBLIC out"}
+    item.setdefault("states", []).extend(sorted(states))
+    add_owner(item, owner)
+    add_extras(item, (f"grants {what} to {role}" for what, role, _ in grants))
+    add_extras(item, (f"lets {role} grant {what}" for what, role, may in grants if may and role != owner))
+
+
+def add_globals(server: Json, roles: dict[str, Json], dump: str, leases: set[str]) -> None:
+    """Gives each statement of pg_dumpall to its role, or else to the server."""
+    for sql in filter(None, STATEMENT.findall(dump)):
+        # A restore may be done by another role than the one that has granted something.
+        sql, named = re.sub(rf" GRANTED BY {NAME}$", "", sql), re.search(rf"\b(?:ROLE|TO) ({NAME})", sql)
+        if sql.startswith(("SET ", "CREATE ROLE")) or not statements(sql.split("\n")[0], leases):
+            continue
+        item = roles.get(unquoted(named[1]), server) if named else server
+        if attributes := re.match(rf"ALTER ROLE {NAME} WITH (.*?)(?: CONNECTION LIMIT (\d+))?(?: VALID .*)?$", sql):
+            # SERVER has asked for three of them.
+            rights = (one for one in attributes[1].split() if not re.match("NO|SUPERUSER|CREATEROLE|LOGIN", one))
+            add_extras(item, (f"has {one}" for one in rights), facts={"connection limit": attributes[2] or "-1"})
+        elif sql.startswith(("GRANT", "REVOKE")):
+            # SERVER has asked for plain memberships.
+            add_extras(item, [f"has {sql}"] * bool(re.search(" (ON|WITH) ", sql)))
+        else:
+            # Its name ends before any value.
+            add_extras(item, parts={re.split(r" (?:TO|IS|OWNER) | \(|'", sql)[0]: definition(sql)})
+
+
+class Schema:
+    """Gives each entry of pg_dump to the item of its relation, or else makes an item of it."""
+
+    def __init__(self, place: Place, database: Json, leases: set[str]) -> None:
+        self.place, self.database, self.leases = place, database, leases
+        # By their qualified names: the items, and the names that headings have for them.
+        self.relations: dict[str, tuple[Json, str]] = {}
+        self.definitions: dict[str, Json] = {}
+
+    def read(self, dump: str) -> None:
+        revoked = set(re.findall(r"(?m)^REVOKE .* ON [A-Z ]+ (.*) FROM ", dump))
+        item = self.database
+        for name, kind, schema, owner, space, entry in zip(*[iter(HEADING.split(dump)[1:])] * 6, strict=True):
+            sql = statements(OWNER.sub("", entry), self.leases)
+            relation = next((one for one in re.findall(rf"{NAME}\.{NAME}", sql) if one in self.relations), None)
+            # The catalogue has given a database's grants, and a plain dump does not have its comment.
+            if not (sql or OWNER.search(statements(entry, self.leases))) or name.startswith("DATABASE "):
+                continue
+            if kind == "COMMENT":
+                # It follows its object. The server writes these two itself.
+                if not re.match("EXTENSION |SCHEMA public$", name):
+                    add_extras(item, parts={f"the comment on {name}": definition(sql)})
+            elif kind == "DATABASE":
+                add_extras(self.database, parts={"its locale and tablespace": definition(sql)})
+            elif relation and OF_A_RELATION.fullmatch(name.replace("COLUMN", "TABLE") if kind == "ACL" else kind):
+                item, bare = self.relations[relation]
+                self.add_part(item, kind, name.removeprefix(f"{bare} "), sql + (space or ""))
+            else:
+                within = "" if schema in ("-", "public") else f" in schema {schema}"
+                item = self.add_definition(f"of {kind.lower()} {name}{within}", kind, sql)
+                if owned := OWNER.search(entry):
+                    add_owner(item, None if owner in self.leases else owner)
+                    if kind.startswith("OPERATOR") and owner not in self.leases:
+                        add_extras(item, facts={f"the owner of {owned[1]}": owner})
+                    add_extras(item, ["has its default grants"] * (owned[1] not in revoked))
+
+    def add_part(self, item: Json, kind: str, name: str, sql: str) -> None:
+        if kind == "TABLE":
+            parts = {part: definition(settled(words)) for part, words in table_parts(words_of(sql)).items()}
+            add_extras(item, parts={"its settings": parts.pop("its settings")})
+            item["parts"] |= parts
+        elif kind != "ACL":
+            item["parts"][f"{kind.lower().removeprefix('fk ')} {name}"] = definition(settled(words_of(sql)))
+        # The catalogue has given the grants on all of it.
+        elif name.startswith("COLUMN"):
+            item["states"] += self.grants(sql)
+
+    def add_definition(self, name: str, kind: str, sql: str) -> Json:
+        """Entries can share a name, as the forms of an operator do, or the default privileges of two roles."""
+        if name not in self.definitions:
+            self.definitions[name] = self.place.add_within(self.database, "definition", name, facts={})
+        item = self.definitions[name]
+        if kind.endswith("ACL"):
+            item.setdefault("states", []).extend(self.grants(sql))
+        else:
+            if kind == "DATABASE PROPERTIES":
+                sql = "\n".join(sorted(line for line in sql.split("\n") if not BETWEEN.match(line)))
+            item["facts"]["content"] = definition([item["facts"].get("content"), settled(words_of(sql))])
+        return item
+
+    @staticmethod
+    def grants(sql: str) -> list[str]:
+        return [f"has {line.rstrip(';')}" for line in sql.split("\n") if "SESSION AUTHORIZATION" not in line]
 
 
 class Server:
@@ -130,7 +272,7 @@ class Server:
             self.variables |= {"PGUSER": user, "PGPASSWORD": password}
             try:
                 answer: Json = json.loads(self.text(database, SERVER))
-                return answer
+                return answer | {"entrance": database}
             except Unreadable as error:
                 errors.append(error)
         raise errors[0]
@@ -144,26 +286,30 @@ class Server:
     def text(self, database: str, script: str, *command: str) -> str:
         return b"".join(self.lines(database, script, *command)).decode(errors="replace")
 
-    def read_database(self, name: str, item: Json, leases: list[str]) -> None:
-        relations = json.loads(self.text(name, RELATIONS))
-        dump = self.text(name, "", "pg_dump", *DUMP)
-        parts = structure(dump, {one["qualified"] for one in relations}, leases)
-        for what, digest in parts[None].items():
-            self.place.add_within(item, "definition", f"of {what}", facts={"content": digest})
-        most, tables = self.place.room["rows"], []
-        for one in relations:
-            keys = {"facts": one["facts"], "parts": parts[one["qualified"]]}
-            if one["hasRows"]:
-                tables.append(one | {"source": f"ONLY {one['name']}", "keys": keys})
-            else:
-                self.place.add_within(item, one["kind"], one["name"], one["states"], position=one["position"], **keys)
-        tables = [one | {"most": most} for one in (*tables, LARGE_OBJECTS)]
-        script = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;\n" + "".join(
-            f"SELECT count(*) AS n FROM {one['source']} \\gset\n\\echo :n\n"
-            f"COPY (SELECT '', * FROM {one['source']} WHERE :n BETWEEN 1 AND {most}) TO STDOUT;\n"
-            for one in tables
-        )
-        add_tables(self.place, item, tables, self.lines(name, script + "COMMIT;"))
+    def read_database(self, name: str, database: Json, leases: set[str]) -> None:
+        place, most = self.place, self.place.room["rows"]
+        # All is read before any item is added, since a table without its parts would seem to have lost them.
+        schema, dump = Schema(place, database, leases), self.text(name, "", *DUMP)
+        output = self.lines(name, f"\\set most {most}\n{RELATIONS}")
+        found = []
+        for line in output:
+            one, has_content = json.loads(line.decode(errors="replace"))
+            keys: Json = {}
+            if has_content and one["kind"] == "table":
+                keys = printed_rows(place, output, one["columns"], most)
+            elif has_content:
+                # After RESTART, the last value is the one that comes next.
+                last, is_used = map(int, next(output).split(b"|"))
+                keys["position"] = position((last if one["step"] > 0 else -last) - 1 + is_used)
+                keys["extras"] = ["position"] * (one["step"] < 0)
+            found.append((one, keys))
+        for one, keys in found:
+            item = place.add_within(database, one["kind"], one["name"], one.get("states", []), parts={}, **keys)
+            add_extras(item, one.get("extras", []))
+            if "qualified" in one:
+                add_access(item, one["owner"], one["grants"])
+                schema.relations[one["qualified"]] = item, one["bare"]
+        schema.read(dump)
 
 
 def read_server(place: Place, process: Process) -> None:
@@ -180,13 +326,23 @@ def read_server(place: Place, process: Process) -> None:
         item["about"] |= about
         if found["isConnecting"]:
             place.survey["starting"].append(f"the standby on {place.name} does not follow its primary")
-        for role in found["roles"]:
-            place.add("role", role["name"] + where, role["states"], place=home, server=label(item))
+        dump, leases = server.text("", "", *GLOBALS, f"--database={found['entrance']}"), set(found["leases"])
+        own: Json = {"place": home, "server": label(item)}
+        roles = {one["name"]: place.add("role", one["name"] + where, one["states"], **own) for one in found["roles"]}
+        add_globals(item, roles, dump, leases)
+        # pg_dumpall leaves out the settings for all roles.
+        add_extras(item, parts={f"the setting {one.split('=')[0]}": definition(one) for one in found["defaults"]})
         for one in found["databases"]:
-            keys = {"facts": one["facts"], "about": about | {"database": one["name"]}, "server": label(item)}
-            database = place.add("database", one["name"] + where, one["states"], place=home, **keys)
+            keys = {"facts": {"encoding": one["encoding"]}, "about": about | {"database": one["name"]}}
+            is_extra = one["isTemplate"] or not one["isOpen"]
+            database = place.add("database", one["name"] + where, isExtra=is_extra, **own, **keys)
+            add_access(database, one["owner"], one["grants"])
+            add_extras(database, facts={"connection limit": one["limit"]})
+            if not one["isOpen"]:
+                database["doubt"] = "it allows no connections"
+                continue
             with place.reading(database, "table", "view", "sequence", "definition"):
-                server.read_database(one["name"], database, found["leases"])
+                server.read_database(one["name"], database, leases)
 
 
 def read(place: Place) -> None:

@@ -1,18 +1,21 @@
-"""Reads each Redis, Valkey or KeyDB of a machine. A key that expires is a cache's, and is left out."""
+"""Reads each Redis, Valkey or KeyDB of a machine. A key or a field that expires is a cache's, and is left out."""
 
 import contextlib
 import glob
 import io
+import itertools
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any
 
 from configuration import Configuration
 from place import Json, Place, Unreadable
 from processes import Process
-from rows import add_keys
+from rows import add_keys, definition
 
 Command = Sequence[bytes | str]
+ALL = str(2**31 - 1)
 # For each type, the command that prints a key's members, and how many answers make one. A restore changes DUMP's.
 MEMBERS: dict[bytes, tuple[str, int]] = {
     b"string": ("MGET {}", 1),
@@ -21,6 +24,7 @@ MEMBERS: dict[bytes, tuple[str, int]] = {
     b"hash": ("HGETALL {}", 2),
     b"zset": ("ZRANGE {} 0 -1 WITHSCORES", 2),
     b"stream": ("XRANGE {} - +", 1),
+    b"vectorset": (f"VRANDMEMBER {{}} {ALL}", 1),
 }
 USUAL_SETTINGS = ("etc/redis/*.conf", "etc/valkey/*.conf", "etc/keydb/*.conf", "opt/bitnami/*/etc/*.conf")
 PASSWORD = re.compile(r"""(?m)(?:^|--)requirepass[\s\0]+["']?([^\s\0"']+)""")
@@ -45,7 +49,8 @@ class Connection:
             return [self.answer() for _ in range(int(rest))]
         if sign not in (b"+", b":", b"-"):
             raise Unreadable("it does not answer in plain RESP; TLS is not supported")
-        return Refusal(rest.decode(errors="replace")) if sign == b"-" else rest
+        # An error may go on to quote the command.
+        return Refusal(rest.decode(errors="replace").partition(", with args")[0]) if sign == b"-" else rest
 
     def ask_all(self, commands: Sequence[Command]) -> list[Any]:
         for command in commands:
@@ -54,10 +59,15 @@ class Connection:
         self.stream.flush()
         return [self.answer() for _ in commands]
 
+    def answers(self, commands: Sequence[Command]) -> list[Any]:
+        """The same, but a refusal is raised."""
+        answers = self.ask_all(commands)
+        if refusal := next((one for one in answers if isinstance(one, Refusal)), None):
+            raise refusal
+        return answers
+
     def ask(self, *command: bytes | str) -> Any:
-        if isinstance(answer := self.ask_all([command])[0], Refusal):
-            raise answer
-        return answer
+        return self.answers([command])[0]
 
     def setting(self, name: str) -> str | None:
         """Nothing if the server does not say. Some have CONFIG switched off."""
@@ -65,20 +75,88 @@ class Connection:
             return str(self.ask("CONFIG", "GET", name)[1].decode())
         return None
 
-    def keys(self) -> Iterator[tuple[bytes, list[bytes]]]:
+    def listed(self, *command: bytes | str) -> list[Any]:
+        """Nothing if the server is too old for the command or has it switched off, or if its key has just gone."""
+        answer = self.ask_all([command])[0]
+        return answer if isinstance(answer, list) else []
+
+    def definitions(self) -> Iterator[tuple[str, str]]:
+        for library in map(pairs, self.listed("FUNCTION", "LIST", "WITHCODE")):
+            yield f"library {library[b'library_name'].decode()}", definition(library[b"library_code"])
+        for _, name, *rules in map(bytes.split, self.listed("ACL", "LIST")):
+            # A chart may make a new password. Loading a user adds the flag, which is the default.
+            kept = {b"#" if rule.startswith(b"#") else rule for rule in rules} - {b"sanitize-payload"}
+            yield f"user {name.decode(errors='replace')}", definition(sorted(kept))
+
+    def groups(self, stream: bytes) -> Iterator[Any]:
+        """Its consumer groups, how far each has read, and what is not acknowledged. Consumers come and go."""
+        for group in map(pairs, self.listed("XINFO", "GROUPS", stream)):
+            yield (name := group[b"name"])
+            yield name, group[b"last-delivered-id"]
+            yield from ((name, "pending", one[0]) for one in self.listed("XPENDING", stream, name, "-", "+", ALL))
+
+    def lasting(self, name: bytes, kind: bytes, members: list[Any], has_expiring_fields: bool) -> list[Any]:
+        """What must stay of a key with these members."""
+        if kind == b"string" and (value := members[0][0] or b"").startswith(b"HYLL"):
+            # PFCOUNT keeps its last answer in these bytes.
+            return [value[:8] + value[16:]]
+        if kind == b"list":
+            # Neighbours show the order, once equal members are numbered, and stay when it grows at either end.
+            numbers: dict[bytes, Iterator[int]] = defaultdict(itertools.count)
+            return [*members, *itertools.pairwise((one, next(numbers[one])) for (one,) in members)]
+        if kind == b"hash" and has_expiring_fields and members:
+            lives = self.ask("HTTL", name, "FIELDS", str(len(members)), *(field for field, _ in members))
+            return [one for one, life in zip(members, lives, strict=True) if life == b"-1"]
+        if kind == b"stream":
+            # The ids up to this one are not given out again.
+            deleted = pairs(self.listed("XINFO", "STREAM", name)).get(b"max-deleted-entry-id")
+            return [deleted, *members, *self.groups(name)]
+        if kind == b"vectorset":
+            details = (self.answers([(command, name, *one) for one in members]) for command in ("VEMB", "VGETATTR"))
+            return list(zip(members, *details, strict=True))
+        return members
+
+    def keys(self, has_expiring_fields: bool) -> Iterator[tuple[bytes, list[bytes]]]:
         cursor = b"0"
+        # SCAN may give a key twice.
+        seen: set[bytes] = set()
         while True:
-            cursor, names = self.ask("SCAN", cursor, "COUNT", "1000")
-            kinds = self.ask_all([("TYPE", name) for name in names])
-            lives = self.ask_all([("TTL", name) for name in names])
-            lasting = [(name, kind) for name, kind, life in zip(names, kinds, lives, strict=True) if life == b"-1"]
-            asked = [(name, *MEMBERS.get(kind, ("DUMP {}", 1))) for name, kind in lasting]
-            commands = [[name if word == "{}" else word for word in command.split()] for name, command, _ in asked]
-            for (name, _, size), answer in zip(asked, self.ask_all(commands), strict=True):
-                members = answer if isinstance(answer, list) else [answer]
-                yield name, [ascii(members[at : at + size]).encode() for at in range(0, len(members), size)]
+            cursor, found = self.ask("SCAN", cursor, "COUNT", "1000")
+            seen.update(names := list(set(found) - seen))
+            kinds = self.answers([("TYPE", name) for name in names])
+            lives = self.answers([("TTL", name) for name in names])
+            kept = [(name, kind) for name, kind, life in zip(names, kinds, lives, strict=True) if life == b"-1"]
+            asked = [(name, kind, *MEMBERS.get(kind, ("DUMP {}", 1))) for name, kind in kept]
+            commands = [[name if word == "{}" else word for word in command.split()] for name, _, command, _ in asked]
+            for (name, kind, _, size), answer in zip(asked, self.answers(commands), strict=True):
+                words = answer if isinstance(answer, list) else [answer]
+                members = [words[at : at + size] for at in range(0, len(words), size)]
+                if members := self.lasting(name, kind, members, has_expiring_fields):
+                    yield name, [kind + ascii(one).encode() for one in members]
             if cursor == b"0":
                 return
+
+
+def pairs(answer: list[Any]) -> dict[bytes, Any]:
+    return dict(zip(answer[::2], answer[1::2], strict=True))
+
+
+@contextlib.contextmanager
+def connect(process: Process) -> Iterator[tuple[Connection, Any]]:
+    """A connection, and its answer to PING. Not each port speaks RESP: a cluster's bus has one too."""
+    errors: list[Exception] = []
+    for address in sorted(process.addresses(), key=lambda one: one[1] if isinstance(one, tuple) else 0):
+        with contextlib.ExitStack() as stack:
+            try:
+                socket = stack.enter_context(process.connect(address))
+                server = Connection(stack.enter_context(socket.makefile("rwb")))
+                greeting = server.ask_all([["PING"]])
+            except (OSError, Unreadable) as error:
+                errors.append(error)
+                continue
+            yield server, greeting
+            return
+    raise errors[0] if errors else Unreadable("it does not listen")
 
 
 def passwords(place: Place, process: Process) -> list[str]:
@@ -90,20 +168,21 @@ def passwords(place: Place, process: Process) -> list[str]:
 
 
 def read_server(place: Place, process: Process, item: Json) -> None:
-    if not (addresses := process.addresses()):
-        raise Unreadable("it does not listen")
-    with process.connect(addresses[0]) as socket, socket.makefile("rwb") as stream:
-        server = Connection(stream)
-        if "NOAUTH" in str(server.ask_all([["PING"]])):
+    with connect(process) as (server, greeting):
+        if "NOAUTH" in str(greeting):
             server.ask_all([("AUTH", password) for password in passwords(place, process)])
-        databases = re.findall(rb"db(\d+):", server.ask("INFO", "keyspace"))
+        # A replica in a cluster would send the reader to its primary.
+        server.ask_all([["READONLY"]])
+        databases = re.findall(rb"db(\d+):(.*)", server.ask("INFO", "keyspace"))
         names = (server.setting(name) for name in ("dbfilename", "appenddirname", "appendfilename"))
         item["about"]["files"] = "/".join(filter(None, names)) or item["about"]["files"]
         # One that saves nothing is a cache.
         if (server.setting("save"), server.setting("appendonly")) != ("", "no"):
-            for number in databases:
+            item["parts"] = dict(server.definitions())
+            for number, counts in databases:
                 server.ask("SELECT", number)
-                add_keys(place, item, server.keys(), "" if number == b"0" else f" of database {int(number)}")
+                keys = server.keys(has_expiring_fields=bool(re.search(rb"(subexpiry|volatile_items)=[1-9]", counts)))
+                add_keys(place, item, keys, "" if number == b"0" else f" of database {int(number)}")
 
 
 def read(place: Place) -> None:

@@ -8,15 +8,16 @@ import zlib
 from array import array
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
 
 from place import Json, Place, label
 
 DATABASE_KINDS = ("server", "role", "database", "table", "view", "sequence", "definition")
-# What a server spells differently once a definition has been dumped and loaded: comments, casts, brackets and quotes.
-SPELLING = re.compile(
-    r"--[^\n]*|/\*.*?\*/|::(character varying|double precision|time(stamp)? with(out)? time zone|[\w.\"]+)|[][()\s`\"]",
-    re.DOTALL,
-)
+# A comment, or else one word of SQL as the first group.
+WORD = re.compile(r"""--[^\n]*|/\*.*?\*/|('(?:[^']|'')*'|"(?:[^"]|"")*"|`[^`]*`|\w+|\S)""", re.DOTALL)
+QUOTED_NAME = re.compile(r'["`]\w+["`]')
+# Words of SQL. What is in round brackets is one word, which is such a list again.
+Words = list[Any]
 # The word that keys of one kind begin with, such as `session:` or `/dns/`.
 PREFIX = re.compile(rb"/?[A-Za-z][A-Za-z_.-]{0,31}[:/]")
 
@@ -25,8 +26,67 @@ def digest(content: bytes) -> str:
     return hashlib.sha256(content).hexdigest()[:16]
 
 
-def definition(sql: str) -> str:
-    return digest(SPELLING.sub("", sql).rstrip(",;").encode(errors="replace"))
+def parse(sql: str, word: re.Pattern[str] = WORD) -> Words:
+    """SQL without what a dump or a client may change: comments, spaces, and the quotes around a plain name."""
+    levels: list[Words] = [[]]
+    for one in filter(None, word.findall(sql)):
+        if one == "(":
+            levels.append([])
+            levels[-2].append(levels[-1])
+        elif one == ")" and len(levels) > 1:
+            levels.pop()
+        else:
+            levels[-1].append(one[1:-1] if QUOTED_NAME.fullmatch(one) else one)
+    return levels[0]
+
+
+def definition(words: object) -> str:
+    return digest(ascii(words).encode())
+
+
+def table_parts(statement: Words) -> dict[str, Words]:
+    """Splits CREATE TABLE into its columns, its constraints and the rest, since a table may gain some."""
+    at = next((at for at, word in enumerate(statement) if isinstance(word, list)), len(statement))
+    parts = {"its settings": statement[:at] + statement[at + 1 :]}
+    seen: Counter[str] = Counter()
+    for is_comma, group in itertools.groupby(itertools.chain(*statement[at : at + 1]), lambda word: word == ","):
+        if is_comma:
+            continue
+        words = list(group)
+        first, second, third = (word.upper() if isinstance(word, str) else "(" for word in [*words, "", ""][:3])
+        if first == "CONSTRAINT" and second:
+            name = f"constraint {words[1]}"
+        elif second == "KEY" and third not in ("(", ""):
+            name = f"index {words[2]}"
+        elif second in ("KEY", "("):
+            name = f"{first.lower()} {'key' if second == 'KEY' else 'constraint'}"
+        else:
+            name = f"index {words[1]}" if words[0] == "KEY" and third == "(" else f"column {words[0]}"
+        seen[name] += 1
+        parts[name if seen[name] == 1 else f"{name} {seen[name]}"] = words
+    return parts
+
+
+def add_extras(item: Json, states: Iterable[str] = (), **named: dict[str, str]) -> None:
+    """Gives an item states, `facts` or `parts` that only `schema: 4` demands."""
+    names = sorted(set(states).difference(item.get("states", [])))
+    item["states"] = item.get("states", []) + names
+    for key, values in named.items():
+        item.setdefault(key, {}).update(values)
+        names += values
+    item.setdefault("extras", []).extend(names)
+
+
+def add_statement(table: Json, statement: Words) -> None:
+    """Adds all that CREATE TABLE says to the parts that a catalogue has given."""
+    parts = {name: definition(words) for name, words in table_parts(statement).items()}
+    known = table.get("parts", {})
+    add_extras(table, parts={f"the definition of {name}" if name in known else name: parts[name] for name in parts})
+
+
+def position(number: int) -> int:
+    """As much of a sequence's number as the engine can store."""
+    return max(-(2**63), min(number, 2**63 - 1))
 
 
 def packed(values: Iterable[int]) -> str:
@@ -48,17 +108,14 @@ def checksums(place: Place, count: int, rows: Iterable[bytes], columns: Sequence
     return keys | ({"columns": columns, "cells": base64.b64encode(of_cells).decode()} if has_cells else {})
 
 
-def add_tables(place: Place, database: Json, tables: list[Json], output: Iterator[bytes]) -> None:
-    """Reports tables. For each, a client has printed its count, and then its rows with a tab before each."""
-    for table in tables:
-        count = int(next(output))
-        rows = (line[1:-1] for line in itertools.islice(output, count if count <= table["most"] else 0))
-        keys = checksums(place, count, rows, table["columns"])
-        for _ in rows:
-            pass
-        place.add_within(database, "table", table["name"], table["states"], **table["keys"], **keys)
-    # The client's exit status is checked at the end of its output.
-    next(output, None)
+def printed_rows(place: Place, output: Iterator[bytes], columns: Sequence[str], most: int) -> Json:
+    """A table's keys. A client has printed its count, and then, up to `most`, its rows with a tab before each."""
+    count = int(next(output))
+    rows = (line[1:-1] for line in itertools.islice(output, count if count <= most else 0))
+    keys = checksums(place, count, rows, columns)
+    for _ in rows:
+        pass
+    return keys
 
 
 def add_keys(place: Place, server: Json, keys: Iterable[tuple[bytes, list[bytes]]], suffix: str = "") -> None:

@@ -11,7 +11,7 @@ from collections import defaultdict
 import files
 from place import Json, Place, Unreadable
 from processes import inode
-from rows import checksums, definition
+from rows import add_extras, add_statement, checksums, definition, parse
 
 # Backups, caches, and what the system keeps for itself. The API is asked for what k3s has in its own database.
 NO_DATA = re.compile(
@@ -19,6 +19,10 @@ NO_DATA = re.compile(
     r"rancher|dpkg|apt|PackageKit|wtmpdb|lastlog|command-not-found|fail2ban|postgresql|mysql)"
 )
 COLUMNS = 'SELECT name, upper(type), "notnull", dflt_value, pk FROM pragma_table_info(?)'
+# What an app keeps in the file's header. The rest of it, such as the page size, only says how the data is stored.
+HEADER = ("user_version", "application_id")
+# A full-text index is rewritten at any time, but its tables with these endings have one row for each of its own.
+OF_TEXTS = ("_content", "_docsize")
 
 
 def has_usual_name(path: str) -> bool:
@@ -52,28 +56,71 @@ def copy(path: str, folder: str) -> str:
     raise Unreadable("it changes too often to be copied")
 
 
+def quoted(name: str) -> str:
+    return '"' + name.replace('"', '""') + '"'
+
+
+def read_rows(place: Place, database: sqlite3.Connection, source: str) -> Json:
+    (count,) = database.execute(f"SELECT count(*) FROM {source}").fetchone()
+    cursor = database.execute(f"SELECT * FROM {source}")
+    rows = ("\t".join(map(repr, row)).encode() for row in cursor)
+    return checksums(place, count, rows, [column[0] for column in cursor.description])
+
+
+def read_virtual(place: Place, table: Json, database: sqlite3.Connection, sql: str) -> None:
+    """Reads what a virtual table's own tables do not show."""
+    name = source = quoted(table["name"])
+    if version := re.search(r"(?i)\bUSING\W+fts(\d)", sql):
+        words = "temp." + quoted(f"words of {table['name']}")
+        module = f"fts5vocab(main, {name}, row)" if version[1] == "5" else f"fts4aux(main, {name})"
+        database.execute(f"CREATE VIRTUAL TABLE {words} USING {module}")
+        if database.execute(f"SELECT 1 FROM {words}").fetchone():
+            add_extras(table, ["has words in its index"])
+        # Only an index that keeps no texts has to be compared by its words.
+        if not re.search(r"""(?i)\bcontent\s*=\s*(''|"")""", sql):
+            return
+        source = f"(SELECT DISTINCT term FROM {words})"
+    table |= read_rows(place, database, source)
+    table.setdefault("extras", []).append("rows")
+
+
 def read_tables(place: Place, item: Json, database: sqlite3.Connection) -> None:
-    database.text_factory = lambda text: text.decode(errors="backslashreplace")
+    kinds = dict(database.execute("SELECT name, type FROM pragma_table_list WHERE schema = 'main'"))
+    statements = {}
     parts: dict[str, dict[str, str]] = defaultdict(dict)
-    for kind, name, table, sql in database.execute("SELECT type, name, tbl_name, sql FROM sqlite_master").fetchall():
-        if kind != "table" or sql.upper().startswith("CREATE VIRTUAL"):
-            parts[table][f"{kind} {name}"] = definition(sql or "")
-    for name, kind in database.execute("SELECT name, type FROM pragma_table_list WHERE schema = 'main'").fetchall():
+    for kind, name, table, sql in database.execute("SELECT type, name, tbl_name, sql FROM sqlite_master"):
+        if kind == "table":
+            statements[name] = sql
+        if kind != "table" or kinds[name] == "virtual":
+            # A trigger may spell its table in another case.
+            parts[table.lower()][f"{kind} {name}"] = definition(parse(sql or ""))
+    stored = {name.rpartition("_")[0] for name, kind in kinds.items() if kind == "shadow"}
+    for name, kind in kinds.items():
+        own = parts[name.lower()]
         if name == "sqlite_sequence":
             for table, position in database.execute("SELECT name, seq FROM sqlite_sequence"):
                 place.add_within(item, "sequence", table, position=int(position))
         elif kind in ("view", "virtual"):
-            place.add_within(item, "view" if kind == "view" else "table", name, parts=parts[name])
-        # A virtual table rewrites its index as it likes, but these tables have one row for each of its own.
-        elif name.endswith(("_content", "_docsize")) if kind == "shadow" else not name.startswith("sqlite_"):
-            quoted = '"' + name.replace('"', '""') + '"'
-            for column, *settings in database.execute(COLUMNS, [name]).fetchall():
-                parts[name][f"column {column}"] = definition(str(settings))
-            (count,) = database.execute(f"SELECT count(*) FROM {quoted}").fetchone()
-            cursor = database.execute(f"SELECT * FROM {quoted}")
-            rows = ("\t".join(map(repr, row)).encode() for row in cursor)
-            keys = checksums(place, count, rows, [column[0] for column in cursor.description])
-            place.add_within(item, "table", name, parts=parts[name], **keys)
+            table = place.add_within(item, "view" if kind == "view" else "table", name, parts=own)
+            if name in stored:
+                try:
+                    read_virtual(place, table, database, statements[name])
+                except sqlite3.OperationalError:
+                    # It needs code of the app's own, such as a tokenizer.
+                    if not any(name + ending in kinds for ending in OF_TEXTS):
+                        table["doubt"] = "its module does not list its rows"
+        elif name.endswith(OF_TEXTS) if kind == "shadow" else not name.startswith("sqlite_"):
+            own |= {f"column {column}": definition(rest) for column, *rest in database.execute(COLUMNS, [name])}
+            table = place.add_within(item, "table", name, parts=own, **read_rows(place, database, quoted(name)))
+            add_statement(table, parse(statements[name]))
+
+
+def read_file(item: Json, database: sqlite3.Connection) -> None:
+    add_extras(item, facts={name: str(database.execute(f"PRAGMA {name}").fetchone()[0]) for name in HEADER})
+    # Reading the rows does not touch an index. The check cannot run if it needs a function of the app's own.
+    with contextlib.suppress(sqlite3.DatabaseError):
+        if database.execute("PRAGMA quick_check(1)").fetchone() == ("ok",):
+            add_extras(item, ["passes SQLite's quick_check"])
 
 
 def read_database(place: Place, path: str, name: str, home: str, is_extra: bool = False) -> None:
@@ -90,7 +137,9 @@ def read_database(place: Place, path: str, name: str, home: str, is_extra: bool 
             raise Unreadable("it is too large to be copied")
         with tempfile.TemporaryDirectory(dir="/var/tmp") as folder:
             with contextlib.closing(sqlite3.connect(copy(path, folder))) as database:
+                database.text_factory = lambda text: text.decode(errors="backslashreplace")
                 read_tables(place, item, database)
+                read_file(item, database)
 
 
 def read(place: Place) -> None:
