@@ -98,7 +98,7 @@ wanted=(
 [ -z "$browser" ] || wanted+=(chromium)
 [ -z "$tests" ] || wanted+=(
     qemu-guest-agent python3-venv python3-jsonschema faketime
-    postgresql mariadb-server-core mariadb-client-core redis-tools etcd-server etcd-client sqlite3 iptables nftables acl attr
+    postgresql mariadb-server-core mariadb-client redis-tools etcd-server etcd-client sqlite3 iptables nftables acl attr
     ipset git-lfs
 )
 [ -z "$tests$downloads" ] || wanted+=(squid haproxy)
