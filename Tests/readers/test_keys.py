@@ -3,6 +3,7 @@
 import json
 import re
 
+import pytest
 from databases import AWKWARD, Database
 
 # Debian's redis-server is a link to this program, in a package that also starts a service.
@@ -62,6 +63,26 @@ def test_a_node_of_a_redis_cluster_is_read_though_its_first_port_is_the_bus(mach
 def test_counting_and_a_longer_list_lose_nothing(machine):
     machine.serve(REDIS, until="redis-cli pfadd visitors a b && redis-cli rpush queue a b")
     assert machine.losses("redis-cli <<<$'PFCOUNT visitors\\nLPUSH queue c\\nRPUSH queue d'", "redis") == {}
+
+
+def start_redis_with(machine, command):
+    machine.serve(f"{REDIS} --enable-debug-command yes", until="redis-cli ping")
+    if not machine.run(f"redis-cli command info {command}").strip():
+        pytest.skip(f"this host's Redis has no {command}")
+
+
+def test_a_field_that_expires_is_left_out(machine):
+    start_redis_with(machine, "HEXPIRE")
+    machine.run("redis-cli hset user name ann code 1; redis-cli hexpire user 99 fields 1 code")
+    assert machine.losses("redis-cli hdel user code", "redis") == {}
+    assert machine.losses("redis-cli hexpire user 99 fields 1 name", "redis") == {"keyspace *": ["all"]}
+
+
+def test_a_vector_set_is_compared_by_its_members(machine):
+    start_redis_with(machine, "VADD")
+    machine.run("redis-cli", "".join(f"VADD near VALUES 2 {n} 0.3 point{n}\n" for n in range(50)))
+    assert machine.losses("redis-cli debug reload", "redis") == {}
+    assert machine.losses("redis-cli vadd near values 2 5 5 point1", "redis") == {"keyspace *": ["1 rows"]}
 
 
 def start_etcd(machine, port=2379, variables=""):

@@ -22,12 +22,12 @@ def sql(text):
     return f"mariadb --socket=/tmp/my.sock --default-character-set=utf8mb4 <<'END'\n{text}\nEND\n"
 
 
-def start(machine):
+def start(machine, around=""):
     options = "--datadir=/srv/my --innodb-log-file-size=4M --innodb-flush-method=nosync"
     machine.run(f"""mkdir /etc/mysql; touch /etc/mysql/debian.cnf
         grep ^mysql: /etc/passwd || echo mysql:x:990:990::/: >>/etc/passwd
         mariadb-install-db --user=mysql --skip-test-db --force {options}""")
-    machine.serve(f"exec mariadbd --user=mysql --socket=/tmp/my.sock {options}", until=sql("SELECT 1"))
+    machine.serve(f"exec {around} mariadbd --user=mysql --socket=/tmp/my.sock {options}", until=sql("SELECT 1"))
 
 
 @pytest.fixture
@@ -59,6 +59,20 @@ def test_each_loss_is_seen_and_the_same_made_again_is_none(wiki):
 def test_without_the_password_of_root_it_gets_in_as_the_owner_of_the_data(wiki):
     wiki.run(sql("ALTER USER root@localhost IDENTIFIED BY 'unknown'"))
     assert wiki.read("mariadb")["table page"]["count"] == 2
+
+
+def test_it_is_read_though_its_first_socket_speaks_another_protocol(machine):
+    """MySQL has such a socket. Here the server inherits one."""
+    other = """import os, socket, sys
+listener = socket.create_server("/tmp/x", family=socket.AF_UNIX)
+listener.set_inheritable(True)
+if os.fork():
+    os.execvp(sys.argv[1], sys.argv[1:])
+while True:
+    listener.accept()[0].close()"""
+    start(machine, f"python3 -c '{other}'")
+    assert "/tmp/x" in machine.run("ss -lxp | grep mariadbd")
+    assert "role root@localhost" in machine.read("mariadb")
 
 
 class MariaDB(Database):

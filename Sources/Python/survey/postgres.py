@@ -100,10 +100,10 @@ OWNER = re.compile(rf"(?m)^ALTER [A-Z ]+ (.*) OWNER TO {NAME};$")
 OF_A_RELATION = re.compile(
     r"(FOREIGN )?TABLE.*|.*(VIEW|CONSTRAINT)|SEQUENCE.*|INDEX.*|TRIGGER|POLICY|RULE|DEFAULT|ROW .*"
 )
-CAST = rf"::(?:\w+ varying|double precision|\w+ with(?:out)? time zone|{NAME}(?:\.{NAME})?)(?:\[\])?"
+CAST = rf"::(?:\w+ varying|double precision|\w+ with(?:out)? time zone|{NAME}(?:\.{NAME})?)(?:\([\d,]+\))?(?:\[\])?"
 WORD_OR_CAST = re.compile(WORD.pattern.replace("|(", f"|({CAST}|", 1), re.DOTALL)
 # A constant without a name, as in the second half of a UNION, is named after its type once it has been loaded.
-NAMED_BY_TYPE = re.compile(r'(::"?(\w+)"?) AS "?\2\b"?|(::\w+ (?:varying|precision|with\w* time zone)) AS "?\w+"?')
+NAMED_BY_TYPE = re.compile(rf'(?=::(?:\w+\.)?"?(\w+))({CAST}) AS "?(?:\1|(?:int|float)\d|varchar|bool|time\w*tz)\b"?')
 
 
 def settled(words: Words, depth: int = 0) -> Words:
@@ -125,7 +125,7 @@ def settled(words: Words, depth: int = 0) -> Words:
 
 
 def words_of(sql: str) -> Words:
-    return parse(NAMED_BY_TYPE.sub(r"\1\3", sql), WORD_OR_CAST)
+    return parse(NAMED_BY_TYPE.sub(r"\2", sql), WORD_OR_CAST)
 
 
 def unquoted(name: str) -> str:
