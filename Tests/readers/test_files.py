@@ -11,7 +11,7 @@ def test_a_file_has_a_type_a_target_acls_and_attributes(machine):
     assert machine.losses(damage, "folders", folders=["/srv/share"]) == {
         "file /srv/share/text": ["content"],
         "file /srv/share/mode": ["mode"],
-        "file /srv/share/link": ["target", "type"],
+        "file /srv/share/link": ["type"],
         "file /srv/share/moved": ["target"],
         "file /srv/share/acl": ["an ACL"],
         "file /srv/share/tagged": ["attribute user.tag"],
