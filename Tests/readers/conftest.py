@@ -85,8 +85,7 @@ def changes(old, new):
     had, has = rows(old), rows(new)
     missing = (had - has).total() if "rows" in old and "rows" in new else old["count"] - new["count"]
     if missing > 0 and "cells" in old and "cells" in new and set(old["columns"]) <= set(new["columns"]):
-        had, has = cells(old, old["columns"]), cells(new, old["columns"])
-        missing = min(missing, (had - has).total())
+        missing = min(missing, (cells(old, old["columns"]) - cells(new, old["columns"])).total())
     if missing > 0:
         yield f"{missing} rows"
     elif repeated := sum(has[row] > count for row, count in had.items()):

@@ -16,6 +16,8 @@ class Subject(ABC):
     request = {}
     #: Each damage comes on top of the last one, so that it costs one reading and no restore.
     damages_per_round = 10
+    #: Parts of the texts of damages that are easy to miss. The round of seed 0, which always runs, begins with them.
+    subtle = ()
 
     def __init__(self, machine):
         self.machine = machine
@@ -76,17 +78,24 @@ class Round:
             self.fail("differed", f"a right restore differs in {reported or self.reading.unread}")
 
         damages = list(subject.damages(chance))
+        for words in subject.subtle if self.seed == 0 else ():
+            assert self.damage(next(one for one in damages if words in one)), f"`{words}` had no effect"
         chance.shuffle(damages)
         # What cannot be read any more cannot show a further loss.
         while damages and self.counts["damages"] < subject.damages_per_round and not self.reading.unread:
-            subject.apply(damage := damages.pop())
-            changed, reported = self.compare()
-            self.counts["damages" if changed else "without effect"] += 1
-            if changed and self.reading.unread:
-                self.counts["unreadable"] += 1
-            elif changed and not reported:
-                self.fail("missed", f"nothing is reported after `{damage}`, which has changed {changed[0]!r:.300}")
+            self.damage(damages.pop())
         assert self.counts["damages"], "no damage had an effect"
+
+    def damage(self, damage):
+        """Does one, and returns whether it had an effect."""
+        self.subject.apply(damage)
+        changed, reported = self.compare()
+        self.counts["damages" if changed else "without effect"] += 1
+        if changed and self.reading.unread:
+            self.counts["unreadable"] += 1
+        elif changed and not reported:
+            self.fail("missed", f"nothing is reported after `{damage}`, which has changed {changed[0]!r:.300}")
+        return bool(changed)
 
     def read(self):
         self.subject.machine.first = self.reading

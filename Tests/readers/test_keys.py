@@ -113,6 +113,7 @@ def test_etcd_is_read_with_the_password_that_it_was_configured_with(machine):
 
 class Redis(Database):
     readers = ("redis",)
+    subtle = ["'LSET'", "XGROUP DESTROY", "FUNCTION FLUSH", "XSETID"]
     awkward = [*AWKWARD, r"\r\n", r"\x00"]
     EMPTY = "FLUSHALL\nFUNCTION FLUSH\nACL DELUSER app\n"
 
@@ -138,7 +139,7 @@ class Redis(Database):
     def oracle(self):
         """The server's own digest of all keys, and what that leaves out."""
         answers = self.ask("DEBUG DIGEST\nDUMP events\nDUMP empty\nFUNCTION DUMP\nACL GETUSER app")
-        return set(re.sub(r"(?m)^( *\d+\) )+", "", answers).splitlines()) - {"(nil)", '""', "(empty array)"}
+        return set(re.sub(r"(?m)^( *\d+\) )+", "", answers).replace('"', " ").split()) - {"(nil)", "(empty", "array)"}
 
 
 class Etcd(Database):

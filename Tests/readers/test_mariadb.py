@@ -77,6 +77,9 @@ while True:
 
 class MariaDB(Database):
     readers = ("mariadb",)
+    subtle = ["up RESTART", "DROP SEQUENCE", "SELECT ON wiki.* FROM editor", "REVOKE EXECUTE", "REVOKE UPDATE"]
+    subtle += ["reader FROM", "ADD CONSTRAINT known", "text CHARACTER SET", "MODIFY made", "DELETE HISTORY"]
+    subtle += ["DISABLE KEYS", "12:00", "= 'NULL'"]
     EMPTY = """DROP DATABASE IF EXISTS wiki; DROP USER IF EXISTS app@localhost; DROP ROLE IF EXISTS editor, reader;
         DROP SERVER IF EXISTS there;"""
     # The server's own tables, and its checksums of the others.

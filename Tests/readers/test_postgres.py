@@ -112,6 +112,9 @@ def test_of_an_extensions_tables_only_the_rows_that_a_dump_has_are_compared(shop
 
 class PostgreSQL(Database):
     readers = ("postgres",)
+    subtle = ["INSERT INTO", "(a > 0 OR (b", "tags TYPE text", "DROP POLICY", "FOR ROLE app", "NO FORCE"]
+    subtle += ["REPLICA IDENTITY", "NOBYPASSRLS", "ROLE app RESET", "OPTION FOR SELECT", "ROLE ALL RESET"]
+    subtle += ["OBJECT 8 OWNER", "METHOD heap", "log1 DISABLE", "DISABLE TRIGGER ALL"]
     EMPTY = r"""SELECT 'DROP SUBSCRIPTION feed' FROM pg_subscription \gexec
         \c template1
         DROP DATABASE shop; DROP TABLESPACE IF EXISTS fast;

@@ -41,6 +41,7 @@ def test_a_damaged_one_says_why_it_was_not_read(machine):
 
 class SQLite(Database):
     readers = ("sqlite", "folders")
+    subtle = ["user_version", "'REFERENCES notes", "CHECK (a < 99)", "NOCASE", "a > 0 OR (b", "'other'"]
     request = {"folders": ["/srv/app"]}
 
     def start(self):

@@ -31,6 +31,7 @@ CATALOG = f"""USE information_schema; /*!80003 SET SESSION information_schema_st
     SELECT 'role', '', grantee, CONCAT('has ', privilege_type) FROM user_privileges;
     SELECT 'start', event_schema, CONCAT('event ', event_name), TIME(starts) FROM events
         WHERE TIME(CONVERT_TZ(starts, time_zone, '+00:00')) <> TIME(created);
+    SELECT 'disabled', table_schema, table_name, '' FROM statistics WHERE table_schema {OWN} AND comment = 'disabled';
     SELECT 'account', user, host, '' FROM mysql.user;
     SELECT 'global', 'server', server_name, CONCAT_WS(' ', host, db, username, port, socket) FROM mysql.servers;
     SELECT 'global', 'function', name, dl FROM mysql.func;
@@ -181,6 +182,8 @@ class Relation:
         add_extras(item, parts=parts | ({"its history": definition(oldest)} if oldest else {}))
         if kind == "table":
             add_statement(item, statement)
+            # A dump switches them off while it loads the rows.
+            add_extras(item, [] if server.catalog["disabled"][self.key] else ["uses its indexes"])
         else:
             add_extras(item, parts={"its definition": definition(statement)})
         for number in server.catalog["next"][self.key] * (self.type != "MEMORY"):
