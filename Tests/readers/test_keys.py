@@ -113,7 +113,7 @@ def test_etcd_is_read_with_the_password_that_it_was_configured_with(machine):
 
 class Redis(Database):
     readers = ("redis",)
-    subtle = ["'LSET'", "XGROUP DESTROY", "FUNCTION FLUSH", "XSETID"]
+    subtle = ["'LSET'", "XGROUP DESTROY", "FUNCTION DELETE", "XSETID"]
     awkward = [*AWKWARD, r"\r\n", r"\x00"]
     EMPTY = "FLUSHALL\nFUNCTION FLUSH\nACL DELUSER app\n"
 
@@ -137,9 +137,12 @@ class Redis(Database):
         self.ask(damage)
 
     def oracle(self):
-        """The server's own digest of all keys, and what that leaves out."""
-        answers = self.ask("DEBUG DIGEST\nDUMP events\nDUMP empty\nFUNCTION DUMP\nACL GETUSER app")
-        return set(re.sub(r"(?m)^( *\d+\) )+", "", answers).replace('"', " ").split()) - {"(nil)", "(empty", "array)"}
+        """The server's own digest of each key, and what that leaves out."""
+        names = r'page:1 page:2 "\xff\x00" lone lasting days visitors queue tags user:1 top places'
+        digests = self.ask("".join(f"SELECT {number}\nDEBUG DIGEST-VALUE {names}\n" for number in (0, 1, 9)))
+        yield from (one for one in enumerate(digests.splitlines()) if "0" * 40 not in one[1])
+        rest = self.ask("DUMP events\nDUMP empty\nFCALL one 0\nFCALL two 0\nACL GETUSER app")
+        yield from set(re.sub(r'(?m)^( *\d+\) )+|\(nil\)|\(empty array\)|"', " ", rest).split())
 
 
 class Etcd(Database):

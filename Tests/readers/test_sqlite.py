@@ -21,6 +21,7 @@ def test_an_empty_index_is_seen_and_so_is_a_table_whose_name_begins_like_it(mach
     machine.run(sql(NOTES))
     damage = "DELETE FROM notes; DROP TRIGGER tidy; DELETE FROM notes_tags WHERE id = 1; DELETE FROM sqlite_sequence;"
     assert machine.losses(sql(damage), "sqlite", "files") == {
+        "table notes": ["has words in its index"],
         "table notes_content": ["2 rows"],
         "table notes_docsize": ["2 rows"],
         "table notes_tags": ["1 rows", "trigger tidy"],
