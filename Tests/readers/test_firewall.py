@@ -1,5 +1,7 @@
 """With iptables, nft and ipset, in the machine's own network, which has only the loopback."""
 
+import itertools
+
 import generator
 import pytest
 
@@ -10,6 +12,7 @@ DOCKER = """iptables -N DOCKER; iptables -N DOCKER-USER; iptables -A DOCKER-USER
 """
 OWN = """iptables -P INPUT DROP; iptables -A INPUT -s 192.0.2.1 -j DROP; iptables -A INPUT -p tcp -j ACCEPT
     iptables -I DOCKER-USER -o docker0 -p udp -j DROP
+    iptables -N empty; iptables -A OUTPUT -j empty; iptables -A OUTPUT -j DOCKER-USER
     nft 'add chain ip nat own { type nat hook output priority 5; }; add rule ip nat own tcp dport 80 redirect to 81'
     nft 'add table inet own; add set inet own banned { type ipv4_addr; flags timeout; }'
     nft 'add element inet own banned { 192.0.2.1, 192.0.2.2, 192.0.2.3, 192.0.2.4 timeout 1h }'
@@ -28,6 +31,8 @@ INPUT, DOCKER_USER = "chain INPUT of ip filter", "chain DOCKER-USER of ip filter
         ("iptables -D INPUT 1; iptables -A INPUT -s 192.0.2.1 -j DROP", [INPUT]),
         ("iptables -F DOCKER-USER", ["1 rows", DOCKER_USER]),
         ("iptables -D DOCKER-USER 1; iptables -A DOCKER-USER -o docker0 -p udp -j DROP", ["1 rows", DOCKER_USER]),
+        ("iptables -D OUTPUT -j DOCKER-USER", ["1 rows", "chain OUTPUT of ip filter"]),
+        ("iptables -A empty -j ACCEPT", ["chain empty of ip filter"]),
         ("nft flush chain ip nat own", ["1 rows", "chain own of ip nat"]),
         ("nft 'delete element inet own banned { 192.0.2.3 }'", ["1 rows", "set banned of inet own"]),
     ],
@@ -39,7 +44,7 @@ def test_the_administrator_s_rules_must_stay_in_their_order(machine, change, los
 
 SOURCES, PORTS = [f"127.0.1.{number}" for number in range(1, 7)], range(7001, 7007)
 # Sends one datagram from each source to each port, and prints where it has arrived.
-PROBE = f"""import contextlib, socket
+PROBE = f"""import contextlib, socket, sys
 def bound(*address):
     one = socket.socket(socket.AF_INET6 if ":" in address[0] else socket.AF_INET, socket.SOCK_DGRAM)
     one.bind(address)
@@ -48,7 +53,7 @@ def bound(*address):
 for target, sources in ("127.0.0.1", {SOURCES}), ("::1", ["::1"]):
     servers = {{port: bound(target, port) for port in {PORTS}}}
     for source, port in ((source, port) for source in sources for port in servers):
-        with contextlib.suppress(OSError), bound(source, 0) as client:
+        with contextlib.suppress(OSError), bound(source, port + int(sys.argv[1])) as client:
             client.sendto(b"a", (target, port))
         arrived = None
         for number, server in servers.items():
@@ -63,6 +68,9 @@ class Firewall(generator.Subject):
     """The oracle reads no rule: it sends packets."""
 
     readers = ("firewall",)
+    # Most changes of a rule stop no packet, and each attempt costs a reading.
+    damages_per_round = 5
+    offsets = itertools.cycle(range(10, 50000, 10))
 
     def start(self):
         self.machine.run("cat >/tmp/probe.py", PROBE)
@@ -120,7 +128,8 @@ class Firewall(generator.Subject):
         yield "nft add rule inet own inner drop"
 
     def oracle(self):
-        return self.machine.run("python3 -IS /tmp/probe.py").splitlines()
+        # The kernel would treat a packet from a port that it has just seen as it did then.
+        return self.machine.run(f"python3 -IS /tmp/probe.py {next(self.offsets)}").splitlines()
 
 
 def test_generated(generate):

@@ -125,8 +125,7 @@ class Kubernetes(generator.Subject):
         random.choice([self.deploy, self.deploy, self.export, self.export, self.snapshot])()
 
     def export(self):
-        for url in self.objects:
-            one = self.ask("GET", url)
+        for url, one in [(url, self.ask("GET", url)) for url in self.objects]:
             for key in ("uid", "resourceVersion", "managedFields"):
                 one["metadata"].pop(key, None)
             assert not self.make_again(url, one)

@@ -49,7 +49,7 @@ class Files(generator.Subject):
         found += [way.replace("@", random.choice(self.folders)) for way in of_any]
         found += ["ln -sfn empty link", "rm link; cp -a in link", "rm dangling"]
         found += ["setfacl -k empty", "rm second", "rmdir empty; ln -s in empty"]
-        return [f"cd /srv/data; {one}" for one in found]
+        return [f"cd /srv/data; exec 2>/dev/null; {one}" for one in found]
 
     def oracle(self):
         return self.machine.run(f"({ORACLE}) | cat -v").split("^@")

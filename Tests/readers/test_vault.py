@@ -161,7 +161,8 @@ class Vault(generator.Subject):
 
     def oracle(self):
         for path, body in self.written.items():
-            stored = self.ask("GET", path)
+            # The settings of a deleted secret are no further loss.
+            stored = self.ask("GET", path.replace("/metadata/", "/data/")) and self.ask("GET", path)
             stored |= stored.get("connection_details", {}) | stored.get("app", {})
             yield from ((path, key, json.dumps(stored[key])) for key in body if stored.get(key))
         yield from self.ask("POST", "transit/decrypt/app", self.encrypted).items()

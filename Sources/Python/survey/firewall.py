@@ -15,10 +15,11 @@ Lists = dict[str, list[str]]
 # How these programs begin the names of their chains, sets and tables. Docker leaves DOCKER-USER to the administrator.
 NAMES = r"(KUBE-|kube-(proxy|router)|DOCKER(?!-USER)|docker-|CNI-|(?i:flannel|cilium|netavark)|cali[-:\d]|f2b-)"
 GENERATED = re.compile(
-    rf"\w+ (\S+ of \w+ )?{NAMES}|.* (-[jg]|jump|goto|--match-set) ({NAMES}|DOCKER-USER)"
+    rf"\w+ (\S+ of \w+ )?{NAMES}|.* (-[jg]|jump|goto|--match-set) {NAMES}"
     r"|.*comment \"?(flanneld|cilium:|cali:|KUBE-)"
     # Docker also has rules for its bridges in the system's chains.
-    r"|chain (FORWARD|POSTROUTING|PREROUTING) .*(docker0|br-ID)|chain DOCKER-USER [^:]*: (-j RETURN|counter return)$"
+    r"|chain (FORWARD|POSTROUTING|PREROUTING) .*(docker0|br-ID|DOCKER-USER$)"
+    r"|chain DOCKER-USER [^:]*: (-j RETURN|counter return)$"
     # With such a rule a container reaches its own port. It has no name, and its address changes with each start.
     r"|.*(?:-s|saddr) (?P<own>\S+) (?:-d|ip6? daddr) (?P=own) "
 )
@@ -79,10 +80,7 @@ def in_force(name: str, rules: list[str]) -> list[str]:
     """The administrator's rules that a packet can reach, each once."""
     end = next((index for index, rule in enumerate(rules) if FINAL.fullmatch(rule)), len(rules))
     reached = dict.fromkeys(BRIDGE.sub("br-ID", rule) for rule in rules[: end + 1])
-    own = [rule for rule in reached if not GENERATED.match(f"{name}: {rule}")]
-    # Outside the filter, a chain of the system is there only once some program has used its table.
-    is_unused = all(DEFAULT.fullmatch(f"{name}: {rule}") for rule in own)
-    return [] if is_unused and not re.search(r" of ip6? filter$", name) else own
+    return [rule for rule in reached if not GENERATED.match(f"{name}: {rule}")]
 
 
 def add(place: Place, program: str, lists: Lists) -> None:
@@ -90,11 +88,13 @@ def add(place: Place, program: str, lists: Lists) -> None:
     earlier = place.earlier.get((f"{place.name}: firewall {program}", ""), {}).get("about", {})
     rows, about = [], {}
     for name, rules in lists.items():
-        if own := in_force(name, rules if name.startswith("chain ") else sorted(rules)):
-            sums = {zlib.crc32(f"{name} {rule}".encode()): rule for rule in own}
+        own = in_force(name, rules if name.startswith("chain ") else sorted(rules))
+        sums = {zlib.crc32(f"{name} {rule}".encode()): rule for rule in own}
+        rows += (written := [one for one, rule in sums.items() if not DEFAULT.fullmatch(f"{name}: {rule}")])
+        # Outside the filter, a chain of the system is there only once some program has used its table.
+        if written or (re.search(r" of ip6? filter$", name) and not GENERATED.match(name)):
             old = set(map(int, earlier[name].split())) if name in earlier else set(sums)
             about[name] = " ".join(str(one) for one, rule in sums.items() if one in old or FINAL.fullmatch(rule))
-            rows += [one for one, rule in sums.items() if not DEFAULT.fullmatch(f"{name}: {rule}")]
     if rows or not place.is_first:
         parts = {name: digest(order.encode()) for name, order in about.items()}
         place.add("firewall", program, isExtra=True, count=len(rows), rows=packed(rows), parts=parts, about=about)
