@@ -26,9 +26,8 @@ struct ProjectEdit {
 
     /// The names below one of the manifest's keys; nil if it lacks that key.
     func names(under key: String) throws -> [String]? {
-        try YAMLNode(parsing: manifest, file: manifestFile).anyMapping()[key].map {
-            ((try? $0.entries()) ?? []).map(\.key)
-        }
+        let entry = try YAMLNode(parsing: manifest, file: manifestFile).entries().first { $0.key == key }
+        return entry.map { ((try? $0.value.entries()) ?? []).map(\.key) }
     }
 
     /// Removes the first of some drafted texts that the manifest has; returns whether it had one.

@@ -81,7 +81,7 @@ def attributes(path: str) -> dict[str, str]:
 
 def shown(name: str) -> str:
     """A name as JSON can have it, whatever its encoding."""
-    return os.fsencode(name).decode(errors="backslashreplace")
+    return name if name.isascii() else os.fsencode(name).decode(errors="backslashreplace")
 
 
 def content(place: Place, path: str, status: os.stat_result) -> str | None:
@@ -89,7 +89,8 @@ def content(place: Place, path: str, status: os.stat_result) -> str | None:
     if not place.take("bytes", status.st_size):
         return None
     with open(path, "rb") as file:
-        return hashlib.file_digest(file, "sha256").hexdigest()[:16]
+        # file_digest begins with a large buffer, which takes longer than a small file does.
+        return digest(file.read()) if status.st_size < 1 << 18 else hashlib.file_digest(file, "sha256").hexdigest()[:16]
 
 
 def beginning(place: Place, path: str, size: int) -> dict[str, str]:

@@ -81,6 +81,8 @@ class Folder:
         """What the first survey has reported of it; nothing for a plain file."""
         if path == self.root:
             return self.place.earlier.get((label(self.item), ""), {})
+        if path.isascii() and path.rpartition("/")[2] not in self.place.earlier_names:
+            return {}
         return self.place.earlier.get((f"{self.item['place']}: {kind} {self.name(path)}", self.within), {})
 
     def walk(self, folder: str, status: os.stat_result) -> Iterator[Entry]:

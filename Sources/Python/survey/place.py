@@ -69,6 +69,8 @@ class Place:
         self.earlier: dict[tuple[str, str], Json] = {
             (label(item), item["within"]): item for item in request.get("earlier", [])
         }
+        # Most files have no such item, and these show that at once.
+        self.earlier_names = {os.path.basename(item["name"]) for item in self.earlier.values()}
         # A folder may grow, and must still have the same items.
         self.most_files = 10_000 if self.is_first else 30_000
         # These bound the time, the memory and the size of the answer. docs/survey.md states them.
