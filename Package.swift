@@ -132,7 +132,7 @@ let package = Package(
             ], python: ["components": ["services", "chain", "disk", "damage", "containers"]]),
         module(
             "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams],
-            python: ["plays": ["read_plays"]]),
+            python: ["plays": ["read_plays"], "components": ["watch_reads"]]),
         module("HostDoctor", ["DrillEngine", "DrillComponents", "ContainerProvider"]),
         module("DrillRunner", engineParts + ["DrillEngine", "DrillComponents"]),
         module(

@@ -32,8 +32,10 @@ package struct Restoration: Sendable {
         let files = data.filter { old in old.server == nil && now[old.id].map(old.isPutBack) == true }
         let started = before.items(.server).filter { isNew("process", of: $0) }
         let replaced = started.filter { server in
-            !hasKeptWrites(server)
-                && data.contains { $0.server == server.label && $0.isMostlyNew(in: now[$0.id]) }
+            data.filter { $0.server == server.label }.contains { own in
+                !hasKeptWrites(server) && own.isMostlyNew(in: now[own.id])
+                    || files.contains { $0.place == own.place && $0.path.hasPrefix("\(own.path)/") }
+            }
         }
         restarted =
             before.items(.unit).filter { isNew("start", of: $0) }
@@ -57,10 +59,11 @@ package struct Restoration: Sendable {
                         machine: machine, name: name, isFolder: ![.file, .database].contains($0.kind))
                 }
             }
-            self.paths +=
+            let all =
                 paths(hit.filter { $0.server != nil })
                 + Self.widen(
                     paths(files), below: root.path, among: paths(data), sparing: backups[machine] ?? [])
+            self.paths += all.filter { one in !all.contains { one.name.hasPrefix("\($0.name)/") } }
         }
     }
 
@@ -115,6 +118,13 @@ extension LabSurvey.Item {
 }
 
 extension LabSurvey {
+    /// Whether some servers had data, and a later survey shows some of it.
+    package func hasData(of servers: [Item], in later: LabSurvey) -> Bool {
+        let (labels, now) = (servers.map(\.label), later.itemsByID)
+        let data = items.filter { $0.server.map(labels.contains) == true && $0.count ?? 0 > 0 }
+        return !data.isEmpty && data.allSatisfy { now[$0.id]?.count ?? 0 > 0 }
+    }
+
     /// The folders and files that programs on a machine rewrite by themselves.
     package func rewrittenPaths(on machine: String) -> [String] {
         items.filter { $0.isWhole && $0.server != nil && [machine, "kubernetes"].contains($0.place) }.map(

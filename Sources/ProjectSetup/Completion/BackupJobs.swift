@@ -39,7 +39,7 @@ struct BackupJobs {
     private static let listCronJobs = #"""
         kubectl get cronjobs --all-namespaces --request-timeout=10s --output=json | jq -r '.items[].metadata | "\(.namespace)/\(.name)"'
         """#
-    private static let stamp = "/dev/shm/drill-stamp"
+    private static let stamp = "/run/drill-stamp", watched = "/run/drill-backups", log = "/run/drill-reads"
     private static let notBackups = [
         "/proc", "/sys", "/dev", "/run", "/usr/lib", "/usr/share", "/var/log", "*/containerd", "*/overlay2",
         "*/systemd",
@@ -64,7 +64,9 @@ struct BackupJobs {
         for (number, one) in zip(1..., found) {
             Reporter.shared.tell("running job \(number) of \(found.count): \(one.yaml)")
             try await beforeEach(number)
-            try await forgetReads()
+            for machine in lab.machines {
+                try await lab.output(of: LabCommand("touch \(Self.stamp)", on: machine))
+            }
             var job = Job(yaml: one.yaml)
             let began = Date()
             do { try await lab.output(of: one.command) } catch let error as NotYet {
@@ -86,27 +88,34 @@ struct BackupJobs {
     /// The files that any of them has written, by their machines.
     var files: [String: Set<String>] { jobs.values.reduce(into: [:]) { $0.merge($1.files) { $0.union($1) } } }
 
-    /// Sets the files' times of access back, since a file system notes only the first read of a day.
-    func forgetReads() async throws {
-        _ = try await withFiles("xargs -0r touch -ac -d @0 || true; sleep 0.02; touch \(Self.stamp)")
+    /// Begins to note which of those files are read.
+    func watchReads() async throws {
+        let program = String(decoding: PackageResources.watch_reads_py, as: UTF8.self)
+        let script = """
+            cat >\(Self.watched); : >\(Self.log)
+            systemctl is-active drill-reads || {
+                printf %s \(program.asShellWord) >\(Self.log).py
+                systemd-run --collect --unit=drill-reads --service-type=forking python3 -IS \(Self.log).py \(Self.watched) \(Self.log)
+            }
+            """
+        for (machine, files) in files {
+            try await lab.output(of: LabCommand(script, on: machine), input: files.joined(separator: "\n"))
+        }
     }
 
-    /// For each job of which files have been read since then, and not written, the largest of them.
+    /// For each job of which files have been read since then, and not written, one of them.
     func reads() async throws -> [Int: String] {
-        let find =
-            #"find -files0-from - -maxdepth 0 -anewer \#(Self.stamp) ! -cnewer \#(Self.stamp) -printf '%s %p\n'"#
-        let read = try await withFiles("\(find) | sort -rn | cut -d ' ' -f 2- || true")
+        var events: [String: Set<String>] = [:]
+        for machine in files.keys {
+            events[machine] = Set(
+                try await lab.lines(of: LabCommand("sort -u \(Self.log) || true", on: machine)))
+        }
         return jobs.compactMapValues { job in
-            job.files.compactMap { machine, files in read[machine]?.first(where: files.contains) }.min()
+            events.flatMap { machine, seen in
+                job.files[machine, default: []].filter {
+                    seen.contains("read \($0)") && !seen.contains("written \($0)")
+                }
+            }.max()
         }
-    }
-
-    private func withFiles(_ script: String) async throws -> [String: [String]] {
-        var printed: [String: [String]] = [:]
-        for machine in lab.machines {
-            let input = files[machine, default: []].map { "\($0)\0" }.joined()
-            printed[machine] = try await lab.lines(of: LabCommand(script, on: machine), input: input)
-        }
-        return printed
     }
 }

@@ -33,7 +33,9 @@ struct RestoreDraft {
 
     /// What the fault destroys, in words; empty if the section has put nothing back.
     var subjects: [String] {
-        restoration.paths.map(\.name) + claims.map { "the claim \($0)" }
+        (restoration.paths.count > 3
+            ? restoration.paths.map { "files in \($0.name.parent)" }.distinct : restoration.paths.map(\.name))
+            + claims.map { "the claim \($0)" }
             + rolledBack.filter { !losesItsFiles($0) }.map(\.label)
     }
 
@@ -45,13 +47,12 @@ struct RestoreDraft {
     func drill(
         following title: String, backups: [(yaml: String, why: String)], stores: [String], onBase: Bool
     ) -> DraftedDrill {
-        let machines = restoration.paths.map(\.machine).distinct
         let faults =
             rolledBack.filter { !losesItsFiles($0) }.map {
                 dropsDatabases && $0.isInServer ? $0.drop : $0.deletion
             }
             + (claims.isEmpty ? [] : ["{use: claim.delete, claim: \(ProjectDraft.list(claims))}"])
-            + machines.map { deletion(on: $0).yaml }
+            + deletions.map(\.yaml)
         let stopped = stopped.isEmpty ? "" : ", and starts \(stopped.map(\.name).inWords)"
         let allowed = lost.map(\.name).filter(stores.contains)
         let keys =
@@ -75,8 +76,13 @@ struct RestoreDraft {
             lossBudget: allowed.isEmpty ? "0 writes" : "24 h")
     }
 
+    private var machines: [String] { restoration.paths.map(\.machine).distinct }
+
+    /// The commands that stop the services and delete the files.
+    var deletions: [LabCommand] { machines.map(deletion) }
+
     private var stopped: [FoundService] {
-        restoration.restarted.filter { restoration.paths.map(\.machine).contains($0.place) }.map { item in
+        restoration.restarted.filter { machines.contains($0.place) }.map { item in
             contents.services.first { $0.name == item.name && $0.machine == item.place }
                 ?? FoundService(unit: item.name, on: item.place)
         }.filter { !$0.isStock }

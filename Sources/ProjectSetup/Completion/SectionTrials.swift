@@ -69,15 +69,15 @@ struct SectionTrials {
                     stores: profile.manifest.stores.map(\.key),
                     onBase: profile.manifest.base != nil))
         }
-        guard seen.restoration.mayBeARestart, seen.rolledBack.isEmpty else {
-            return .none(
-                "it restores \(draft.subjects.inWords), but no job writes its backup; next: add a cron job, a timer or a CronJob, \(again)"
-            )
+        let withoutJob = Outcome.none(
+            "it restores \(draft.subjects.inWords), but no job writes its backup; next: add a cron job, a timer or a CronJob, \(again)"
+        )
+        guard seen.restoration.mayBeARestart, seen.rolledBack.isEmpty else { return withoutJob }
+        let service = try await lab.firstStarted(of: contents.services.filter { !$0.isStock }, by: section)
+        if try await lab.isRestored(seen.restoration.servers, by: section, after: draft.deletions) {
+            return withoutJob
         }
-        guard
-            let service = try await lab.firstStarted(
-                of: contents.services.filter { !$0.isStock }, by: section)
-        else {
+        guard let service else {
             return .none("it restores nothing and starts no service; next: \(byHand), or keep its waiver")
         }
         return .drill(DraftedDrill(killing: service, following: section.title))

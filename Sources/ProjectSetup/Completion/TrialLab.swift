@@ -48,7 +48,7 @@ struct TrialLab {
     mutating func observe(_ section: Section) async throws -> Observation {
         record += 1
         let written = await lab.write(record, to: stores)
-        try await backups.forgetReads()
+        try await backups.watchReads()
         isSpoiled = true
         let failure = try await scratch.follow(section, stepDeadline: timeout)
         let neededDrop = if let failure { try await retryWithoutData(section, after: failure) } else { false }
@@ -109,6 +109,20 @@ struct TrialLab {
             isSpoiled = true
         }
         return started.first
+    }
+
+    /// Whether a section brings back the data of some servers, once some commands have deleted it.
+    mutating func isRestored(_ servers: [LabSurvey.Item], by section: Section, after deletions: [LabCommand])
+        async throws -> Bool
+    {
+        // The records of a store have shown that already.
+        guard !deletions.isEmpty,
+            servers.contains(where: { server in !stores.contains { $0.isServed(by: server) } })
+        else { return false }
+        isSpoiled = true
+        for command in deletions { _ = try await lab.succeeds(command) }
+        guard try await scratch.follow(section, stepDeadline: timeout) == nil else { return false }
+        return try await survey.hasData(of: servers, in: scratch.survey(after: survey))
     }
 
     private func becomesHealthy() async throws -> Bool {

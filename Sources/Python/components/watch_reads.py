@@ -1,0 +1,33 @@
+"""watch_reads.py LIST LOG: notes in LOG each read and each write of the files that LIST names, until it is killed.
+
+Times of access would not do: a file system may keep none, and a copy within the kernel sets none.
+"""
+
+import ctypes
+import os
+import struct
+import sys
+from pathlib import Path
+
+IN_MODIFY, IN_CLOSE_NOWRITE = 0x2, 0x10
+EVENT = struct.Struct("iIII")
+
+libc = ctypes.CDLL(None)
+files = set(Path(sys.argv[1]).read_bytes().splitlines())
+events = libc.inotify_init()
+if events < 0:
+    sys.exit("inotify is not available; raise fs.inotify.max_user_instances on the host")
+folders = {
+    libc.inotify_add_watch(events, folder, IN_MODIFY | IN_CLOSE_NOWRITE): folder
+    for folder in set(map(os.path.dirname, files))
+}
+# The caller goes on only once all is watched.
+if os.fork():
+    sys.exit()
+with open(sys.argv[2], "ab", buffering=0) as log:
+    while block := os.read(events, 1 << 16):
+        while block:
+            watch, mask, _, length = EVENT.unpack_from(block)
+            name, block = block[EVENT.size : EVENT.size + length], block[EVENT.size + length :]
+            if (path := os.path.join(folders.get(watch, b""), name.rstrip(b"\0"))) in files:
+                log.write(b"%b %b\n" % (b"written" if mask & IN_MODIFY else b"read", path))
