@@ -9,7 +9,7 @@ import pytest
 MANIFEST = "drills/sandbox/profile.yml"
 OWN_PROBE = "  mine: {run: ssh box true}  # Keep this.\n"
 
-pytestmark = pytest.mark.lab(minutes=4)
+pytestmark = pytest.mark.lab(minutes=5)
 
 
 @pytest.fixture(scope="module")

@@ -73,7 +73,7 @@ class Place:
         self.earlier_names = {os.path.basename(item["name"]) for item in self.earlier.values()}
         # A folder may grow, and must still have the same items.
         self.most_files = 10_000 if self.is_first else 30_000
-        # These bound the time, the memory and the size of the answer. docs/survey.md states them.
+        # These bound the time, the memory and the size of the answer. docs/readers.md states them.
         self.room = {"rows": 1_500_000, "cells": 300_000, "files": self.most_files, "bytes": 1 << 30}
 
     def add(self, kind: str, name: str, states: Iterable[str | None] = (), **more: Any) -> Json:

@@ -19,3 +19,9 @@
     name: redis-server
     enabled: true
     state: "{{ 'restarted' if cache_configuration.changed else 'started' }}"
+
+- name: Back Redis up every night
+  ansible.builtin.cron:
+    name: backup
+    special_time: daily
+    job: cd /var/lib/redis && cp -a appendonlydir /var/backups/

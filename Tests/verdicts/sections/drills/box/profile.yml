@@ -1,0 +1,24 @@
+# A lab without drills, whose jobs and sections have misleading names; test_sections.py has what `init` makes of it.
+schema: 4
+root: ../..
+production: {networks: [192.0.2.1]}
+machines:
+  box: {memory: 256MiB}
+# The tutorial's user, so that both have one image.
+image: {user: deploy}
+provision:
+  - on: box
+    run: |
+      for name in letters photos music; do
+        mkdir /srv/$name
+        for number in 1 2 3; do echo $name $number >/srv/$name/$number; done
+      done
+      tar -cf /var/backups/music.tar /srv/music
+      cat >/etc/cron.d/nightly <<'END'
+      0 3 1 1 * root tar -cf /var/backups/letters.tar /srv/photos
+      0 4 1 1 * root tar -cf /var/backups/second.tar /srv/letters
+      END
+      printf '[Service]\nExecStart=sleep infinity\n[Install]\nWantedBy=multi-user.target\n' >/etc/systemd/system/clock.service
+      systemctl enable --now clock
+runbook: {path: RECOVERY.md}
+settle: 10s

@@ -1,0 +1,72 @@
+"""The second `init` drafts a drill for each section of the lab `sections`, or says why it cannot."""
+
+import signal
+import tempfile
+from pathlib import Path
+
+import pytest
+import yaml
+
+LAB = Path(__file__).parent / "sections"
+MANIFEST = "drills/box/profile.yml"
+
+pytestmark = [pytest.mark.lab(minutes=1), pytest.mark.always]
+
+
+def drills(project):
+    return yaml.safe_load((project.folder / MANIFEST).read_text())["drills"]
+
+
+@pytest.fixture(scope="module")
+def drafted(new_project):
+    """The project after an `init` that Ctrl-C has ended, and one that has done the rest."""
+    project = new_project(LAB)
+    # The labs and the signing key of this host's user stay as they are.
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as runs, pytest.MonkeyPatch.context() as patch:
+        patch.setenv("DRILL_RUNS", runs)
+        patch.setenv("XDG_CONFIG_HOME", str(project.folder.parent))
+        try:
+            project.drillctl("up")
+            first = project.start("init", "--profile", "box")
+            assert any("following section 2" in line for line in first.stdout)
+            first.send_signal(signal.SIGINT)
+            first.communicate()
+            project.kept = set(drills(project))
+            project.said = project.drillctl("init", "--profile", "box")
+        finally:
+            project.drillctl("down", "--all")
+    return project
+
+
+def test_ctrl_c_keeps_what_is_drafted_and_the_users_lines_stay(drafted):
+    assert "RestoreTheLetters" in drafted.kept and "NothingTicks" not in drafted.kept
+    assert (drafted.folder / MANIFEST).read_text().startswith((LAB / MANIFEST).read_text())
+    assert "box: valid" in drafted.drillctl("validate")
+
+
+def test_a_section_gets_the_job_that_it_reads_and_the_service_that_it_starts(drafted):
+    cases = {name: drill["cases"][0] for name, drill in drills(drafted).items()}
+    assert set(cases) == {"PowerCut", "RestoreTheLetters", "RestoreMostPhotos", "NothingTicks"}
+    assert "second.tar" in cases["RestoreTheLetters"]["backup"]["run"]
+    assert "stop clock" in cases["NothingTicks"]["inject"]["run"]
+
+
+@pytest.mark.parametrize(
+    ("title", "reason"),
+    [
+        ("Restore the music", "it restores /srv/music, but no job writes its backup"),
+        ("Look at the backups", "it restores nothing"),
+        ("Restore one day", "<day>"),
+        ("Restore the films", "it fails on a healthy lab: RECOVERY.md:"),
+    ],
+)
+def test_each_other_section_has_a_reason_and_a_next_step(drafted, title, reason):
+    (line,) = [line for line in drafted.said.splitlines() if line.startswith(f'no drill for "{title}"')]
+    assert reason in line and "; next: " in line
+
+
+def test_a_whole_restore_passes_and_a_partial_one_fails(drafted):
+    drafted.drillctl("run", "RestoreTheLetters")
+    assert drafted.cases()["data deleted"]["result"] == "passed"
+    drafted.drillctl("run", "RestoreMostPhotos")
+    assert drafted.cases()["data deleted"].said == "failed: box: file /srv/photos/3 is gone"
