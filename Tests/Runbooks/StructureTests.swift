@@ -22,6 +22,22 @@ struct StructureTests {
         }
     }
 
+    @Test(arguments: [
+        ("ssh pi2 sudo /opt/restore.sh", "ssh pi2 sudo /opt/restore.sh 20250131", true),
+        ("ssh pi2 'restore --day yesterday'", "ssh pi2 restore", true),
+        ("ssh pi2 restic restore latest", "ssh pi2 restic restore 4bba301e", true),
+        ("ssh pi2 restore", "ssh pi2 restore -e backup_date=2025-01-31", true),
+        ("ssh pi2 restore --dry-run", "ssh pi2 restore", false),
+        ("ssh pi2 psql -f roles.sql", "ssh pi2 psql -f data.sql", false),
+        ("ssh pi2 journalctl", "ssh pi2 journalctl --since 2025-01-31", false),
+    ])
+    func oneCommandForTwoBackupsIsAChoice(first: String, second: String, isChoice: Bool) throws {
+        for text in ["«# One\n\(first)\n\n# Two\n\(second)»", "«\(first) # one\n\(second) # two»"] {
+            #expect(try questions(text) == (isChoice ? [.alternative] : []))
+            #expect(try questions(text, "steps: [{command: ssh pi2, nth: 2, run: never}]").isEmpty)
+        }
+    }
+
     @Test(arguments: ["%)", "%.", "Step %:", "Phase % —", "Étape % :", "4.%"])
     func numberedHeadingsAreOneProcedure(number: String) throws {
         let titles = ["Stop", "Restore", "Start"].enumerated().map {

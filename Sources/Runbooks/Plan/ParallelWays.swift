@@ -1,4 +1,4 @@
-/// Asks about titles and labelled blocks that stand side by side and seem to be ways to do the same thing.
+/// Asks about titles, labelled blocks and commented commands that stand side by side and seem to be ways to do the same thing.
 ///
 /// The numbered steps of one procedure are never such ways, and `run`, `cases` or `manual` answers the question.
 struct ParallelWays {
@@ -50,6 +50,38 @@ struct ParallelWays {
         for group in underOneHeading.values where group.count > 1 {
             compare(group.compactMap { way($0.text, on: $0.lines, as: .prose) })
         }
+        for block in self.entries.filter({ !$0.isMarked }).compactMap(\.step.block) {
+            compareCommands(of: block)
+        }
+    }
+
+    /// Finds a command that a block has twice, each time with a comment: once plain, and once for a chosen backup.
+    private mutating func compareCommands(of block: Block) {
+        let script = ShellScript(block.script)
+        let comments = Set(script.comments.map { script.line(at: $0.lowerBound) })
+        let commands = script.statements.filter {
+            (comments.contains($0.lines.lowerBound - 1) || comments.contains($0.lines.upperBound))
+                && !rules.rule(forCommandAt: block.firstLine + $0.lines.lowerBound).decides
+                && !Change.all(in: block.part($0.lines).script, typedAt: []).isEmpty
+        }.map { statement in
+            let words = script.commands[statement.commands].flatMap { $0.assignments + $0.words }
+                .flatMap { $0.text.split { " =".contains($0) }.map(String.init) }
+            return (
+                line: block.firstLine + statement.lines.lowerBound, words: Set(words).subtracting(["latest"])
+            )
+        }
+        func chooses(_ words: Set<String>, unlike plain: Set<String>) -> Bool {
+            words.isSuperset(of: plain)
+                && words.subtracting(plain).contains {
+                    Change.isBackup($0) || $0.contains(/(?i)\d{4}-?\d\d-?\d\d|yyyy|(^|[^a-z])date|day$/)
+                }
+        }
+        for (index, (line, words)) in commands.enumerated() {
+            let first = commands[..<index].suffix(Self.reach).first {
+                chooses(words, unlike: $0.words) || chooses($0.words, unlike: words)
+            }
+            if let first { ask("this command", .command, at: line, after: "the one at line \(first.line)") }
+        }
     }
 
     private func way(_ title: String, on lines: ClosedRange<Int>, as subject: StepRule.Subject) -> Way? {
@@ -68,12 +100,18 @@ struct ParallelWays {
     private mutating func compare(_ ways: [Way]) {
         for (index, way) in ways.enumerated() {
             guard let first = ways[..<index].suffix(Self.reach).first(where: way.repeats) else { continue }
-            findings.append(
-                Finding(
-                    .question, .alternative, line: way.line,
-                    "\(way.title.quoted) seems to be another way than \(first.title.quoted) at line \(first.line), "
-                        + "and would run after it; give each its `cases`, or set `run: never` or `run: always`",
-                    suggest: .rule(way.subject, line: way.line, "cases: [CASE]")))
+            ask(
+                way.title.quoted, way.subject, at: way.line,
+                after: "\(first.title.quoted) at line \(first.line)")
         }
+    }
+
+    private mutating func ask(_ way: String, _ subject: StepRule.Subject, at line: Int, after first: String) {
+        findings.append(
+            Finding(
+                .question, .alternative, line: line,
+                "\(way) seems to be another way than \(first), and would run after it; "
+                    + "give each its `cases`, or set `run: never` or `run: always`",
+                suggest: .rule(subject, line: line, "cases: [CASE]")))
     }
 }

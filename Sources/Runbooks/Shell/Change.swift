@@ -49,7 +49,7 @@ struct Change: Hashable {
     }
 
     /// Whether a word names an archive or a snapshot.
-    private static func isBackup(_ word: String) -> Bool {
+    static func isBackup(_ word: String) -> Bool {
         let isID =
             word.utf8.count >= 8 && word.utf8.contains(where: \.isDigit)
             && word.allSatisfy { $0.isHexDigit || "-_".contains($0) }
