@@ -44,6 +44,10 @@ struct MutationTests {
         ("name=$(rm -v file)", false),
         ("ssh db 'echo fixed >/etc/motd'", false),
         ("for n in 1 2; do ssh \"db$n\" sudo journalctl -u db; done", true),
+        ("kubectl delete pvc logs", false),
+        ("kubectl -n logs rollout restart deployment/app", false),
+        ("curl -o /etc/x https://shop/x", false),
+        ("curl -so /dev/null https://shop/x", true),
         ("journalctl --vacuum-size=1M", false),
     ])
     func aStepThatNoCaseNeedsEitherLooksOrIsNeedless(script: String, onlyLooks: Bool) throws {

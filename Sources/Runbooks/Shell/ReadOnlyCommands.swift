@@ -1,7 +1,6 @@
 /// Tells a step that is there for the reader from one that changes something for no reason.
 ///
-/// It takes whatever it does not know for a change, which costs a bad night one more run at worst. Whether a step is
-/// needed is decided by drilling without it.
+/// It takes whatever it does not know for a change. It only words findings, and never decides what is drilled.
 package enum ReadOnlyCommands {
     private static let programs: Set = [
         "[", "cat", "cd", "cmp", "curl", "cut", "date", "df", "diff", "du", "echo", "getent", "grep", "head",
@@ -16,9 +15,12 @@ package enum ReadOnlyCommands {
         "systemctl": ["status", "is-active", "list-timers"],
         "git": ["log", "status", "ls-remote", "fsck", "show"],
     ]
+    /// What may stand before a verb: the options that take a value, and the names of groups of verbs.
+    private static let valued: Set = ["-n", "-C", "-f", "-p", "--namespace", "--context", "--kubeconfig"]
+    private static let groups: Set = ["rollout", "compose", "container", "kv", "policy", "secrets", "auth"]
     /// The options with which a program that reads changes something: its letters, and how its long ones begin.
     private static let changing: [String: (letters: String, words: [String])] = [
-        "curl": ("XdTFO", ["--data", "--request", "--upload", "--form", "--json"]),
+        "curl": ("XdTFOo", ["--output", "--data", "--request", "--upload", "--form", "--json"]),
         "date": ("s", ["--set"]), "sort": ("o", ["--output"]),
         "journalctl": ("", ["--vacuum", "--rotate", "--flush"]),
     ]
@@ -31,11 +33,17 @@ package enum ReadOnlyCommands {
     }
 
     static func reads(_ call: Call) -> Bool {
-        if let verbs = verbs[call.name] { return call.ownArguments.contains(where: verbs.contains) }
+        if let verbs = verbs[call.name] {
+            let verb = zip([""] + call.arguments, call.ownArguments).first { before, word in
+                !word.hasPrefix("-") && !valued.contains(before) && !groups.contains(word)
+            }
+            return verbs.contains(verb?.1 ?? "")
+        }
         let (letters, words) = changing[call.name] ?? ("", [])
         return programs.contains(call.name)
-            && !call.arguments.contains { argument in
-                argument.begins(withAnyOf: words)
+            && !zip(call.arguments, call.arguments.dropFirst() + [""]).contains { argument, value in
+                guard value != "/dev/null" else { return false }
+                return argument.begins(withAnyOf: words)
                     || argument.hasPrefix("-")
                         && argument.dropFirst().prefix(while: \.isLetter).contains(where: letters.contains)
             }
