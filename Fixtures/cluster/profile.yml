@@ -114,7 +114,6 @@ runbook:
     - {heading: A commit is bad, cases: [a commit that renders and breaks the app, a renamed claim pruned]}
     - {heading: The root Application is gone, cases: the root Application deleted}
     - {prose: If the CA was replaced, cases: the CA replaced}
-    - {prose: Put a new disk, once: A second new disk would discard what was restored on the first.}
     - prose: If it was pi2
       cases: ["pi2's disk, with PostgreSQL, Gitea and their dumps"]
       once: &only-once A second restore would discard what was written since the first.

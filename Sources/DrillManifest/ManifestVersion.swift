@@ -20,6 +20,9 @@ extension ProfileManifest {
         /// Whether a pass needs all that the fault and the section destroyed to be shown back or declared.
         package var accountsForDamage: Bool { self >= .four }
 
+        /// Whether `once` holds for a step whose text does not warn the reader.
+        package var trustsOnce: Bool { self < .four }
+
         /// Whether a machine is a stock Debian server: with its packages, a default route, an index for apt, and the
         /// manifest's memory and processors among its facts.
         package var hasStockServers: Bool { self != .one }

@@ -39,9 +39,7 @@ package struct Runner: Sendable {
         _ selection: Selection, in environment: DrillEnvironment, as run: CurrentRun = CurrentRun(.verdicts)
     ) throws {
         try environment.settings.checkSwitches(["KEEP"])
-        let chosen = try selection.choose(from: environment.profile, in: environment.checkout) {
-            environment.skipping($0) == nil
-        }
+        let chosen = try selection.choose(from: environment.profile, in: environment.checkout)
         self.init(chosen, in: environment, as: run)
     }
 

@@ -17,6 +17,18 @@ public enum SectionFollower {
         _ section: Section, in shell: OperatorShell, human: SimulatedHuman, bindings: [String: String],
         stepDeadline: Duration, errands: ManualActionRunner? = nil, onEvent: (SectionEvent) -> Void = { _ in }
     ) async -> SectionOutcome {
+        await follow(
+            section, in: shell, human: human, bindings: bindings, stepDeadline: stepDeadline,
+            errands: errands,
+            goesOn: { _ in true }, onEvent: onEvent)
+    }
+
+    /// The same for an operator who may stop early: before each step, `goesOn` gets the number of those that are done.
+    package static func follow(
+        _ section: Section, in shell: OperatorShell, human: SimulatedHuman, bindings: [String: String],
+        stepDeadline: Duration, errands: ManualActionRunner?, goesOn: (Int) async -> Bool,
+        onEvent: (SectionEvent) -> Void
+    ) async -> SectionOutcome {
         var outcome = SectionOutcome(end: .followed, file: section.file, steps: [], humanMinutes: 0)
         let steps: [Step]
         do throws(RunbookError) {
@@ -39,6 +51,7 @@ public enum SectionFollower {
         }
         var turns: [Int: HumanTurn] = [:]
         for step in steps {
+            guard await goesOn(outcome.steps.count) else { break }
             let entry = human.entry(for: step)
             // An item with several blocks is one manual action, and the human continues typing where he stopped in the block
             // before.

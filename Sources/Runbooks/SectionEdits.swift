@@ -17,6 +17,15 @@ extension Section {
         }
     }
 
+    /// A copy without the rule `once` that is about a line.
+    package func removingOnce(at line: Int) -> Section {
+        steps.filter { $0.once?.line == line }.reduce(self) { section, step in
+            var repeated = step
+            repeated.once = nil
+            return section.changing(step, note: "line \(step.position) is repeated") { _ in repeated }
+        }
+    }
+
     /// A copy in which two steps have changed places.
     public func swapping(_ one: Step, _ other: Step) -> Section {
         guard let first = steps.firstIndex(of: one), let second = steps.firstIndex(of: other) else {

@@ -41,7 +41,7 @@ public struct Step: Sendable, Hashable {
     /// How long a command that never ends is watched; nil if the script runs to the letter.
     package var watch: Duration?
     /// Why an operator who starts over does not repeat it; nil if he does.
-    package var once: String?
+    package var once: OnceRule?
     var input: Input?
 
     /// The machine on which it is typed; nil for the operator's side.

@@ -1,6 +1,8 @@
 """The variants of the bad night, on the one machine of the folder `night`."""
 
 import json
+import re
+import shutil
 from pathlib import Path
 
 import pytest
@@ -8,9 +10,10 @@ from user_project import Case
 
 LAB = Path(__file__).parent / "night"
 PROFILE = "drills/box/profile.yml"
-OVER = "started over after step 1"
+OVER = "started over"
+RESTORE = "ssh box 'sudo tar -C /srv/notes -xf $(ls /var/backups/notes/* | sed -n 1p)'"
 
-pytestmark = pytest.mark.lab(minutes=3)
+pytestmark = pytest.mark.lab(minutes=2)
 
 
 def cases(project):
@@ -19,49 +22,145 @@ def cases(project):
     return {(case["drill"], case["case"].removeprefix("notes deleted").strip(" []")): case for case in found}
 
 
+def write_sections(project, **sections):
+    """Replaces the runbook. Each section is a list of commands, or of a text with a command."""
+    text = "# Recovery\n"
+    for title, steps in sections.items():
+        text += f"\n## {title}\n"
+        for step in steps:
+            words, command = step if isinstance(step, tuple) else ("", step)
+            text += f"\n{words}\n\n```sh\n{command}\n```\n"
+    (project.folder / "RECOVERY.md").write_text(text)
+
+
+def keep_row(project, drill):
+    rows = (project.folder / "RECOVERY_MAP.md").read_text().splitlines(keepends=True)
+    (project.folder / "RECOVERY_MAP.md").write_text("".join(rows[:2] + [row for row in rows if drill in row]))
+
+
 def test_each_variant_finds_its_own_mistake(new_project):
     project = new_project(LAB)
     printed = project.drillctl("run", "--bad-night")
     found = cases(project)
-    assert len(found) == 14
+    assert len(found) == 16
     assert {key: case["result"] for key, case in found.items() if case["result"] != "passed"} == {
         ("Newest", "found late"): "failed",
         ("Once", OVER): "failed",
         ("Oldest", "struck twice"): "failed",
     }
-    assert found["Once", OVER]["reason"].startswith(f"{OVER} (line ") and "File exists" in printed
+    assert found["Once", OVER]["reason"].startswith(f"{OVER} after step 1 (line ") and "File exists" in printed
     assert "older than the backup" in found["Oldest", "struck twice"]["reason"]
-    assert "not applicable: 2 cases of Newest, Oldest [started over]: the section has fewer than two" in printed
     assert project.drillctl("verify").endswith("\nverified\n")
 
     junit = (project.folder / "evidence/latest/junit.xml").read_text()
-    assert junit.count("<testcase") == 16 and junit.count("<skipped") == 2
+    assert junit.count("<testcase") == 16 and junit.count("<failure") == 3
     project.drillctl("report", "--out", str(project.folder.parent / "report.html"))
     table = (project.folder.parent / "report.html").read_text().partition('id="bad-night"')[2].partition("</table>")[0]
-    assert table.count(">passed<") == 11 and table.count(">failed<") == 3
+    assert table.count(">passed<") == 13 and table.count(">failed<") == 3
 
     project.drillctl("map", "update")
     assert (project.folder / "RECOVERY_MAP.md").read_text().count("| passed |") == 4
 
 
-def test_a_step_may_be_marked_and_a_drill_exempted(new_project):
+def test_starting_over_finds_the_one_break_that_is_enough(new_project):
     project = new_project(LAB)
-    marked = "{path: RECOVERY.md, steps: [{block: mkdir /tmp/restore, once: It makes a folder.}]}"
-    project.edit(PROFILE, "{path: RECOVERY.md}", marked)
-    exempt = "skipBadNight: {struck twice: The disk has room for one restore.}"
-    project.edit(PROFILE, "    cases:\n", f"    {exempt}\n    cases:\n")
-    printed = project.drillctl("run", "Once", "--bad-night", "--case", "started over", "--case", "struck twice")
-    ((key, case),) = cases(project).items()
-    assert (key, case["result"]) == (("Once", OVER), "passed")
-    assert "was not repeated: It makes a folder." in case.notes
-    assert "[struck twice]: it is exempt: The disk has room for one restore." in printed
+    toggle = "ssh box 'cd /srv/notes; if [ -e first ]; then sudo mv first ..; else sudo mv ../first .; fi'"
+    write_sections(
+        project,
+        Careful=["echo >>~/tries; test $(wc -l <~/tries) -lt 3", RESTORE],
+        Newest=[f"mkdir ~/restore\n{RESTORE}"],
+        Once=["date", "mkdir ~/restore", RESTORE],
+        # An odd number of passes leaves the note in its place.
+        Oldest=[f"if mkdir ~/restore; then {RESTORE}; else {toggle}; fi", "date"],
+    )
+    project.drillctl("run", "--bad-night", "--case", OVER)
+    found = {drill: case for (drill, _), case in cases(project).items()}
+    assert {drill: (case["result"], case["badNight"].get("afterStep")) for drill, case in found.items()} == {
+        "Careful": ("passed", None),
+        "Newest": ("failed", 1),
+        "Once": ("failed", 2),
+        "Oldest": ("failed", 1),
+    }
+    assert "No single break fails this case" in found["Careful"].notes
+    assert len(found["Once"]["steps"]) == 4
+    assert project.drillctl("verify").endswith("\nverified\n")
+
+    project.drillctl("run", "Once", "--bad-night", "--case", f"notes deleted [{OVER} after step 1]")
+    assert [(key, case["result"]) for key, case in cases(project).items()] == [
+        (("Once", f"{OVER} after step 1"), "passed")
+    ]
 
 
-def test_a_game_day_has_them_too(new_project):
+def test_a_slow_section_breaks_only_after_changes_and_only_its_last_pass_is_timed(new_project):
     project = new_project(LAB)
-    rows = (project.folder / "RECOVERY_MAP.md").read_text().splitlines(keepends=True)
-    (project.folder / "RECOVERY_MAP.md").write_text("".join(rows[:2] + rows[3:4]))
+    slow = "echo >>~/tries; case $(wc -l <~/tries) in 2 | 3) sleep 21 ;; esac"
+    write_sections(project, Careful=[f"{RESTORE}\n{slow}", "date", "ssh box sudo touch /etc/new", "date", "date"])
+    project.edit("RECOVERY_MAP.md", "Careful | notes deleted | recovery | 15 min", "Careful | notes deleted | recovery | 20 s")
+    printed = project.drillctl("run", "Careful", "--bad-night", "--case", OVER)
+    assert re.findall(r"starts over after step (\d)", printed) == ["1", "3", "5"]
+    (case,) = cases(project).values()
+    assert case["result"] == "passed" and "seen to change nothing" in case.notes
+
+
+@pytest.mark.parametrize(("schema", "unwarned"), [(4, "failed"), (3, "passed")])
+def test_once_needs_a_warning(new_project, schema, unwarned):
+    project = new_project(LAB)
+    once, block = "\n\n<!-- drillctl: once: It makes a folder. -->", f"mkdir ~/restore\n{RESTORE}"
+    write_sections(project, Careful=[(f"It is quick. Never do it twice.{once}", block)], Once=[(once, block)])
+    project.edit(PROFILE, "schema: 4", f"schema: {schema}")
+    project.drillctl("run", "Careful", "Once", "--bad-night", "--case", OVER)
+    warned, silent = (cases(project)[drill, OVER] for drill in ("Careful", "Once"))
+    assert warned["result"] == "passed" and 'Its text says: "Never do it twice."' in warned.notes
+    assert silent["result"] == unwarned and "does not warn the reader" in silent.notes
+
+
+def test_mutate_lists_the_exemptions_that_are_not_needed(new_project):
+    project = new_project(LAB)
+    once = "Do not repeat this.\n\n<!-- drillctl: once: It makes a folder. -->"
+    edit = "ssh box 'echo new | sudo tee /srv/notes/first'"
+    write_sections(project, Oldest=[(once, "mkdir ~/one"), (once, f"mkdir -p ~/two\n{RESTORE}\n{edit}")])
+    skips = "skipBadNight: {found late: We look daily., struck twice: We have one spare.}"
+    differ = "mayDiffer: ['box: file /srv/notes/first', 'box: file /etc/motd']"
+    project.edit(PROFILE, "allowedLoss:", f"{skips}\n        {differ}\n        allowedLoss:")
+    printed = project.drillctl("mutate", "Oldest", "--only", "exemptions", "--json", "--quiet")
+    assert {one["exemption"]: one["finding"] for one in json.loads(printed)["exemptions"]} == {
+        "once at line 9": "needed",
+        "once at line 17": "not needed",
+        'mayDiffer "box: file /srv/notes/first"': "needed",
+        'mayDiffer "box: file /etc/motd"': "not needed",
+        'skipBadNight "struck twice"': "needed",
+        'skipBadNight "found late"': "not needed",
+        "skipRestart": "not needed",
+    }
+
+
+def test_one_run_of_the_gate_supplies_the_bad_night(new_project, tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path))
+    project = new_project(LAB)
+    keep_row(project, "Careful")
+    project.drillctl("key", "new")
+    gate = project.folder / ".gate"
+    (gate / "keys").mkdir(parents=True, exist_ok=True)
+    shutil.copy(tmp_path / "recovery-drills/key.pub", gate / "keys")
+    (gate / "rules.yml").write_text("rules: [{paths: ['**'], classes: [recovery], why: all is drilled}]\n")
+    (gate / "policy.yml").write_text("maxAgeDays: 40\ngrants: []\nbadNightMustPass: true\n")
+    project.commit()
+    project.git("branch", "base")
+    project.edit("RECOVERY.md", "an old note", "the first note")
+    project.commit()
+    project.drillctl("run", "Careful")
+    refusal = project.drillctl("gate", "--base", "base")
+    assert "refused" in refusal and refusal.count("missing notes deleted [") == 3
+    project.drillctl("gate", "--run", "--base", "base")
+    assert {variant for _, variant in cases(project)} == {"found late", OVER, "struck twice"}
+    assert "accepted: 1 file" in project.drillctl("gate", "--base", "base")
+
+
+def test_a_game_day_has_them_too_and_lists_an_exempt_one(new_project):
+    project = new_project(LAB)
+    keep_row(project, "Newest")
+    project.edit(PROFILE, "    cases:\n", "    skipBadNight: {struck twice: We have one spare.}\n    cases:\n")
     project.commit()
     assert "2 of 3 passed" in project.drillctl("gameday", "--bad-night")
     (skipped,) = project.folder.glob("evidence/2*/not-run.json")
-    assert [one["badNight"]["variant"] for one in json.loads(skipped.read_text())["cases"]] == ["started over"]
+    assert [one["reason"] for one in json.loads(skipped.read_text())["cases"]] == ["it is exempt: We have one spare."]

@@ -10,7 +10,7 @@ extension ManifestCase {
         var rules = RecoveryRules(areEnforced: profile.manifest.version.judgesBySurvey)
         (rules.mayDiffer, rules.discards) = (entry.mayDiffer, entry.discards)
         rules.lagging = backup.isEmpty ? entry.allowedLoss : []
-        rules.skipRestart = profile.manifest.drills.first { $0.name == declared.drill }?.skipRestart
+        rules.skipRestart = declared.skipRestart
         rules.accountsForDamage = profile.manifest.version.accountsForDamage
         rules.baselines = profile.baseline.map(\.name)
         rules.destroyed = Set(inject.flatMap { ($0 as? DestroyAction)?.machines ?? [] })

@@ -22,7 +22,7 @@ struct ManifestCase: Sendable {
 
     /// Decodes a case of a drill; `shared` are the capabilities that every case of the profile needs.
     init(
-        _ entry: ProfileManifest.CaseEntry, drill: String, needs shared: Set<Capability>,
+        _ entry: ProfileManifest.CaseEntry, drill: ProfileManifest.DrillEntry, needs shared: Set<Capability>,
         schema: ProfileManifest.Version, components: Components
     ) throws {
         self.entry = entry
@@ -60,12 +60,13 @@ struct ManifestCase: Sendable {
             ("heals by itself: ", entry.healsItself.map { [$0] } ?? []),
         ]
         var declared = DrillCase(
-            drill: drill, name: entry.name, needs: needs,
+            drill: drill.name, name: entry.name, needs: needs,
             details: details.filter { !$1.isEmpty }.map { $0 + $1.joined(separator: ", ") },
             healsItself: entry.healsItself != nil)
         (declared.needsLimits, declared.readsRealBackups) = (needsLimits, !realBackups.isEmpty)
         declared.limitsContainers = schema.limitsContainers
-        declared.night = entry.night
+        (declared.night, declared.trustsOnce) = (entry.night, schema.trustsOnce)
+        (declared.mayDiffer, declared.skipRestart) = (entry.mayDiffer, drill.skipRestart)
         self.declared = declared
     }
 }

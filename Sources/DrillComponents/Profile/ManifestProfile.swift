@@ -85,7 +85,7 @@ package struct ManifestProfile: DownloadingProfile {
         cases = try manifest.drills.flatMap { drill in
             try drill.cases.map {
                 try ManifestCase(
-                    $0, drill: drill.name, needs: needs, schema: manifest.version, components: components)
+                    $0, drill: drill, needs: needs, schema: manifest.version, components: components)
             }
         }
         gateComponents = try manifest.gates.reduce(into: [:]) { $0[$1.key] = try components.gate($1) }

@@ -21,10 +21,13 @@ struct CaseFrame: Sendable {
             verdict.hasNoStore = true
             verdict.note("The lab has no store, so no loss of writes was measured.")
         }
+        verdict.started = draft.search?.started ?? verdict.started
         (begun, self.system, self.draft) = (verdict, system, draft)
         store = FolderChanges(in: system.sandbox.safe)
         secrets = try draft.secrets(system.sandbox.safe)
-        evidence = try draft.run.beginCase(verdict, redactor: Redactor(secrets))
+        evidence =
+            try draft.search?.evidence.beginningAgain(verdict, redactor: Redactor(secrets))
+            ?? draft.run.beginCase(verdict, redactor: Redactor(secrets))
         host = HostDelays { [journal = evidence.journal] in journal.elapsed.seconds }
         host.watch(isOwnLoad: system.sandbox.isOwnLoad)
     }
@@ -48,8 +51,11 @@ struct CaseFrame: Sendable {
     }
 
     /// Writes the verdict that `judge` gives for the ending, and the logs that may explain it if it is no pass.
+    ///
+    /// - Parameter review: Has the last word once the host is accounted for; if it throws, nothing is written.
     func finish(
-        after ending: (any Error)?, keepingLogs: Bool = true, judge: ((any Error)?) async -> Verdict
+        after ending: (any Error)?, keepingLogs: Bool = true, judge: ((any Error)?) async -> Verdict,
+        review: (Verdict) throws -> Verdict = { $0 }
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         // While the sandboxes are being closed, an error says nothing about the runbook.
         let isCutOff = ending != nil && OpenSandboxes.areClosing
@@ -69,6 +75,7 @@ struct CaseFrame: Sendable {
         }
         for shortage in system.sandbox.memoryShortages { verdict.note("\(shortage).") }
         learnSecrets()
+        verdict = try review(verdict)
         if verdict.result != .passed, !isCutOff, draft.refusal == nil, keepingLogs { await explain(&verdict) }
         // Plays and scripts are read from the checkout while the drill runs, so an edit since the run began may have
         // been part of what was tested.

@@ -4,7 +4,7 @@ import Runbooks
 /// Which of a case's recoveries a ``CaseRun`` is.
 enum Round { case only, first, second }
 
-/// What the variants of the bad night add to a case.
+/// What a case has besides if it is found late or struck twice.
 extension CaseRun {
     /// Found late: the backup runs once more while the damage is there, and may fail.
     func backUpTheDamage() async throws {
@@ -19,19 +19,6 @@ extension CaseRun {
                 "backup after the fault", holds: true,
                 seen: "it failed, as it may: \(shown("\(error)".brief))")
         }
-    }
-
-    /// Started over: follows the section up to a step, and then from its beginning in a new shell.
-    ///
-    /// - Returns: What each step printed.
-    func followStartingOver(at place: NightVariant.Interruption) async throws -> [String] {
-        let (before, after, notRepeated) = plan.section.interrupted(at: place)
-        let said = try await follow(before)
-        say("the shell is gone, and the operator starts over")
-        for step in notRepeated {
-            noteOwnWords("\(after.file):\(step.line) was not repeated: \(step.once ?? "")")
-        }
-        return try await said + follow(after)
     }
 
     /// Struck twice: has the first round break and recover the lab, and takes over what that has seen of it.
@@ -68,10 +55,14 @@ extension CaseRun {
 
 extension DrillPlan {
     /// A verdict whose reason begins with what was different that night.
-    func namingVariant(in verdict: Verdict) -> Verdict {
-        guard let variant, verdict.cause != .cutOff else { return verdict }
-        let place = variant.interruption.map { " (line \($0.line))" } ?? ""
+    ///
+    /// - Parameter breaks: The steps after which the operator has started over.
+    func namingVariant(in verdict: Verdict, after breaks: [Int]) -> Verdict {
+        guard var variant, verdict.cause != .cutOff else { return verdict }
         var verdict = verdict
+        if verdict.result != .passed, breaks.count == 1 { variant.afterStep = breaks[0] }
+        verdict.badNight = Verdict.BadNight(variant)
+        let place = variant.afterStep.map { " (line \(section.steps[$0 - 1].line))" } ?? ""
         verdict.reason = "\(variant.words)\(place): \(verdict.reason)"
         return verdict
     }

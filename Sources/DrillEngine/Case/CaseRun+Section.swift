@@ -27,12 +27,8 @@ extension CaseRun {
             _ = try await injectAndRecord(relapse.fault, from: "the middle of the recovery")
             _ = try await confirmAndRecord(relapse.fault)
         }
-        let said =
-            if let place = plan.variant?.interruption {
-                try await followStartingOver(at: place)
-            } else {
-                try await follow(plan.section)
-            }
+        expectation = scenario.expect
+        let said = try await plan.variant?.kind == .startedOver ? followStartingOver() : follow(plan.section)
         try mark(.followed(.init(steps: verdict.steps.count)))
         // A lab that is still broken is the truer reason, so this one waits until the lab has settled.
         do { try scenario.lossNotice.map { try check($0, in: said) } } catch { silentLoss = error }
@@ -67,14 +63,16 @@ extension CaseRun {
 
     /// Follows the steps of a section, and returns what each of them printed.
     @discardableResult
-    func follow(_ section: Section) async throws -> [String] {
+    func follow(_ section: Section, while goesOn: @escaping @Sendable (Int) async -> Bool = { _ in true })
+        async throws -> [String]
+    {
         let survivors = fault?.survivors ?? []
         let player = SectionPlayer(
             system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,
             human: plan.human, title: plan.title,
             stepDeadline: plan.stepDeadline, say: { self.say($0) }, bindings: plan.bindings,
             slips: plan.slips, withholdsOutput: withholdsOutput,
-            beforeTouchingMachines: { try await self.keepWorking(survivors) })
+            beforeTouchingMachines: { try await self.keepWorking(survivors) }, goesOn: goesOn)
         (stage, course.phase) = ("the section could not be followed", .section)
         let (outcome, ending) = try await player.follow(section)
         stage = outcome.failureWithoutOutput ?? stage

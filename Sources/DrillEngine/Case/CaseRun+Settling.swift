@@ -32,6 +32,21 @@ extension CaseRun {
         }
     }
 
+    /// Waits until the lab serves its clients, before an operator who has done all steps starts over.
+    ///
+    /// Otherwise a step that undoes itself could be set right by the last pass, and a second restore would lose new
+    /// writes only by chance.
+    func awaitService() async throws {
+        let began = now
+        (stage, course.phase) = (complaint, .health)
+        do {
+            try await clients.getThrough(since: health().at)
+        } catch let error where error is WaitError || error is Unhealthy {
+            host.noteExpiredWait(since: began)
+            throw DrillEnding.failed("\(complaint): \(error)")
+        }
+    }
+
     /// Waits until the fault is gone, and records it if that is not known.
     @discardableResult
     func awaitEndOfFault() async throws -> FaultEnd {

@@ -57,6 +57,10 @@ public actor CaseRun {
     var followed: Double?
     /// The time that a person would have taken for the manual steps so far.
     var humanSeconds = 0.0
+    /// The steps after which the operator has started over, counted from 1.
+    var breaks: [Int] = []
+    /// What sees whether a step changes the lab, if he starts over in a long section.
+    var stepWatch: StepWatch?
     /// What must hold after the recovery, besides the lab's health.
     var expectation: Scenario.Check?
     /// Whether more writes may be lost than RECOVERY_MAP.md allows; the section has to report that loss.
@@ -139,6 +143,7 @@ public actor CaseRun {
                 if round != .second { history.afterBackup = await traces() }
                 try await clients.getThrough(since: now)
             }
+            await prepareStepWatch()
             crashingBeforeFault = await services?.restless ?? []
             try mark(.steady(.init(seen: seen, seconds: now - began)))
         } catch let ending as DrillEnding {

@@ -27,6 +27,8 @@ struct SectionPlayer: Sendable {
     var withholdsOutput = false
     /// What must hold before the simulated operator touches a machine.
     var beforeTouchingMachines: @Sendable () async throws -> Void = {}
+    /// Whether the operator does the next step, after so many.
+    var goesOn: @Sendable (Int) async -> Bool = { _ in true }
 
     /// Follows a section, or a part of one.
     ///
@@ -56,7 +58,7 @@ struct SectionPlayer: Sendable {
                         ended.withLock { $0 = Self.ending(ofManualStep: error, at: step) }
                         throw error
                     }
-                }
+                }, goesOn: goesOn
             ) { event in
                 // A step may rotate a secret, and print it.
                 if case .stepFinished = event { learnSecrets() }

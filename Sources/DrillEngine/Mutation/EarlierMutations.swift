@@ -26,17 +26,13 @@ struct EarlierMutations: Sendable {
     /// The verdict that a mutation has got already; nil if it has to be drilled.
     ///
     /// - Parameter begun: The verdict with which it would begin, which says what it is made with.
-    func verdict(of mutation: Mutation, like begun: Verdict) -> Verdict? {
+    func verdict(of alteration: some Alteration, like begun: Verdict) -> Verdict? {
         func subject(_ verdict: Verdict) -> [String?] {
             [
                 verdict.drill, verdict.case, verdict.mutation, verdict.section?.sha256, verdict.mapRowSHA256,
                 verdict.drillSHA256,
             ]
         }
-        return verdicts.first {
-            subject($0) == subject(begun)
-                && ($0.result != .unproven
-                    || mutation == .faultOff && $0.cause == .notConfirmed)
-        }
+        return verdicts.first { subject($0) == subject(begun) && alteration.isAnswered(by: $0) }
     }
 }

@@ -1,6 +1,14 @@
 import Evidence
 public import Runbooks
 
+/// What is changed in one run of a case: a mutation, or an exemption that is taken away.
+protocol Alteration: Sendable {
+    func apply(to plan: inout DrillPlan)
+    func applied(to scenario: Scenario) -> Scenario
+    /// Whether a verdict answers the question, so that another run would show no more.
+    func isAnswered(by verdict: Verdict) -> Bool
+}
+
 /// One change to a drill, made to see whether the drill notices it.
 public enum Mutation: Sendable, Hashable {
     /// Nothing is changed. Unless this passes, the others show nothing.
@@ -20,6 +28,12 @@ public enum Mutation: Sendable, Hashable {
         case .faultOff: "fault switched off"
         case .without(let step): "without line \(step.position)"
         }
+    }
+}
+
+extension Mutation: Alteration {
+    func isAnswered(by verdict: Verdict) -> Bool {
+        verdict.result != .unproven || self == .faultOff && verdict.cause == .notConfirmed
     }
 
     func apply(to plan: inout DrillPlan) {

@@ -72,15 +72,27 @@ public struct MutationReport: Sendable, Encodable {
         }
     }
 
+    /// What became of the drill without one exemption.
+    package struct ExemptionResult: Sendable, Encodable {
+        package let exemption: String
+        /// The cases that it holds for.
+        package let cases: [String]
+        package var finding = StepResult.Finding.notNeeded
+        /// What happened without it, unless it is not needed.
+        package var reason: String?
+    }
+
     /// The drill.
     public let drill: String
     /// The drill as written, with an empty section and without its fault.
     public var controls: [Control] = []
     /// The steps, in the runbook's order.
     public var steps: [StepResult] = []
+    package var exemptions: [ExemptionResult] = []
 
-    /// Whether every control came out as expected, and every step is needed or only looks.
+    /// Whether every control came out as expected, every step is needed or only looks, and every exemption is needed.
     public var isSound: Bool {
         controls.allSatisfy(\.asExpected) && steps.allSatisfy { [.needed, .onlyLooks].contains($0.finding) }
+            && exemptions.allSatisfy { $0.finding == .needed }
     }
 }

@@ -24,6 +24,8 @@ public final class MutationRun: Sendable {
     private let run: CurrentRun
     private let earlier: EarlierMutations
     private let progress = Mutex((done: 0, drilled: 0, most: 0))
+    /// The verdict of each case as written, which several exemptions may ask for.
+    private let unaltered = Mutex<[DrillCase: Verdict]>([:])
     private let began = ContinuousClock.now
 
     /// Prepares the mutations of some cases of one drill; with `resumes`, none is repeated that has a verdict.
@@ -51,7 +53,9 @@ public final class MutationRun: Sendable {
 
         var report = MutationReport(drill: drill)
         report.controls = try await Self.sideBySide(mutants) { mutation, one in
-            MutationReport.Control(mutation, of: one, try await self.verdict(of: mutation, in: one))
+            let verdict =
+                try await mutation == .none ? self.asWritten(one) : self.verdict(of: mutation, in: one)
+            return MutationReport.Control(mutation, of: one, verdict)
         }
         // Every step would seem needed by a case that fails anyway.
         guard report.controls.allSatisfy({ $0.asExpected || $0.mutation != Mutation.none.name }) else {
@@ -67,25 +71,80 @@ public final class MutationRun: Sendable {
     private func result(of step: Step, in cases: [DrillCase]) async throws -> MutationReport.StepResult {
         var verdicts: [Verdict] = []
         for one in cases where verdicts.last?.result != .failed {
-            verdicts.append(try await verdict(of: .without(step), in: one))
+            verdicts.append(try await verdict(of: Mutation.without(step), in: one))
         }
         progress.withLock { $0.most -= cases.count - verdicts.count }
         return MutationReport.StepResult(step, without: verdicts)
     }
 
-    private func verdict(of mutation: Mutation, in one: DrillCase) async throws -> Verdict {
-        var plan = try fixture.environment.plan(drill: one.drill, case: one.name)
-        mutation.apply(to: &plan)
+    /// Takes away each exemption of the cases in turn.
+    package func exemptions() async throws -> [MutationReport.ExemptionResult] {
+        var holders: [Exemption: [DrillCase]] = [:]
+        for one in cases {
+            let section = try fixture.environment.plan(drill: one.drill, case: one.name).section
+            for exemption in Exemption.all(of: one, following: section) {
+                holders[exemption, default: []].append(one)
+            }
+        }
+        let trials = holders.flatMap { $0.value.flatMap($0.key.trials) }
+        progress.withLock { $0.most = $0.done + trials.count + Set(trials.map(\.asWritten)).count }
+        let shared = Set(holders.compactMap { $0.key.trials(of: $0.value[0]).first?.asWritten })
+        _ = try await Self.sideBySide(Array(shared)) { try await self.asWritten($0) }
+        return try await Self.sideBySide(Array(holders)) { try await self.result(of: $0.key, in: $0.value) }
+            .sorted { ($0.cases[0], $0.exemption) < ($1.cases[0], $1.exemption) }
+    }
+
+    /// Drills without an exemption, until one run needs it.
+    private func result(of exemption: Exemption, in cases: [DrillCase]) async throws
+        -> MutationReport.ExemptionResult
+    {
+        var result = MutationReport.ExemptionResult(exemption: exemption.name, cases: cases.map(\.name))
+        var trials = cases.flatMap(exemption.trials)[...]
+        while result.finding != .needed, let trial = trials.popFirst() {
+            let without = try await verdict(of: exemption, in: trial.without)
+            guard without.result != .passed || without.warnings != nil else { continue }
+            let written = try await asWritten(trial.asWritten)
+            if exemption.isNeeded(by: without, asWritten: written) {
+                (result.finding, result.reason) = (
+                    .needed, without.result == .passed ? without.warnings?.last : without.reason
+                )
+            } else if without.result != .passed {
+                // A bad night that fails anyway takes nothing from the plain case's answer.
+                if case .mayDiffer = exemption, written.badNight != nil, written.result == .failed {
+                    continue
+                }
+                result.finding = .unproven
+                result.reason =
+                    written.result == .passed
+                    ? without.reason : "it does not pass as written: \(written.reason)"
+            }
+        }
+        progress.withLock { $0.most -= trials.count }
+        return result
+    }
+
+    private func asWritten(_ one: DrillCase) async throws -> Verdict {
+        if let known = unaltered.withLock({ $0[one] }) { return known }
+        let verdict = try await verdict(of: Mutation.none, in: one)
+        unaltered.withLock { $0[one] = verdict }
+        return verdict
+    }
+
+    private func verdict(of alteration: some Alteration, in one: DrillCase) async throws -> Verdict {
+        var plan = try fixture.environment.plan(drill: one.drill, case: one.plain.name)
+        (plan.caseName, plan.variant) = (one.name, one.variant)
+        alteration.apply(to: &plan)
         let known = earlier.verdict(
-            of: mutation, like: plan.naming(Verdict(drill: one.drill, case: one.name)))
+            of: alteration, like: plan.naming(Verdict(drill: one.drill, case: one.name)))
         let verdict: Verdict
         if let known {
             verdict = known
         } else {
+            try await fixture.prepareControl(for: one.plain)
             verdict = try await fixture.inFreshLab(for: plan, in: run) { [plan] sandbox, draft in
                 let system = try fixture.environment.profile.system(in: sandbox)
                 return try await CaseRun.run(plan, on: system, draft: draft) {
-                    try await $0.play(mutation.applied(to: system.scenario(of: one)))
+                    try await $0.play(alteration.applied(to: system.scenario(of: one.plain)))
                 }
             }.verdict
         }

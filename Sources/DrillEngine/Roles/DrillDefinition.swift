@@ -43,6 +43,12 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     package var readsRealBackups = false
     /// What its manifest says about its bad night; nil if it has no manifest.
     package var night: NightTerms?
+    /// Whether `once` holds for a step whose text does not warn the reader.
+    package var trustsOnce = false
+    /// The labels of what its recovery is meant to change.
+    package var mayDiffer: [String] = []
+    /// Why the machines are not restarted after its recovery; nil if they are.
+    package var skipRestart: String?
     /// What is different in it; nil for a plain case.
     package private(set) var variant: NightVariant?
 

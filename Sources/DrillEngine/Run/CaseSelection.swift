@@ -26,16 +26,22 @@ public enum CaseSelection {
     }
 
     /// The same among some cases; the name of a plain case also means its variants.
+    ///
+    /// A variant with a single break is chosen only by a text that matches nothing else.
     static func cases(among all: [DrillCase], matching texts: [String]) throws -> [DrillCase] {
-        guard !texts.isEmpty else { return all }
+        let usual = all.filter { $0.variant?.afterStep == nil }
+        guard !texts.isEmpty else { return usual }
         let chosen = try texts.flatMap { text in
-            let exact = all.filter { $0.name == text || $0.plain.name == text }
-            let found =
-                exact.isEmpty ? all.filter { $0.name.lowercased().contains(text.lowercased()) } : exact
-            guard !found.isEmpty else {
+            let matches = [usual, all].flatMap { cases in
+                [
+                    cases.filter { $0.name == text || $0.plain.name == text },
+                    cases.filter { $0.name.lowercased().contains(text.lowercased()) },
+                ]
+            }
+            guard let found = matches.first(where: { !$0.isEmpty }) else {
                 throw DrillError(
                     "no case matches \"\(text)\"",
-                    next: "choose one of these: \(all.map(\.name).joined(separator: "; "))")
+                    next: "choose one of these: \(usual.map(\.name).joined(separator: "; "))")
             }
             return found
         }

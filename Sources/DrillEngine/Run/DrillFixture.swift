@@ -84,7 +84,7 @@ public struct DrillFixture: Sendable {
         return try await Reporter.shared.showingCase(label.title) {
             // Unless it has its result by then.
             defer { report(.unproven) }
-            return try await run.withLab(labelled: label, of: self) { sandbox, draft in
+            return try await withLabs(for: label, in: run) { sandbox, draft in
                 let ended = try await work(sandbox, draft)
                 report(ended.verdict.result)
                 // A lab that has seen real backups is always deleted.
@@ -97,6 +97,23 @@ public struct DrillFixture: Sendable {
                 }
                 return ended
             }
+        }
+    }
+
+    /// Does some work in a restored lab, and in another one for as long as it searches for a break.
+    private func withLabs(for label: CaseLabel, in run: CurrentRun, _ work: Work)
+        async throws -> (verdict: Verdict, evidence: EvidenceCase)
+    {
+        var search: BreakSearch?
+        while true {
+            let ended: (Verdict, EvidenceCase)? = try await run.withLab(labelled: label, of: self) {
+                sandbox, draft in
+                var draft = draft
+                draft.search = search
+                do { return try await work(sandbox, draft) } catch let next as BreakSearch { search = next }
+                return nil
+            }
+            if let ended { return ended }
         }
     }
 

@@ -40,13 +40,9 @@ package struct Selection: Sendable {
 
     /// Its cases and gates; there are none only if nothing is stale.
     ///
-    /// - Parameters:
-    ///   - checkout: The project whose map says what is stale; by default the one here.
-    ///   - canRun: Whether the provider can represent a case.
+    /// - Parameter checkout: The project whose map says what is stale; by default the one here.
     /// - Throws: `DrillError` for a name that matches nothing.
-    package func choose(
-        from profile: any Profile, in checkout: Checkout? = nil, canRun: (DrillCase) -> Bool = { _ in true }
-    ) throws -> Chosen {
+    package func choose(from profile: any Profile, in checkout: Checkout? = nil) throws -> Chosen {
         if let given { return Chosen(cases: given) }
         func map() throws -> RecoveryMap { try RecoveryMap(contentsOf: (checkout ?? Checkout()).recoveryMap) }
         var drills = drills
@@ -64,11 +60,16 @@ package struct Selection: Sendable {
         var (all, gates) = try CaseSelection.casesAndGates(
             of: profile, named: drills, matching: isBadNight ? [] : cases)
         if isBadNight {
-            all = try CaseSelection.cases(among: all.withVariants(in: profile, by: map()), matching: cases)
+            let (runbook, map) = try (profile.runbook(), map())
+            let night = try all.flatMap {
+                try [$0] + $0.variants
+                    + $0.singleBreaks(in: runbook, of: map.row(profile: profile.name, drill: $0.drill))
+            }
+            all = try CaseSelection.cases(among: night, matching: cases)
             if drills.isEmpty, !cases.isEmpty { gates = [] }
         }
         let chosen = all.filter { one in !isOneEach || all.first { $0.drill == one.drill }?.plain == one.plain
         }
-        return Chosen(cases: chosen.sharingRuns(canRun: canRun), gates: gates)
+        return Chosen(cases: chosen, gates: gates)
     }
 }

@@ -16,6 +16,8 @@ public struct VerdictDraft: Sendable {
     var baseline: (any Baseline)?
     /// What shows which parts of the lab change by themselves.
     var controls: (any ControlSource)?
+    /// What has asked for this sandbox, if the case has begun in another one.
+    var search: BreakSearch?
     /// The run that it belongs to.
     let run: EvidenceRun
     /// The checkout that the drills run from; people may edit it meanwhile.

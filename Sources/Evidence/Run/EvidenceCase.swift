@@ -12,7 +12,8 @@ public final class EvidenceCase: Sendable {
     private let mutation: String?
 
     /// Writes the draft, which stays the verdict if the case is cut off, and enters the beginning in the chain.
-    init(folder: URL, draft: Verdict, redactor: Redactor, book: CaseBook) throws {
+    init(folder: URL, draft: Verdict, redactor: Redactor, book: CaseBook, begun: AppendedEntry? = nil) throws
+    {
         self.folder = folder
         self.book = book
         mutation = draft.mutation
@@ -21,7 +22,19 @@ public final class EvidenceCase: Sendable {
         draft.result = .unproven
         draft.reason = Verdict.noVerdictYet
         draft.finished = nil
-        begun = try book.begin(Self.write(draft, redactor, to: folder), in: folder)
+        self.begun = try begun ?? book.begin(Self.write(draft, redactor, to: folder), in: folder)
+    }
+
+    /// The same case with an empty journal and ledger, for another sandbox; this one must not be finished.
+    package func beginningAgain(_ draft: Verdict, redactor: Redactor) throws -> EvidenceCase {
+        try EvidenceCase(folder: folder, draft: draft, redactor: redactor, book: book, begun: begun)
+    }
+
+    /// Removes journal and ledger, which have not been searched for secrets, so that the case can begin again.
+    package func discard() throws {
+        for name in [CaseFiles.journal, CaseFiles.ledger] {
+            try FileManager.default.removeItem(at: folder.appending(path: name))
+        }
     }
 
     /// The file of the verdict, `verdict.json`.

@@ -5,7 +5,7 @@ extension Verdict {
         package var of: String
         /// `found late`, `started over` or `struck twice`.
         package var variant: String
-        /// How many steps were done when the operator started over.
+        /// How many steps were done when the operator started over, if the verdict is about that one break.
         package var afterStep: Int?
 
         package init(of: String, variant: String, afterStep: Int? = nil) {

@@ -105,8 +105,7 @@ struct Promotion {
         }
         if configuration.policy.badNightMustPass {
             gate.badNight = try NightJudge(
-                of: configuration.map.rows, checks: configurationOfHead.profiles.compactMapValues(\.checks),
-                section: rows.section(of:case:))
+                of: configuration.map.rows, checks: configurationOfHead.profiles.compactMapValues(\.checks))
         }
         (self.lab, self.configuration, self.clones, self.keys, self.keysOfBase) = (
             lab, configuration, clones, keys, keysOfBase

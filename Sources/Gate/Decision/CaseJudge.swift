@@ -64,7 +64,6 @@ struct CaseJudge {
             obstacles: obstacles(among: own.reversed(), of: profile, wanting: wanted, for: classes))
         let judged = own.filter { $0.materials == wanted && $0.result != .unproven }
         let failed = judged.filter { $0.result == .failed }
-        found.hasFailed = judged.last?.result == .failed
         if found.obstacles.isEmpty, let last = failed.last {
             found.warning =
                 "it failed \(failed.count) of \(judged.count) times with the same files, last in run \(last.run): "

@@ -28,12 +28,8 @@ struct DrillFinding: Sendable {
         var obstacles: [Obstacle]
         /// What speaks against a verdict that counts all the same.
         var warning: String?
-        /// Whether it failed when it was last judged with the change's files.
-        var hasFailed = false
         /// Whether it is a variant of the bad night.
         var isVariant = false
-        /// Whether it must be named to be run, because another case may otherwise start over for it.
-        var needsOwnRun = false
     }
 
     let profile: String

@@ -132,7 +132,7 @@ struct PromotionGate: Sendable {
                     var found = judge.finding(row, name, for: Set(classes))
                     if let obstacle = controls?.obstacle(row, name) { found.obstacles.append(obstacle) }
                     return found
-                } + (badNight?.findings(of: row) { judge.finding($0, $1, for: Set(classes)) } ?? []))
+                } + (badNight?.findings(of: row) { judge.finding(row, $0, for: Set(classes)) } ?? []))
         }
         var chosen: [(row: RecoveryMap.Row, classes: [ChangeClass])] = []
         for changeClass in classes.sorted() {

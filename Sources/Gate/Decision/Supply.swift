@@ -33,11 +33,6 @@ enum Supply {
                 : "drillctl run \(own.map(\.drill).joined(separator: " ")) --profile \(profile)"
                     + (isBadNight ? " --bad-night" : "")
             lines.append("commit everything, then: \(command)\(signed ? withKey : "")")
-            lines += own.flatMap { drill in
-                drill.missing.filter(\.needsOwnRun).map {
-                    "also run: drillctl run \(drill.drill) --profile \(profile) --bad-night\(option(for: $0))"
-                }
-            }
             if configuration.manifestProfiles.contains(profile), own.contains(where: { $0.section != nil }) {
                 lines.append(
                     "if that lists a case as not run, also run the command that it names for the case")

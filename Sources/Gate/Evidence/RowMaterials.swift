@@ -36,11 +36,6 @@ struct RowMaterials: Sendable {
         }
     }
 
-    /// The section as one case of a row follows it.
-    func section(of row: RecoveryMap.Row, case name: String) -> Section? {
-        try? runbooks[row.profile]?.section(titled: row.section, drill: row.drill, case: name)
-    }
-
     private func section(of row: RecoveryMap.Row, in runbooks: [String: Runbook]) -> String? {
         try? runbooks[row.profile]?.section(titled: row.section, drill: row.drill, case: nil).sha256
     }

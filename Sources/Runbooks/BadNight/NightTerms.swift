@@ -7,7 +7,12 @@ package struct NightTerms: Sendable, Hashable {
     /// The key of a drill or a case that exempts it from variants.
     package static let key = "skipBadNight"
 
-    private var obstacles: [NightVariant.Kind: String] = [:]
+    /// Why a variant cannot be run.
+    package private(set) var obstacles: [NightVariant.Kind: String] = [:]
+    /// Why the author leaves a variant out.
+    package private(set) var exemptions: [NightVariant.Kind: String] = [:]
+    /// The variants that the case itself is exempt from, and not its whole drill.
+    package let ownExemptions: Set<NightVariant.Kind>
 
     /// Reads the entries of a drill and of one of its cases.
     package init(drill: YAMLMapping, case one: YAMLMapping) throws(YAMLError) {
@@ -15,24 +20,19 @@ package struct NightTerms: Sendable, Hashable {
         if one["realBackups"] != nil {
             obstacles[.struckTwice] = "the section restores production's backup, and not a new one"
         }
-        for entry in try (drill[Self.key]?.entries() ?? []) + (one[Self.key]?.entries() ?? []) {
-            let kind = try entry.keyNode.choice("variant", of: NightVariant.Kind.self)
-            obstacles[kind] = "it is exempt: \(try entry.value.reason())"
+        let own = try one[Self.key]?.entries() ?? []
+        for entry in try (drill[Self.key]?.entries() ?? []) + own {
+            exemptions[try entry.keyNode.choice("variant", of: NightVariant.Kind.self)] = try entry.value
+                .reason()
         }
+        ownExemptions = Set(own.compactMap { NightVariant.Kind(rawValue: $0.key) })
     }
 
-    /// The variants of the case, with one of each kind that is not run.
-    package func variants(of name: String, following section: Section) -> [NightVariant] {
-        NightVariant.Kind.allCases.flatMap { kind -> [NightVariant] in
-            var variant = NightVariant(kind, of: name, obstacle: obstacles[kind])
-            guard kind == .startedOver, variant.obstacle == nil else { return [variant] }
-            let variants = section.interruptions.map { place in
-                var one = variant
-                one.interruption = place
-                return one
-            }
-            variant.obstacle = "the section has fewer than two steps that change something"
-            return variants.isEmpty ? [variant] : variants
+    /// One variant of each kind, whether or not it is run.
+    package func variants(of name: String) -> [NightVariant] {
+        NightVariant.Kind.allCases.map { kind in
+            NightVariant(
+                kind, of: name, obstacle: exemptions[kind].map { "it is exempt: \($0)" } ?? obstacles[kind])
         }
     }
 }

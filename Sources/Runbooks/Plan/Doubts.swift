@@ -59,7 +59,7 @@ struct Doubts {
             let isAboutIt =
                 remark.position == .leadIn || remark.quotes.isEmpty || script.has(anyOf: remark.quotes)
             let (kind, weight): (Finding.Kind, Finding.Weight)
-            if remark.cues.has(.warning), isAboutIt {
+            if remark.warns(against: entry.step), isAboutIt {
                 (kind, weight) = (.doNotRun, usualWeight(isCertain: remark.isCertain(.warning)))
             } else if remark.cues.has(.alternative) || labels.contains(.variant) {
                 (kind, weight) = (.alternative, usualWeight(isCertain: remark.isCertain(.alternative)))
@@ -120,7 +120,7 @@ struct Doubts {
                 let weight = entry.rule.weight(ofDoubt: usualWeight(isCertain: remark.isCertain(cue)))
                 report(kind, remark.text, line: remark.line, weight: weight, about: .command, at: command)
             }
-            if remark.cues.has(.warning) {
+            if remark.warns(against: entry.step) {
                 ask(.doNotRun, by: .warning)
             } else if command != first,
                 isSecondVariant || remark.cues.has(.alternative) && remark.line < command

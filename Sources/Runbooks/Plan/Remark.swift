@@ -27,6 +27,9 @@ struct Remark: Sendable {
     /// Whether it sets a condition, and says nothing stronger.
     var isOnlyCondition: Bool { cues.has(.condition) && !cues.has(.warning) && !cues.has(.alternative) }
 
+    /// Whether it warns against doing a step at all; "Do not run this twice" is answered by `once`.
+    func warns(against step: Step) -> Bool { cues.has(.warning) && !(cues.has(.once) && step.once != nil) }
+
     /// Whether a cue is beyond doubt, by its words and by where they are.
     func isCertain(_ cue: Cue) -> Bool {
         cues.isCertain(cue) && (position != .apart || cue == .place && cues.has(.everything))

@@ -42,6 +42,7 @@ struct StepPlan: Sendable {
         for prose in outline.prose { plan(prose) }
         planItemsWithoutBlocks(manual: manual)
         entries.sort { $0.step.position < $1.step.position }
+        placeOnceRules()
         let remarks = Remark.all(in: outline, wording: rules.wording)
         for remark in remarks { notePlace(of: remark) }
         findings += Doubts(about: entries, remarks: remarks, in: outline, rules: rules).findings
@@ -74,6 +75,14 @@ struct StepPlan: Sendable {
         findings.append(Finding(omitting: omission, kind, line: line, message, suggest: suggestion))
     }
 
+    private mutating func placeOnceRules() {
+        for (index, entry) in entries.enumerated() {
+            guard let once = OnceRule(of: entry, among: entries, in: outline, rules: rules) else { continue }
+            entries[index].step.once = once
+            if once.warning == nil { report(.note, .setting, entry.step.line, OnceRule.lackOfWarning) }
+        }
+    }
+
     // MARK: Titles
 
     /// Adds the ways whose words have not shown already that they are alternatives.
@@ -81,6 +90,10 @@ struct StepPlan: Sendable {
         let asked = findings.filter { !$0.isNote && [.alternative, .doNotRun].contains($0.kind) }.inOrder
         findings += ParallelWays(among: entries, siblings: siblings, in: outline, rules: rules).findings
             .filter {
+                // What is asked about a command is asked at its comment.
+                if case .rule(.command, let line, _) = $0.suggestion {
+                    return asked.on(line - 1...line, by: \.line).isEmpty
+                }
                 let firstBlock = entries.on($0.line...Int.max, by: \.step.position).first?.line ?? $0.line
                 return asked.on($0.line...max($0.line, firstBlock), by: \.line).isEmpty
             }
@@ -376,7 +389,7 @@ struct StepPlan: Sendable {
             role: rule.manual == nil ? item.role : .human, item: item.item,
             line: manualLines[line] ?? item.line,
             block: block, expectedExits: item.expectedExits, manual: rule.manual,
-            watch: rule.watch ?? rules.settings.watchTime, once: rule.once)
+            watch: rule.watch ?? rules.settings.watchTime)
         let comments = block.map { Remark.comments(in: $0, wording: rules.wording) } ?? []
         entries.append(Entry(step: step, rule: rule, prompts: prompts, line: line, comments: comments))
     }

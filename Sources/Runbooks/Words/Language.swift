@@ -14,6 +14,8 @@ enum Cue: String, Sendable, CaseIterable {
     /// It speaks of the block before it.
     case above
     case warning
+    /// They must not be repeated.
+    case once
     /// They are a second way to do the same.
     case alternative
     /// It labels one of several ways, if another label is near: "For workers:".

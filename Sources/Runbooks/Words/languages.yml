@@ -65,6 +65,22 @@ english:
     ^ ❌|⛔|🚫|✗|✘|☠
     ^ wrong|bad|incorrect|danger|dangerous|destructive|deprecated|never ? $
     ^ don t $
+  once: |
+    not|t|never|cannot ? repeat|repeated|repeatable|rerun|redo|redone|retry|idempotent
+    not|t|never|cannot ? re run
+    not|t|never|cannot ? run|do|done|execute|executed|apply|restore|load|import * twice|again
+    not|t|never|cannot * second time
+    not|t|never|cannot * more than once
+    unsafe|dangerous to repeat|rerun|re
+    not|t|never safe to repeat|rerun|re|run
+    only|exactly|just once $|,|(|)|per|and|because|since|or
+    only run|do|execute|be ? ? once $|,|(|)|per|and|because|since|or
+    only|exactly|just one time
+    once|time only
+    over|again|already , skip
+    over|again|already , * , and|then skip
+    skip * if|when * over|again|already
+    twice|again|repeating|second * discard|discards|destroy|destroys|lose|loses|overwrite|overwrites|corrupt|corrupts
   alternative: |
     ^ alternative|alternatively|or|otherwise|fallback !
     ( alternative !
@@ -169,6 +185,13 @@ french:
     détruit|efface|supprime ? ? ? données
     ^ ❌|⛔|🚫|✗|✘|☠
     ^ mauvais|mauvaise|faux|incorrect|interdit|danger|dangereux|destructif|obsolète ? $
+  once: |
+    une seule fois
+    qu une fois $|,|(|)|par|car
+    ne ? répétez|répète|relancez|relance|refaites|refais|rejouez|recommencez ? pas|jamais
+    pas|jamais ? répéter|relancer|refaire|rejouer|recommencer|répétée|relancée|rejouée|idempotent|idempotente
+    pas|jamais * deux|deuxième|seconde fois
+    recommencez , sautez|passez|ignorez
   alternative: |
     ^ ou|sinon|alternativement|autrement|alternative|variante
     ^ autre possibilité|option|méthode|solution

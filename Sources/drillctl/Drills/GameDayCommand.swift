@@ -58,7 +58,9 @@ struct GameDayCommand: AsyncParsableCommand {
         var plan = try plan(of: checkout)
         let shelf = GameDayShelf(of: store)
         let profiles = try plan.profiles.map { try checkout.profile(named: $0) }
-        if badNight { plan.variants = try Self.variants(of: plan, in: profiles, of: checkout) }
+        for profile in profiles where badNight {
+            plan.variants[profile.name] = profile.drills.flatMap(\.cases).flatMap(\.variants)
+        }
         let binding = try await GameDayBinding(of: checkout, plan: plan, profiles: profiles)
         let last = new ? try? shelf.latest() : try shelf.latest()
         let start = try GameDayStart(after: last, binding: binding, isNew: new)
@@ -109,21 +111,6 @@ struct GameDayCommand: AsyncParsableCommand {
         if let profile { _ = try checkout.folder(ofProfile: profile) }
         let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows
         return GameDayPlan(rows.filter { profile == nil || $0.profile == profile })
-    }
-
-    /// The variants of all cases, by profile; a case that needs VMs starts over for no other one.
-    private static func variants(of plan: GameDayPlan, in profiles: [any Profile], of checkout: Checkout)
-        throws -> [String: [DrillCase]]
-    {
-        try profiles.reduce(into: [:]) { variants, profile in
-            var selection = Selection(drills: plan.cases.filter { $0.profile == profile.name }.map(\.drill))
-            selection.isBadNight = true
-            let usual = Providers.all.first { $0.name == profile.defaultProvider }
-            let chosen = try selection.choose(from: profile, in: checkout) { one in
-                usual.map { one.missing(from: $0).isEmpty } ?? true
-            }
-            variants[profile.name] = chosen.cases.filter { $0.variant != nil }
-        }
     }
 
     /// Runs another command of this program; returns false if its answer is no.

@@ -13,7 +13,7 @@ struct Run: AsyncParsableCommand {
             case that did not pass is kept so that you can inspect it.
 
             --bad-night adds harder variants of each case, each with a verdict of its own: the backup runs \
-            once more after the fault, the operator starts over after a step, or the fault comes again after \
+            once more after the fault, the operator starts over after each step, or the fault comes again after \
             the recovery. --case can then name a single variant.
 
             Exits 0 when every case that ran passed or nothing is stale, 1 when a case did not pass, 2 when \

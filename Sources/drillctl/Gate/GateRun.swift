@@ -123,19 +123,15 @@ struct GateRun {
     {
         let names = items.filter { $0.kind == .fidelityGate }.map(\.name)
         let gates = names.isEmpty ? [] : try Selection(drills: names).choose(from: environment.profile).gates
-        let cases = try cases(of: items, in: environment).sharingRuns { environment.skipping($0) == nil }
-        return Runner(Selection.Chosen(cases: cases, gates: gates), in: environment)
+        return Runner(
+            Selection.Chosen(cases: try cases(of: items, in: environment), gates: gates), in: environment)
     }
 
     private static func cases(of items: [Shortfall.Item], in environment: DrillEnvironment) throws
         -> [DrillCase]
     {
         try items.filter { [.drill, .control].contains($0.kind) }.map { item in
-            var all = try environment.profile.drill(named: item.name).cases
-            if !all.map(\.name).contains(item.case) {
-                all = try all.withVariants(
-                    in: environment.profile, by: RecoveryMap(contentsOf: environment.checkout.recoveryMap))
-            }
+            let all = try environment.profile.drill(named: item.name).cases.flatMap { [$0] + $0.variants }
             guard let one = all.first(where: { $0.name == item.case }) else {
                 throw DrillError(
                     "RECOVERY_MAP.md has a case \"\(item.case)\" that drill \(item.name) lacks",

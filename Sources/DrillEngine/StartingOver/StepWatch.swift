@@ -1,0 +1,48 @@
+import Surveys
+
+/// Sees whether a step changes the lab; if it does not, a break after it is the same as the break before it.
+actor StepWatch {
+    /// A shorter section gets all its breaks, however slow it is.
+    static let fewestSteps = 5
+    /// A break that repeats fewer seconds of work is cheaper than the surveys that might save it.
+    private static let slowPass = 20.0
+
+    private let read: @Sendable () async -> LabSurvey?
+    private let slowdown: Int
+    /// What changes while clients write, without any step.
+    private let usual: Set<String>
+    private let unread: [LabSurvey.Unread]
+    private var last: LabSurvey?
+
+    /// Reads a healthy lab whose clients have written since its first survey.
+    init(since first: LabSurvey, slowdown: Int, read: @escaping @Sendable () async -> LabSurvey?) async {
+        usual = Self.changes(from: first, to: await read() ?? first)
+        (self.read, self.slowdown, unread) = (read, slowdown, first.unread)
+    }
+
+    /// Reads the lab before a step, if a break after it would repeat so many seconds of work that it is worth saving.
+    func begin(ifWorth seconds: Double) async {
+        last = seconds > Self.slowPass * Double(slowdown) ? await read() : nil
+    }
+
+    /// Whether the lab is as it was last read; what could not be read may have changed.
+    func seesNoChange() async -> Bool {
+        guard let before = last.take(), before.unread == unread, let after = await read() else {
+            return false
+        }
+        last = after
+        return after.unread == unread && Self.changes(from: before, to: after).isSubset(of: usual)
+    }
+
+    /// A new item is named by what contains it, since the clients add other ones each time.
+    private static func changes(from before: LabSurvey, to after: LabSurvey) -> Set<String> {
+        func byName(_ survey: LabSurvey) -> [String: [LabSurvey.Item]] {
+            Dictionary(grouping: survey.items) { "\($0.label) in \($0.within)" }
+        }
+        let (old, new) = (byName(before), byName(after))
+        let added = new.filter { old[$0.key] == nil }.flatMap(\.value).map {
+            "new \($0.kind) in \($0.place): \($0.within)"
+        }
+        return Set(added + old.keys.filter { old[$0] != new[$0] }.map { new[$0] == nil ? "no \($0)" : $0 })
+    }
+}

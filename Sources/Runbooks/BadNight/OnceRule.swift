@@ -1,0 +1,42 @@
+/// The author's word that an operator who starts over skips a step.
+package struct OnceRule: Sendable, Hashable {
+    /// What the author is told if the runbook's reader could not know that.
+    package static let lackOfWarning =
+        "the step has `once`, but its text does not warn the reader; add a sentence such as \"Do not repeat this step.\""
+
+    /// The line of the heading, paragraph or block that the rule is about.
+    package let line: Int
+    package let reason: String
+    /// The sentence of the step's own text that warns against repeating it; nil if there is none.
+    package let warning: String?
+}
+
+extension OnceRule {
+    /// The rule that holds for one of a runbook's steps; nil if none does.
+    ///
+    /// A step's own text is its comments, and all that stands between the step before it and the end of its item. The last
+    /// step under a heading also has the text below it.
+    init?(of entry: StepPlan.Entry, among entries: [StepPlan.Entry], in outline: Outline, rules: RuleBook) {
+        guard let reason = entry.rule.once,
+            let subject = rules.placed.last(where: { $0.rule.once == reason && $0.lines.contains(entry.line) }
+            )
+        else { return nil }
+        func end(of step: Step) -> Int {
+            let item = outline.prose.on(step.line...step.line, by: \.line).first
+            return max(item?.lines.upperBound ?? step.line, step.block?.lastLine ?? 0)
+        }
+        let (start, headings) = (min(subject.lines.lowerBound, entry.step.line), outline.headings.map(\.line))
+        let afterPrevious = entries.last { $0.step.position < start }.map { end(of: $0.step) + 1 } ?? 0
+        let first = min(start, max(afterPrevious, headings.last { $0 <= start } ?? 0))
+        let nextHeading = headings.first { $0 > entry.line } ?? .max
+        let isLast = entries.last { $0.line < nextHeading }?.line == entry.line
+        let lines = first...(isLast ? nextHeading - 1 : end(of: entry.step))
+        let texts =
+            outline.prose.on(lines, by: \.line).map(\.text) + entry.comments.map(\.text)
+            + outline.labels.on(lines, by: \.line).map(\.title)
+        let sentences = texts.flatMap { $0.matches(of: /\S.*?(?:[.!?](?=\s)|$)/).map { String($0.output) } }
+        self.init(
+            line: subject.lines.lowerBound, reason: reason,
+            warning: sentences.first { rules.wording.cues(in: $0).has(.once) })
+    }
+}
