@@ -11,7 +11,7 @@ from user_project import Case
 LAB = Path(__file__).parent / "night"
 PROFILE = "drills/box/profile.yml"
 OVER = "started over"
-RESTORE = "ssh box 'sudo tar -C /srv/notes -xf $(ls /var/backups/notes/* | sed -n 1p)'"
+RESTORE = "ssh box 'test -e /srv/notes/first || sudo tar -C /srv/notes -xf $(ls /var/backups/notes/* | sed -n 1p)'"
 
 pytestmark = pytest.mark.lab(minutes=2)
 
@@ -46,17 +46,19 @@ def test_each_variant_finds_its_own_mistake(new_project):
     assert {key: case["result"] for key, case in found.items() if case["result"] != "passed"} == {
         ("Newest", "found late"): "failed",
         ("Once", OVER): "failed",
+        ("Oldest", OVER): "failed",
         ("Oldest", "struck twice"): "failed",
     }
     assert found["Once", OVER]["reason"].startswith(f"{OVER} after step 1 (line ") and "File exists" in printed
+    assert "newer than the fault" in found["Oldest", OVER]["reason"]
     assert "older than the backup" in found["Oldest", "struck twice"]["reason"]
     assert project.drillctl("verify").endswith("\nverified\n")
 
     junit = (project.folder / "evidence/latest/junit.xml").read_text()
-    assert junit.count("<testcase") == 16 and junit.count("<failure") == 3
+    assert junit.count("<testcase") == 16 and junit.count("<failure") == 4
     project.drillctl("report", "--out", str(project.folder.parent / "report.html"))
     table = (project.folder.parent / "report.html").read_text().partition('id="bad-night"')[2].partition("</table>")[0]
-    assert table.count(">passed<") == 13 and table.count(">failed<") == 3
+    assert table.count(">passed<") == 12 and table.count(">failed<") == 4
 
     project.drillctl("map", "update")
     assert (project.folder / "RECOVERY_MAP.md").read_text().count("| passed |") == 4
@@ -95,7 +97,9 @@ def test_a_slow_section_breaks_only_after_changes_and_only_its_last_pass_is_time
     project = new_project(LAB)
     slow = "echo >>~/tries; case $(wc -l <~/tries) in 2 | 3) sleep 21 ;; esac"
     write_sections(project, Careful=[f"{RESTORE}\n{slow}", "date", "ssh box sudo touch /etc/new", "date", "date"])
-    project.edit("RECOVERY_MAP.md", "Careful | notes deleted | recovery | 15 min", "Careful | notes deleted | recovery | 20 s")
+    project.edit(
+        "RECOVERY_MAP.md", "Careful | notes deleted | recovery | 15 min", "Careful | notes deleted | recovery | 20 s"
+    )
     printed = project.drillctl("run", "Careful", "--bad-night", "--case", OVER)
     assert re.findall(r"starts over after step (\d)", printed) == ["1", "3", "5"]
     (case,) = cases(project).values()
@@ -138,6 +142,8 @@ def test_one_run_of_the_gate_supplies_the_bad_night(new_project, tmp_path, monke
     monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path))
     project = new_project(LAB)
     keep_row(project, "Careful")
+    runbook = project.folder / "RECOVERY.md"
+    runbook.write_text(runbook.read_text().partition("## Newest")[0])
     project.drillctl("key", "new")
     gate = project.folder / ".gate"
     (gate / "keys").mkdir(parents=True, exist_ok=True)

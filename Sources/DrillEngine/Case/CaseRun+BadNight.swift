@@ -62,7 +62,7 @@ extension DrillPlan {
         var verdict = verdict
         if verdict.result != .passed, breaks.count == 1 { variant.afterStep = breaks[0] }
         verdict.badNight = Verdict.BadNight(variant)
-        let place = variant.afterStep.map { " (line \(section.steps[$0 - 1].line))" } ?? ""
+        let place = variant.afterStep.map { " (line \(section.steps[$0 - 1].position))" } ?? ""
         verdict.reason = "\(variant.words)\(place): \(verdict.reason)"
         return verdict
     }

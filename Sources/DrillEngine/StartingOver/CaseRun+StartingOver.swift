@@ -25,7 +25,7 @@ extension CaseRun {
             say("the operator starts over after step \(done), in a new shell")
             section = steps.prefix(done).filter(isSkipped).reduce(plan.section) { $0.removing(step: $1) }
         }
-        let unbroken = steps.indices.filter { !breaks.contains($0 + 1) }.map { "\(steps[$0].line)" }
+        let unbroken = steps.indices.filter { !breaks.contains($0 + 1) }.map { "\(steps[$0].position)" }
         if only == nil, !unbroken.isEmpty {
             noteOwnWords(
                 "The section is slow, so the operator did not start over after the steps that were seen to change "

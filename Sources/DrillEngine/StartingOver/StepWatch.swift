@@ -9,14 +9,16 @@ actor StepWatch {
 
     private let read: @Sendable () async -> LabSurvey?
     private let slowdown: Int
-    /// What changes while clients write, without any step.
+    /// What changes while clients write, without any step; they may go on writing to what they have added.
     private let usual: Set<String>
     private let unread: [LabSurvey.Unread]
     private var last: LabSurvey?
 
     /// Reads a healthy lab whose clients have written since its first survey.
     init(since first: LabSurvey, slowdown: Int, read: @escaping @Sendable () async -> LabSurvey?) async {
-        usual = Self.changes(from: first, to: await read() ?? first)
+        let second = await read() ?? first
+        let added = Set(Self.byName(second).keys).subtracting(Self.byName(first).keys)
+        usual = Self.changes(from: first, to: second).union(added)
         (self.read, self.slowdown, unread) = (read, slowdown, first.unread)
     }
 
@@ -34,11 +36,12 @@ actor StepWatch {
         return after.unread == unread && Self.changes(from: before, to: after).isSubset(of: usual)
     }
 
+    private static func byName(_ survey: LabSurvey) -> [String: [LabSurvey.Item]] {
+        Dictionary(grouping: survey.items) { "\($0.label) in \($0.within)" }
+    }
+
     /// A new item is named by what contains it, since the clients add other ones each time.
     private static func changes(from before: LabSurvey, to after: LabSurvey) -> Set<String> {
-        func byName(_ survey: LabSurvey) -> [String: [LabSurvey.Item]] {
-            Dictionary(grouping: survey.items) { "\($0.label) in \($0.within)" }
-        }
         let (old, new) = (byName(before), byName(after))
         let added = new.filter { old[$0.key] == nil }.flatMap(\.value).map {
             "new \($0.kind) in \($0.place): \($0.within)"
