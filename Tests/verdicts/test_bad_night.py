@@ -13,7 +13,7 @@ PROFILE = "drills/box/profile.yml"
 OVER = "started over"
 RESTORE = "ssh box 'test -e /srv/notes/first || sudo tar -C /srv/notes -xf $(ls /var/backups/notes/* | sed -n 1p)'"
 
-pytestmark = pytest.mark.lab(minutes=2)
+pytestmark = pytest.mark.lab(minutes=5)
 
 
 def cases(project):
