@@ -64,7 +64,6 @@ struct CaseJudge {
             obstacles: obstacles(among: own.reversed(), of: profile, wanting: wanted, for: classes))
         let judged = own.filter { $0.materials == wanted && $0.result != .unproven }
         let failed = judged.filter { $0.result == .failed }
-        found.hasFailed = judged.last?.result == .failed
         if found.obstacles.isEmpty { found.declared = judged.last { !$0.dirty }?.declared }
         if found.obstacles.isEmpty, let last = failed.last {
             found.warning =
