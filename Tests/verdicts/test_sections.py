@@ -47,7 +47,8 @@ def test_ctrl_c_keeps_what_is_drafted_and_the_users_lines_stay(drafted):
 def test_a_section_gets_the_job_that_it_reads_and_the_service_that_it_starts(drafted):
     cases = {name: drill["cases"][0] for name, drill in drills(drafted).items()}
     assert set(cases) == {"PowerCut", "RestoreTheLetters", "RestoreMostPhotos", "NothingTicks"}
-    assert "second.tar" in cases["RestoreTheLetters"]["backup"]["run"]
+    packs, copies = cases["RestoreTheLetters"]["backup"]
+    assert "/srv/letters" in packs["run"] and "second.tar" in copies["run"]
     assert "stop clock" in cases["NothingTicks"]["inject"]["run"]
 
 

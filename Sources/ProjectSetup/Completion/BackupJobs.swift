@@ -13,6 +13,8 @@ struct BackupJobs {
         /// The files that it has written, by their machines.
         var files: [String: Set<String>] = [:]
         var writesObjects = false
+        /// The earlier jobs whose files it has read, as one does that uploads a dump.
+        var sources: Set<Int> = []
     }
 
     /// Those that have succeeded, by their numbers: each store took a record with that number just before the job ran.
@@ -64,6 +66,7 @@ struct BackupJobs {
         for (number, one) in zip(1..., found) {
             Reporter.shared.tell("running job \(number) of \(found.count): \(one.yaml)")
             try await beforeEach(number)
+            try await watchReads()
             for machine in lab.machines {
                 try await lab.output(of: LabCommand("touch \(Self.stamp)", on: machine))
             }
@@ -81,6 +84,7 @@ struct BackupJobs {
                 job.files[machine] = Set(try await lab.lines(of: LabCommand(find, on: machine)))
             }
             job.writesObjects = sandbox.hasObjects(writtenSince: began)
+            job.sources = Set(try await reads().keys)
             jobs[number] = job
         }
     }
@@ -88,17 +92,46 @@ struct BackupJobs {
     /// The files that any of them has written, by their machines.
     var files: [String: Set<String>] { jobs.values.reduce(into: [:]) { $0.merge($1.files) { $0.union($1) } } }
 
+    /// The jobs that a section needs, in their order, each with the sentence that says why.
+    ///
+    /// - Parameters:
+    ///   - reads: What the section has read.
+    ///   - stores: The label of a store that has gone back to the time of a job, by that job.
+    ///   - hasPutBackFiles: Whether the section must have got some data from somewhere.
+    func needed(reads: [Int: String], stores: [Int: String], hasPutBackFiles: Bool) -> [(
+        yaml: String, why: String
+    )] {
+        var reasons = reads.mapValues { "The section reads \($0), which this job writes." }
+        reasons.merge(stores.mapValues { "The section takes \($0) back to the time of this job." }) {
+            first, _ in first
+        }
+        // Reads from a bucket are not seen.
+        let unread = Set(stores.keys).subtracting(reads.keys)
+        let isUnexplained = reasons.isEmpty && hasPutBackFiles
+        for (number, job) in jobs
+        where job.writesObjects && (isUnexplained || !job.sources.isDisjoint(with: unread)) {
+            reasons[number] =
+                reasons[number]
+                ?? "The section reads no local backup, so it needs the job that writes to a bucket."
+        }
+        for number in jobs.keys.sorted(by: >) where reasons[number] != nil {
+            for source in jobs[number]?.sources ?? [] where reasons[source] == nil {
+                reasons[source] = "A later job reads what an earlier one writes."
+            }
+        }
+        return reasons.sorted(by: <).compactMap { number, why in jobs[number].map { ($0.yaml, why) } }
+    }
+
     /// Begins to note which of those files are read.
     func watchReads() async throws {
         let program = String(decoding: PackageResources.watch_reads_py, as: UTF8.self)
         let script = """
             cat >\(Self.watched); : >\(Self.log)
-            systemctl is-active drill-reads || {
-                printf %s \(program.asShellWord) >\(Self.log).py
-                systemd-run --collect --unit=drill-reads --service-type=forking python3 -IS \(Self.log).py \(Self.watched) \(Self.log)
-            }
+            systemctl stop drill-reads || true
+            printf %s \(program.asShellWord) >\(Self.log).py
+            systemd-run --collect --unit=drill-reads --service-type=forking python3 -IS \(Self.log).py \(Self.watched) \(Self.log)
             """
-        for (machine, files) in files {
+        for (machine, files) in files where !files.isEmpty {
             try await lab.output(of: LabCommand(script, on: machine), input: files.joined(separator: "\n"))
         }
     }

@@ -34,7 +34,8 @@ struct RestoreDraft {
     /// What the fault destroys, in words; empty if the section has put nothing back.
     var subjects: [String] {
         (restoration.paths.count > 3
-            ? restoration.paths.map { "files in /\($0.name.parent)" }.distinct : restoration.paths.map(\.name))
+            ? restoration.paths.map { "files in /\($0.name.parent)" }.distinct
+            : restoration.paths.map(\.name))
             + claims.map { "the claim \($0)" }
             + rolledBack.filter { !losesItsFiles($0) }.map(\.label)
     }

@@ -54,30 +54,20 @@ struct TrialLab {
         let neededDrop = if let failure { try await retryWithoutData(section, after: failure) } else { false }
         let reads = try await backups.reads()
         if failure == nil, try await !becomesHealthy() { throw NotYet("it leaves a healthy lab unhealthy") }
-        var (rolledBack, reasons) = (
-            [FoundData](), reads.mapValues { "The section reads \($0), which this job writes." }
-        )
+        var (rolledBack, origins) = ([FoundData](), [Int: String]())
         for one in written {
             let last = await lab.lastRecord(of: one.store)
             guard last != record, last != nil || failure == nil else { continue }
             rolledBack.append(one)
-            if let last, reasons[last] == nil {
-                reasons[last] = "The section takes \(one.label) back to the time of this job."
-            }
+            if let last { origins[last] = one.label }
         }
         let before = survey
         survey = try await scratch.survey(after: before)
         let restoration = Restoration(from: before, to: survey, backups: backups.files) { server in
             written.contains { $0.isServed(by: server) } && !rolledBack.contains { $0.isServed(by: server) }
         }
-        if reasons.isEmpty, rolledBack.isEmpty, !restoration.mayBeARestart {
-            reasons = backups.jobs.filter(\.value.writesObjects).mapValues { _ in
-                "The section reads no file of a job, and this one writes to a bucket."
-            }
-        }
-        let needed = reasons.sorted(by: <).compactMap { number, why in
-            backups.jobs[number].map { (yaml: $0.yaml, why: why) }
-        }
+        let needed = backups.needed(
+            reads: reads, stores: origins, hasPutBackFiles: rolledBack.isEmpty && !restoration.mayBeARestart)
         isSpoiled = failure != nil || needed.isEmpty && !rolledBack.isEmpty
         return Observation(
             restoration: restoration, rolledBack: rolledBack, backups: needed, neededDrop: neededDrop)

@@ -16,7 +16,8 @@ provision:
       tar -cf /var/backups/music.tar /srv/music
       cat >/etc/cron.d/nightly <<'END'
       0 3 1 1 * root tar -cf /var/backups/letters.tar /srv/photos
-      0 4 1 1 * root tar -cf /var/backups/second.tar /srv/letters
+      0 4 1 1 * root tar -cf /var/backups/first.tar /srv/letters
+      0 5 1 1 * root cp /var/backups/first.tar /var/backups/second.tar
       END
       printf '[Service]\nExecStart=sleep infinity\n[Install]\nWantedBy=multi-user.target\n' >/etc/systemd/system/clock.service
       systemctl enable --now clock
