@@ -128,7 +128,7 @@ let package = Package(
             "DrillComponents", engineParts + ["DrillEngine", "LabTools", subprocess],
             embedding: [
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
-                "Downloads/proxy.sh", "Buckets/buckets.sh",
+                "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh",
                 "Profile/introduce.sh", "Machine/loop_disk.sh", "OpenTofu/plan.sh",
             ], python: ["components": ["services", "chain", "disk", "damage", "containers"]]),
         module(

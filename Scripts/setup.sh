@@ -97,7 +97,7 @@ wanted=(
 [ -z "$dist" ] || wanted+=(dpkg-dev)
 [ -z "$browser" ] || wanted+=(chromium)
 [ -z "$tests" ] || wanted+=(
-    qemu-guest-agent python3-venv python3-jsonschema faketime
+    qemu-guest-agent python3-venv python3-jsonschema faketime awscli rclone restic
     postgresql mariadb-server-core mariadb-client-core redis-tools etcd-server etcd-client sqlite3 iptables nftables acl attr
 )
 [ -z "$tests$downloads" ] || wanted+=(squid haproxy)

@@ -15,17 +15,12 @@ extension ProfileManifest {
         /// The value that `drillctl init` gives each Secret.
         private static let usualKey = "stand-in"
 
-        /// The program that serves them.
-        ///
-        /// Versions 4.12 to 4.20 can begin to use a whole core while they are idle (SeaweedFS, issue 9045).
+        /// The program that serves them; `Tests/stand-ins/test_buckets.py` says what it must do.
         static func server() throws -> Tool {
             let entry = """
-                conda: seaweedfs=4.09
+                conda: minio-server=2025.01.20.14.49.07
                 for: operator
-                programs: weed
-                arm64:
-                  url: https://github.com/seaweedfs/seaweedfs/releases/download/{version}/linux_arm64.tar.gz
-                  checksum: "{url}.md5"
+                programs: minio
                 """
             return try Tool(YAMLNode(parsing: entry, file: "the server for `buckets`"))
         }
@@ -48,6 +43,9 @@ extension ProfileManifest {
                     throw item.error("all buckets on port \(bucket.port) must use https, or all http")
                 }
                 buckets.append(bucket)
+                guard Set(buckets.map(\.host)).count <= 50 else {
+                    throw item.error("a lab has at most 50 endpoints")
+                }
             }
             return buckets
         }
@@ -64,7 +62,10 @@ extension ProfileManifest {
                     "expected an endpoint and a bucket's name, such as https://s3.example.org/backups")
             }
             (scheme, host, self.port, name) = (String(parts.1), String(parts.2), port, String(parts.4))
-            accessKey = try keys?["accessKey"]?.string() ?? Self.usualKey
+            accessKey =
+                try keys?["accessKey"]?.string(
+                    matching: /[^\s=,]{3,}/, "at least three characters, without a space, `=` or `,`")
+                ?? Self.usualKey
             secretKey = try keys?["secretKey"]?.string() ?? Self.usualKey
         }
     }

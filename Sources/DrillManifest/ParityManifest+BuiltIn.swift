@@ -1,7 +1,7 @@
 /// The stand-ins that a key of the manifest brings. Verdicts name them although `parity.yml` need not.
 extension ParityManifest.Component {
     package static let buckets = builtIn(
-        "buckets", prod: "your off-site storage", here: "SeaweedFS in the sandbox", version: "4.09",
+        "buckets", prod: "your off-site storage", here: "MinIO in the sandbox", version: "2025.01.20",
         reason: "no sandbox reaches production's buckets",
         cannotShow: [
             "what production's buckets contain", "their permissions and retention", "the time of a download",

@@ -17,7 +17,7 @@ def test_a_destroyed_machine_is_restored_from_the_bucket(project):
     case = project.cases()["destroyed"]
     assert case["result"] == "passed", case.said
     stand_ins = {one["component"]: one["standIn"] for one in case["sandbox"]["substitutions"]}
-    assert stand_ins["buckets"].startswith("SeaweedFS")
+    assert stand_ins["buckets"].startswith("MinIO")
 
 
 def test_it_fails_if_only_that_machine_had_the_password(project):

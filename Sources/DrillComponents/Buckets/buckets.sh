@@ -1,51 +1,74 @@
 #!/bin/bash
-# buckets.sh ADDRESS MEBIBYTES SCHEME://HOST:PORT/BUCKET...: serves these buckets inside a sandbox. IDENTITIES has their
-# keys, as SeaweedFS reads them. The certificates and the objects are in the current folder, which a checkpoint keeps.
+# buckets.sh MEBIBYTES: serves buckets of this size inside a sandbox, with one server for each address. BUCKETS is a JSON list
+# of {address, scheme, host, port, name, accessKey, secretKey}. The certificates and the objects are in the current folder,
+# which a checkpoint keeps.
 set -euo pipefail
-address=$1 mebibytes=$2
-shift 2
-
-declare -A listeners
-names=IP:$address domains=''
-for url; do
-    IFS=:/ read -r scheme _ _ host port bucket <<<"$url"
-    listeners[$port]=TCP4-LISTEN:$port
-    [ "$scheme" = http ] || listeners[$port]=OPENSSL-LISTEN:$port,pf=ip4,cert=server.pem,verify=0
-    [ "$host" = "$address" ] || names+=,DNS:$host,DNS:$bucket.$host domains+=,$host
-done
-
-# The authority signs one certificate, and its key is not kept.
-if [ ! -e ca.pem ]; then
-    new=(openssl req -config /dev/null -x509 -days 3650 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout -)
-    authority=$("${new[@]}" -subj "/CN=The sandbox's buckets" \
-        -addext basicConstraints=critical,CA:TRUE -addext keyUsage=critical,keyCertSign)
-    "${new[@]}" -subj /CN=buckets -CA <(echo "$authority") -CAkey <(echo "$authority") \
-        -addext extendedKeyUsage=serverAuth -addext "subjectAltName=$names" >server.pem
-    openssl x509 <<<"$authority" >ca.pem
-fi
-
-ip address replace "$address/32" dev br0
-mkdir -p objects /tmp/buckets
-echo "$IDENTITIES" >/tmp/buckets/identities.json
+quota=$(($1 << 20))
 unprivileged=(setpriv '--bounding-set=-all,+net_bind_service' --inh-caps=-all)
 
-# The server takes some seconds to start, and no restore waits for that. Requests do, until ready.sock exists.
-for listener in "${listeners[@]}"; do
-    "${unprivileged[@]}" socat -t 60 "$listener,bind=$address,fork,reuseaddr,nodelay,backlog=128" \
-        UNIX-CONNECT:/tmp/buckets/ready.sock,retry=600,interval=0.1 &
-done
-# Each bucket needs a volume of its own, and so does the server's log.
-WEED_MASTER_VOLUME_GROWTH_COPY_1=1 "${unprivileged[@]}" weed server -dir=objects -ip=127.0.0.1 \
-    -master.port=19401 -volume.port=19402 -filer.port=19403 -s3.port=19404 -s3.port.iceberg=0 \
-    -master.volumeSizeLimitMB=256 -volume.max=$((mebibytes / 256 + $# + 1)) -volume.minFreeSpace=1GiB \
-    -filer -s3 -s3.config=/tmp/buckets/identities.json -s3.domainName="${domains#,}" \
-    -s3.localSocket=/tmp/buckets/starting.sock &
+# each FILTER [SEPARATOR]: the distinct values of a jq filter for all buckets.
+each() { jq --raw-output --arg between "${2:- }" "map($1) | unique | join(\$between)" <<<"$BUCKETS"; }
 
-ask=(curl --silent --show-error --output /dev/null)
-"${ask[@]}" --retry 60 --retry-delay 1 --retry-all-errors --unix-socket /tmp/buckets/starting.sock http://localhost/
-for url; do
-    folder=http://127.0.0.1:19403/buckets/${url##*/}/
-    "${ask[@]}" --fail "$folder" || "${ask[@]}" --fail --request POST "$folder"
+# The authority signs one certificate, and its key is not kept.
+certify() {
+    local new=(openssl req -config /dev/null -x509 -days 3650 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc) authority
+    authority=$("${new[@]}" -keyout - -subj "/CN=The sandbox's buckets" \
+        -addext basicConstraints=critical,CA:TRUE -addext keyUsage=critical,keyCertSign)
+    mkdir -p tls
+    "${new[@]}" -keyout tls/private.key -out tls/public.crt -subj /CN=buckets \
+        -CA <(echo "$authority") -CAkey <(echo "$authority") -addext extendedKeyUsage=serverAuth \
+        -addext "subjectAltName=IP:127.0.0.1,$(each '"IP:\(.address)", "DNS:\(.host)", "DNS:\(.name).\(.host)"' ,)"
+    openssl x509 <<<"$authority" >ca.pem
+}
+
+# put PATH FILE: a request of the server's administrator.
+put() {
+    curl --silent --show-error --fail-with-body --cacert ca.pem --aws-sigv4 aws:amz:us-east-1:s3 \
+        --config - --header "x-amz-content-sha256: $(sha256sum <"$2" | cut -c-64)" \
+        --request PUT --data-binary "@$2" "https://$server/$1" <<<"user = $MINIO_ROOT_USER:$MINIO_ROOT_PASSWORD"
+}
+
+make_keys_and_buckets() {
+    local work bucket
+    work=$(mktemp -d)
+    mkdir "$work/iam-assets"
+    # MinIO wants a secret of eight bytes. HMAC fills its key with zeros anyway, so these change no signature.
+    jq 'INDEX(.accessKey) | map_values({status: "enabled", secretKey: (.secretKey | until(length >= 8; . + "\u0000"))})' \
+        <<<"$BUCKETS" >"$work/iam-assets/users.json"
+    jq 'INDEX(.accessKey) | map_values({policy: "readwrite"})' <<<"$BUCKETS" >"$work/iam-assets/user_mappings.json"
+    python3 -Im zipfile --create "$work/keys.zip" "$work/iam-assets"
+    put minio/admin/v3/import-iam "$work/keys.zip"
+    printf '{"quota": %s, "quotatype": "hard"}' "$quota" >"$work/quota"
+    for bucket in $(each .name); do
+        put "$bucket" /dev/null
+        put "minio/admin/v3/set-bucket-quota?bucket=$bucket" "$work/quota"
+    done
+}
+
+# serve ADDRESS: for the buckets in BUCKETS. The address takes connections only once they can be used.
+serve() {
+    local server=127.0.0.1:$((19200 + ${1##*.})) is_new='' listener
+    [ -d "$1" ] || is_new=yes
+    MINIO_DOMAIN=$(each '.host | select(test("[a-z]"))' ,) \
+        "${unprivileged[@]}" minio server --quiet --certs-dir "$PWD/tls" --address "$server" "$PWD/$1" &
+    until curl --silent --fail --cacert ca.pem "https://$server/minio/health/cluster"; do
+        kill -0 $! && sleep 0.05 || exit
+    done
+    [ -z "$is_new" ] || make_keys_and_buckets
+    ip address replace "$1/32" dev br0
+    local -A way=([https]=TCP4:$server [http]="OPENSSL:$server,verify=0")
+    for listener in $(each '"\(.scheme):\(.port)"'); do
+        "${unprivileged[@]}" socat -t 60 "TCP4-LISTEN:${listener#*:},bind=$1,fork,reuseaddr,nodelay,backlog=128" \
+            "${way[${listener%:*}]},nodelay" &
+    done
+}
+
+[ -e ca.pem ] || certify
+MINIO_ROOT_PASSWORD=$(openssl rand -hex 16)
+# Without this key, the server refuses an upload that asks for encryption.
+MINIO_KMS_SECRET_KEY=sandbox:$(openssl dgst -sha256 -binary tls/private.key | base64)
+export MINIO_ROOT_USER=sandbox-administrator MINIO_ROOT_PASSWORD MINIO_KMS_SECRET_KEY MINIO_BROWSER=off MINIO_UPDATE=off
+for address in $(each .address); do
+    BUCKETS=$(jq --arg address "$address" 'map(select(.address == $address))' <<<"$BUCKETS") serve "$address"
 done
-ln /tmp/buckets/starting.sock /tmp/buckets/ready.sock
 wait -n

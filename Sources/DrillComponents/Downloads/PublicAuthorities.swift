@@ -47,8 +47,10 @@ struct PublicAuthorities {
         let mount = Mount(source: folder, target: "/etc/ssl/certs")
         guard HostFiles.isFolder(folder), !root.mounts.contains(mount) else { return }
         root.mounts.append(mount)
-        // With `operator.ca`, pip would trust the lab's authority alone. The AWS programs have a list of their own.
-        for name in ["PIP_CERT", "AWS_CA_BUNDLE"] where root.environment[name] == nil {
+        // With `operator.ca`, pip would trust the lab's authority alone. aws-cli has a list of its own (trust.sh), and its
+        // harmless variable would hide that authority from Python's requests.
+        let forAWS = root.environment["CURL_CA_BUNDLE"] == nil ? "REQUESTS_CA_BUNDLE" : "AWS_CA_BUNDLE"
+        for name in ["PIP_CERT", forAWS] where root.environment[name] == nil {
             root.environment[name] = "/etc/ssl/certs/ca-certificates.crt"
         }
     }

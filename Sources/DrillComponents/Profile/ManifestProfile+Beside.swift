@@ -7,7 +7,7 @@ extension ProfileManifest {
     /// The sandbox's address for each of their names and addresses in production.
     var serversBeside: [String: String] {
         let pairs =
-            buckets.map { ($0.host, BucketServer.address) }
+            BucketServer.addresses(of: buckets).map { ($0.key, $0.value) }
             + (postgresHosts ?? []).map { ($0, ManifestLab.address(postgresMachine)) }
         return Dictionary(pairs) { first, _ in first }
     }

@@ -1,18 +1,20 @@
 """Has the API server change objects as it stores them, so that no chart needs an edit for the lab."""
 
 import json
+import ssl
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
-from .kube import Kube, Object, dig, eventually, new, path
+from .kube import Failure, Kube, Object, dig, eventually, new, path
 from .project import ARGO, Project, digest
 
 ADMISSION = "admissionregistration.k8s.io/v1beta1"
 SKIPPED = "argocd.argoproj.io/skip-reconcile"
-#: The annotation, the volume and the folder through which a pod gets the buckets' certificate authority.
+#: The bundle, the volume and the folder through which a pod gets its certificate authorities.
 AUTHORITY = "sandbox-authority"
-#: Go, OpenSSL and curl; the AWS programs; Node.js.
-AUTHORITY_VARIABLES = ("SSL_CERT_FILE", "AWS_CA_BUNDLE", "NODE_EXTRA_CA_CERTS")
+#: Go, OpenSSL and curl; aws-cli and boto3; Node.js. Some Go programs refuse to start with AWS_CA_BUNDLE.
+AUTHORITY_VARIABLES = ("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "NODE_EXTRA_CA_CERTS")
 
 
 def literal(value: Any) -> str:
@@ -67,11 +69,11 @@ def enforce_skips(kube: Kube, project: Project) -> None:
         kube.patch(item, {"metadata": {"annotations": {SKIPPED: "true" if project.skips(item) else None}}})
 
 
-def trusting(authority: str) -> Iterator[str]:
-    """The certificate is in an annotation, which needs no object in the pod's namespace and no folder of the node."""
-    yield annotating(AUTHORITY, authority)
-    file = {"path": "ca.crt", "fieldRef": {"fieldPath": f"metadata.annotations['{AUTHORITY}']"}}
-    volume = {"name": AUTHORITY, "downwardAPI": {"items": [file]}}
+def trusting() -> Iterator[str]:
+    """A ClusterTrustBundle needs no object in the pod's namespace and no folder of the node."""
+    yield annotating(AUTHORITY, "true")
+    source = {"clusterTrustBundle": {"name": AUTHORITY, "path": "ca.crt"}}
+    volume = {"name": AUTHORITY, "projected": {"sources": [source]}}
     yield "[" + appending("object.spec", '"/spec"', "volumes", volume) + "]"
     items = [("env", {"name": name, "value": f"/{AUTHORITY}/ca.crt"}) for name in AUTHORITY_VARIABLES]
     for containers in ("containers", "initContainers"):
@@ -82,9 +84,18 @@ def trusting(authority: str) -> Iterator[str]:
             yield f"!has({listed}) ? [] : {listed}.transformList(index, one, {lacks}, {patch})"
 
 
-def trust_buckets(kube: Kube, authority: str) -> None:
-    """Has every new pod trust the buckets' certificate. A variable that a chart sets itself stays."""
+def trust_buckets(kube: Kube, files: list[Path]) -> None:
+    """Has every new pod trust the authorities in these files. A variable that a chart sets itself stays."""
+    # Kubernetes refuses a certificate that is there twice, or is no authority.
+    store = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    for file in files:
+        try:
+            store.load_verify_locations(file)
+        except ssl.SSLError:
+            raise Failure(f"{file.name} is under `gitops.authorities`, but has no certificate in PEM format") from None
+    bundle = "".join(map(ssl.DER_cert_to_PEM_cert, store.get_ca_certs(binary_form=True)))
+    kube.apply(new("certificates.k8s.io/v1beta1", "ClusterTrustBundle", AUTHORITY, spec={"trustBundle": bundle}))
     rule = {"apiGroups": [""], "resources": ["pods"], "operations": ["CREATE"]}
     is_new = f"!has(object.spec.volumes) || !object.spec.volumes.exists(one, one.name == '{AUTHORITY}')"
     trial = new("v1", "Pod", "default/trial", spec={"containers": [{"name": "trial", "image": "trial"}]})
-    enforce(kube, "one-node-buckets", rule, is_new, list(trusting(authority)), trial, AUTHORITY)
+    enforce(kube, "one-node-buckets", rule, is_new, list(trusting()), trial, AUTHORITY)

@@ -26,7 +26,9 @@ def deploy(kube: Kube, project: Project) -> None:
     servers.configure(kube, project)
     if_changed("Vault's key", project.unseals_itself, lambda: vault.leave_key(project.unseals_itself))
     if BUCKETS_AUTHORITY.exists():
-        if_changed("buckets", None, lambda: admission.trust_buckets(kube, BUCKETS_AUTHORITY.read_text()))
+        # The variables replace an image's own list, so the public authorities must be among these.
+        trusted = [BUCKETS_AUTHORITY.with_name("ca-certificates.crt"), *(LAB / file for file in project.authorities)]
+        if_changed("buckets", authorities, lambda: admission.trust_buckets(kube, trusted))
     if_changed("skip", project.skip, lambda: admission.enforce_skips(kube, project))
     if_changed("Git", of_node, node.wait)
     sync.begin_save(kube)

@@ -37,11 +37,20 @@ def enter(cgroup: str, first: str) -> None:
     os.setresuid(0, 0, 0)
 
 
+def added_variables() -> dict[bytes, bytes]:
+    """Those that the sandbox gives to all programs of this machine (trust.sh)."""
+    try:
+        with open("/etc/sandbox.env", "rb") as file:
+            return dict(line.partition(b"=")[::2] for line in file.read(4096).split())
+    except OSError:
+        return {}
+
+
 def run(command: list[str]) -> int:
     """Returns the command's exit status as a shell gives it."""
     child = os.fork()
     if child == 0:
-        os.execv(command[0], command)
+        os.execve(command[0], command, {**os.environb, **added_variables()})
     status = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
     return status if status >= 0 else 128 - status
 

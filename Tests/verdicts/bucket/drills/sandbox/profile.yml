@@ -13,6 +13,10 @@ operator: {manualSteps: drills/sandbox/human.yml}
 runbook: {path: RECOVERY.md}
 probes:
   notes: {on: app, run: grep old /srv/notes/first}
+  # aws-cli finds the bucket's authority through this variable, however it is started.
+  trust:
+    on: app
+    run: for start in env sudo 'systemd-run --quiet --pipe'; do $start printenv REQUESTS_CA_BUNDLE; done
 settle: 5s
 data: {app: [/srv/notes]}
 drills:
