@@ -152,7 +152,7 @@ package struct MachineStore: Sendable, Equatable {
         case .postgres: "\(client) <<<\(Self.dropTables.asShellWord)"
         case .mariadb:
             "\(client) <<<\("DROP DATABASE `\(settings["database", default: ""])`".asShellWord)"
-        case .redis: "\(client) flushall"
+        case .redis: "\(client) flushall || \(client) eval \(Self.deleteKeys.asShellWord) 0"
         case .sqlite: "rm \(word("path")); rm -f \(word("path"))-{wal,shm,journal}"
         case .folder: "find \(word("path"))/ -xdev -mindepth 1 -delete"
         }
@@ -161,6 +161,14 @@ package struct MachineStore: Sendable, Equatable {
     /// An emptied Redis must take no record, as a database without its table does.
     private static let writeIfPrepared =
         #"assert(redis.call("get", "drill_ledger_ready"), "emptied") redis.call("hset", "drill_ledger", ARGV[1], ARGV[2])"#
+
+    /// Bitnami's charts switch `FLUSHALL` off.
+    private static let deleteKeys = #"""
+        for number in redis.call("info", "keyspace"):gmatch("db(%d+):") do
+            redis.call("select", number)
+            for _, key in ipairs(redis.call("keys", "*")) do redis.call("del", key) end
+        end
+        """#
 
     private static let dropTables = #"""
         SELECT format('DROP TABLE IF EXISTS %I.%I CASCADE', schemaname, tablename) FROM pg_tables
@@ -199,24 +207,47 @@ package struct MachineStore: Sendable, Equatable {
         return container ?? (kind == .postgres ? "cd /; runuser -u postgres -- " : "")
     }
 
+    /// Defines `setting NAME...`, which prints the first that is set, as a variable or as the file in `NAME_FILE`.
+    private static let setting = #"""
+        setting() {
+            for name; do
+                eval "value=\$$name file=\$${name}_FILE"
+                [ -n "$value" ] || [ ! -r "$file" ] || value=$(cat "$file")
+                [ -z "$value" ] || { printf %s "$value"; return; }
+            done
+            false
+        }
+        """#
+
     private var clientScript: String {
         switch kind {
         case .postgres:
             #"""
-            export PGPASSWORD="$POSTGRES_PASSWORD" PGUSER="${POSTGRES_USER:-postgres}"
+            \#(Self.setting)
+            export PGUSER=postgres PGPASSWORD
+            # In Bitnami's image, the named user is no administrator, and `postgres` has a password of its own.
+            if ! PGPASSWORD=$(setting POSTGRES_POSTGRES_PASSWORD POSTGRESQL_POSTGRES_PASSWORD); then
+                PGUSER=$(setting POSTGRES_USER POSTGRESQL_USERNAME || echo postgres)
+                PGPASSWORD=$(setting POSTGRES_PASSWORD POSTGRESQL_PASSWORD)
+            fi
             exec psql -XAtqw -F '\#t' -v ON_ERROR_STOP=1 -d \#(word("database"))\#(option("-p", "port"))
             """#
         case .mariadb:
             #"""
-            file=${MARIADB_ROOT_PASSWORD_FILE:-${MYSQL_ROOT_PASSWORD_FILE:-/dev/null}}
-            export MYSQL_PWD="${MARIADB_ROOT_PASSWORD:-${MYSQL_ROOT_PASSWORD:-$(cat "$file")}}"
-            exec "$(command -v mariadb || echo mysql)" --user=root --batch --skip-column-names \#(word("database"))
+            \#(Self.setting)
+            export MYSQL_PWD="$(setting MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD)"
+            user=$(setting MARIADB_ROOT_USER MYSQL_ROOT_USER || echo root)
+            exec "$(command -v mariadb || echo mysql)" --user="$user" --batch --skip-column-names \#(word("database"))
             """#
         case .redis:
             #"""
-            password=${REDIS_PASSWORD:-$(sed -n 's/^requirepass "*\([^"]*\)"*$/\1/p' /etc/redis/redis.conf 2>/dev/null)}
+            \#(Self.setting)
+            password=$(setting REDIS_PASSWORD VALKEY_PASSWORD KEYDB_PASSWORD ||
+                cat /etc/redis/redis.conf /etc/valkey/valkey.conf /etc/keydb/keydb.conf 2>/dev/null |
+                sed -n 's/^requirepass "*\([^"]*\)"*$/\1/p')
             [ -z "$password" ] || export REDISCLI_AUTH="$password"
-            exec redis-cli -e\#(option("-h", "host"))\#(option("-p", "port")) "$@"
+            program=$(command -v redis-cli || command -v valkey-cli || command -v keydb-cli || echo redis-cli)
+            exec "$program" -e\#(option("-h", "host"))\#(option("-p", "port")) "$@"
             """#
         case .sqlite:
             #"""
