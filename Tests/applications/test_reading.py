@@ -144,3 +144,10 @@ def test_a_bucket_whose_endpoint_is_in_a_secret_is_asked_for(read_job):
 def test_addresses_of_the_lan_are_productions(read_job):
     found = read_job(NAS="nfs://192.168.1.50/photos", ALLOWED="192.168.1.0/24", DNS="10.43.0.10", PUBLIC="1.1.1.1")
     assert (found["networks"], found["unreachable"]) == (["192.168.1.50"], {"192.168.1.50": ["tools"]})
+
+
+def test_a_repository_in_production_must_be_cloned(read):
+    urls = ["https://forge.test/someone/tools", "https://forge.test/someone/shop", "https://github.com/other/blog"]
+    apps = [application(f"app{index}", repoURL=url, path=".") for index, url in enumerate(urls)]
+    found = read({"apps.yaml": apps})
+    assert (found["toClone"], found["foreign"]) == ([urls[1]], [urls[2]])

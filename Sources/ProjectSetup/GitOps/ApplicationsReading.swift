@@ -11,8 +11,10 @@ struct ApplicationsReading: Decodable {
     let namespace: String
     /// The folder of each URL.
     let repositories: [String: String]
-    /// The URLs of repositories of which there is no clone.
+    /// The URLs of repositories of which there is no clone, and which can be downloaded.
     let foreign: [String]
+    /// Those that cannot, because they are in production or need SSH.
+    let toClone: [String]
     let deployed: [String]
     /// The reason for each name.
     let skip: [String: String]

@@ -108,6 +108,9 @@ struct GitOpsDraft {
                 "these use S3, so add the endpoint and the name of their bucket to `buckets`",
                 reading.unclearBuckets),
             line(
+                "no sandbox can download these, so clone them beside this repository, and run `drillctl init` again",
+                reading.toClone),
+            line(
                 "these have no clone beside this repository, so Argo CD has to download them", reading.foreign
             ),
             line(

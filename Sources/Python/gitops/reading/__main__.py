@@ -57,13 +57,16 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
     hosts = {host for host in map(needs.host_of, images | upstream) if host and not is_productions(host)}
     # GitHub Pages has only the index of a chart repository.
     hosts |= {"github.com" for host in hosts if host.endswith(".github.io")}
+    foreign = {url: remote for url in repositories.foreign & upstream if (remote := Remote.parse(url))}
+    to_clone = {url for url, remote in foreign.items() if is_productions(remote.host) or remote.scheme == "ssh"}
     secrets, in_vault = needs.secrets(deployed, has_roles=tofu.has_roles)
     return {
         "roots": [str(root.relative_to(top)) for root in roots],
         "otherRoots": [str(root.relative_to(top)) for root in others],
         "namespace": argo_namespace(found),
         "repositories": dict(repositories.used.values()),
-        "foreign": sorted(repositories.foreign & upstream),
+        "foreign": sorted(foreign.keys() - to_clone),
+        "toClone": sorted(to_clone),
         "deployed": sorted(one.name for one in deployed),
         "skip": {one.name: one.skipped for one in found if one.skipped},
         "doubtful": {
