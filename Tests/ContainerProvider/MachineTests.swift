@@ -19,6 +19,20 @@ import Testing
         }
     }
 
+    @Test func anInitScriptStartsAndDebiansTimersCanBeEnabled() async throws {
+        try await TinyLab.with { _, one, _ in
+            let said = try await one.shell(
+                #"""
+                systemctl is-system-running --wait >/dev/null
+                printf '#!/bin/sh\necho $1 >/run/old\n' >/etc/init.d/old && chmod +x /etc/init.d/old
+                systemctl daemon-reload && systemctl start old && cat /run/old
+                systemctl enable --quiet --now apt-daily.timer
+                systemctl show --property=ActiveState,TimersCalendar apt-daily.timer
+                """#)
+            #expect(said == "start\nActiveState=active")
+        }
+    }
+
     @Test func theOperatorLogsInAndHasSudo() async throws {
         try await TinyLab.with { sandbox, _, _ in
             let home = "\(sandbox.folder)/home"
