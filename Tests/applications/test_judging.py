@@ -1,10 +1,7 @@
 """What is said about an Application, for states that a lab reaches only by chance."""
 
-from types import SimpleNamespace
-
 import pytest
-from gitops import access, images, large_ids, provisioner, status, sync
-from gitops.kube import new
+from gitops import images, large_ids, provisioner, status, sync
 from gitops.project import Remote
 
 WEB = {"kind": "Deployment", "name": "web", "namespace": "shop", "status": "Synced"}
@@ -95,17 +92,3 @@ def test_a_digest_replaces_the_tag():
 
 def test_only_large_ids_change():
     assert large_ids.in_text("app:x:100000:65534:room 70000:/:/bin/sh\n") == "app:x:65533:65534:room 70000:/:/bin/sh\n"
-
-
-@pytest.mark.parametrize("is_schema_4", [True, False])
-def test_a_misspelt_vault_auth_ref_fails_under_schema_4_and_is_a_note_before(is_schema_4):
-    wish = new(access.VSO, "VaultStaticSecret", "shop/config", spec={"vaultAuthRef": "lgoin"})
-    items = [wish, new(access.VSO, "VaultAuth", "shop/login")]
-    kube = SimpleNamespace(all=lambda _, kind: [item for item in items if item["kind"] == kind])
-    findings = status.Findings()
-    assert list(access.of_operator(kube, SimpleNamespace(follows_secrets=is_schema_4), findings)) == []
-    said = [
-        "VaultStaticSecret shop/config: its vaultAuthRef names shop/lgoin, but there is no such VaultAuth "
-        "(found: shop/login)"
-    ]
-    assert (findings.failing, findings.notes) == ((said, []) if is_schema_4 else ([], said))

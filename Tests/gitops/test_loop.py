@@ -27,6 +27,22 @@ spec:
       destination: {name: in-cluster, namespace: default}
       syncPolicy: {automated: {}}
 """
+CLONE = """
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: kept}
+provisioner: driver.longhorn.io
+reclaimPolicy: Retain
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: clone, namespace: webapp}
+spec:
+  storageClassName: kept
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: 60Gi}}
+  dataSource: {kind: PersistentVolumeClaim, name: documents}
+"""
 
 pytestmark = pytest.mark.lab(minutes=8)
 
@@ -137,6 +153,22 @@ def test_a_claim_grows(project, watch):
     assert " 60Gi " in project.on_node("kubectl get --namespace=webapp pvc/documents")
 
 
+def test_a_clone_of_a_claim_is_retained_by_its_class(project, watch):
+    project.on_node("kubectl exec --namespace=webapp service/webapp -- touch /www/cloned")
+    project.on_node("kubectl apply --filename=-", input=CLONE)
+    project.on_node("kubectl wait --namespace=webapp pvc/clone --for=jsonpath={.status.phase}=Bound")
+    volume = project.on_node("kubectl get --namespace=webapp pvc/clone --output=jsonpath={.spec.volumeName}")
+    project.on_node("kubectl delete --namespace=webapp pvc/clone")
+    assert " Retain " in project.on_node(f"kubectl get pv/{volume}")
+    assert "cloned" in project.on_node(f"ls /mnt/volumes/{volume}")
+
+
+def test_a_pod_that_trusts_the_buckets_still_trusts_others(project, watch):
+    in_pod = "kubectl exec --namespace=webapp deployment/orders --"
+    assert int(project.on_node(f"{in_pod} sh -c 'grep -c BEGIN $SSL_CERT_FILE'")) > 100
+    assert "keeper" in project.on_node(f"{in_pod} curl -sS https://charts.upstream.test/index.yaml")
+
+
 def test_the_app_writes_with_a_leased_login_and_the_job_backs_that_up(project, watch):
     logins = project.as_operator("psql -h 10.77.0.1 -U postgres -At webapp -c 'TABLE orders'")
     assert logins.startswith("v-kubernet-webapp-")
@@ -155,8 +187,9 @@ def test_the_app_writes_with_a_leased_login_and_the_job_backs_that_up(project, w
         (MODULE, "kvv2/data/", "kvv2/", "cannot read kvv2/data/webapp/config in Vault: no policy of role webapp"),
         (MODULE, "GRANT ${var.name}_role", "GRANT ${var.name}", 'role "webapp" does not exist'),
         (ORDERS, "vaultAuthRef: orders", "vaultAuthRef: order", "names webapp/order, but there is no such VaultAuth"),
+        (ORDERS, "database, create: true", "other", "`destination.create` is not true; production's operator refuses"),
     ],
-    ids=["policy", "grant", "vaultAuthRef"],
+    ids=["policy", "grant", "vaultAuthRef", "create"],
 )
 def test_a_mistake_that_running_pods_would_not_notice(project, watch, file, right, wrong, cause):
     text = (project.top / file).read_text()

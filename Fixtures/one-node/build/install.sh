@@ -6,7 +6,7 @@ cd "$(dirname "$0")"
 
 for node; do
     tar --create --owner=0 --group=0 --mode=go=rX --transform='s,^gitops/,opt/&,' \
-        --directory=files . --directory=/base gitops/{__init__,kube,provisioner}.py |
+        --directory=files . --directory=/base gitops/{__init__,kube,provisioner,volumes}.py |
         ssh "$node" 'sudo tar --extract --directory=/ --no-overwrite-dir && sudo systemctl enable provisioner'
 done
 
@@ -24,6 +24,7 @@ ssh pi1 sudo bash -eu <<'END'
 useradd --create-home --home-dir /srv/git --password '*' git
 install -d /srv/git/.ssh
 sed 's/^/restrict,command="serve-git" /' ~pi/.ssh/authorized_keys >/srv/git/.ssh/authorized_keys
-systemctl enable argocd-{redis,cmp-server,repo-server,application-controller,applicationset-controller} coredns git-http traefik
+systemctl enable argocd-{redis,cmp-server,repo-server,application-controller,applicationset-controller} coredns git-http traefik \
+    secrets-operator
 systemctl enable --now vault
 END

@@ -11,7 +11,7 @@ import json
 import sys
 import time
 
-from . import access, images, ingress, leases, node, saved, servers, status, sync, tofu
+from . import access, images, ingress, leases, node, saved, servers, status, sync, tofu, volumes
 from .kube import Failure, Kube, Object, dig, eventually, path_of
 from .project import ARGO, Project, if_changed, recall, remembered
 
@@ -29,10 +29,12 @@ def look(
     if saved.has_old_status(pods):
         findings.waiting.append("the pods are starting again")
         return findings
-    wishes = list(access.of_operator(kube, project, findings))
     if helps:
         findings.waiting += [f"the pods with {name} are starting again" for name in images.adapt(kube, project, pods)]
-        leases.refresh(kube, project, wishes, findings)
+    accesses = leases.judge(kube, project, items, findings, helps)
+    stuck, empty = volumes.findings(kube.all(*volumes.CLAIM))
+    findings.failing += stuck
+    findings.notes += empty
     judged = [item for item in items if not project.skips(item)]
     for item in judged:
         name, namespace, uid = (item["metadata"][key] for key in ("name", "namespace", "uid"))
@@ -46,8 +48,10 @@ def look(
     if not findings.problems and not any(item["kind"] == "Application" for item in judged):
         findings.failing.append("there is no Application that is not skipped")
     if not findings.waiting and project.applied:
-        refusals = access.refusals(kube, [*(one for _, one in wishes), *access.of_injector(pods)])
-        findings.failing += [refusal for refusal in refusals if refusal not in findings.failing]
+        refusals = list(access.refusals(kube, [*accesses, *access.of_injector(pods)]))
+        # These say why, where an app's own request only learns that it was denied.
+        subjects = [refusal.partition(": ")[0] for refusal in refusals]
+        findings.failing = refusals + [line for line in findings.failing if not any(one in line for one in subjects)]
     if not findings.problems:
         findings.failing, notes = ingress.check(kube)
         findings.notes += notes

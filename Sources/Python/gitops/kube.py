@@ -56,6 +56,10 @@ def path_of(item: Object) -> str:
     return f"{path(item['apiVersion'], item['kind'], item['metadata'].get('namespace'))}/{item['metadata']['name']}"
 
 
+def name_of(item: Object) -> str:
+    return "{namespace}/{name}".format(**item["metadata"])
+
+
 def new(version: str, kind: str, name: str, **fields: Any) -> Object:
     """An object; its name may begin with a namespace and a slash."""
     namespace, _, name = name.rpartition("/")
@@ -115,6 +119,13 @@ class Kube:
             return []
         return [{"apiVersion": version, "kind": kind, **item} for item in items]
 
+    def find(self, item: Object) -> Object | None:
+        """An object as the cluster has it now."""
+        try:
+            return dict(self.request("GET", path_of(item)))
+        except Missing:
+            return None
+
     def apply(self, item: Object) -> None:
         self.request("PATCH", f"{path_of(item)}?fieldManager=drillctl&force=true", item, "apply-patch+yaml")
 
@@ -131,9 +142,9 @@ class Kube:
         except Missing:
             pass
 
-    def watch(self, kind: str) -> Iterator[Object]:
-        """Each object of a core kind, and again whenever it changes."""
-        self.connection.request("GET", path("v1", kind) + "?watch=1&resourceVersion=0")
+    def watch(self, version: str, kind: str) -> Iterator[Object]:
+        """Each object of a kind, and again whenever it changes."""
+        self.connection.request("GET", path(version, kind) + "?watch=1&resourceVersion=0")
         for line in self.connection.getresponse():
             event = json.loads(line)
             if event["type"] in ("ADDED", "MODIFIED"):

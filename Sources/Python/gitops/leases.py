@@ -1,70 +1,113 @@
-"""Reads from Vault what the objects of the Secrets Operator ask for, and stands in for it where it is not deployed."""
+"""Judges the objects of the Vault Secrets Operator, and starts its stand-in where the operator is not deployed."""
 
+import http.client
 import json
-import time
+from dataclasses import asdict
+from pathlib import Path
 
-from . import vault
-from .access import VSO, Access, log_out
-from .kube import Failure, Kube, Missing, Object, dig, mappings, path_of, secret
-from .project import Project, digest, recall, remembered
+from .access import Access, log_out
+from .kube import NODE, Failure, Kube, Object, dig, mappings, path_of
+from .project import Project, if_changed, recall, remembered, run
 from .status import Findings
+from .vso import controller, delivery, fields
+from .vso.destination import IN_PRODUCTION
+from .vso.sources import SECRET_KINDS, VSO, Source, Sources, label
 
 
-def refresh(kube: Kube, project: Project, wishes: list[tuple[Object, Access]], findings: Findings) -> None:
-    """Reads each again after Vault or PostgreSQL has changed, since only a real lease shows a wrong grant."""
-    configured = recall("servers").get("configured")
-    for item, access in wishes:
-        name = f"{access.namespace}/{dig(item, 'spec', 'destination', 'name')}"
-        is_stand_in = f"{VSO}/{item['kind']}" in project.stand_ins["kinds"] and name not in project.stand_ins["secrets"]
-        delivers = is_stand_in and project.follows_secrets
-        if not delivers and not (item["kind"] == "VaultDynamicSecret" and project.has_postgres):
-            continue
-        inputs, last = digest([item.get("spec"), access, configured, delivers]), recall("leases").get(path_of(item), {})
-        if last.get("inputs") == inputs and time.time() < last["until"] and (not delivers or data_of(kube, name)):
-            continue
-        if delivers and dig(item, "spec", "destination", "transformation", "templates"):
+def operators_namespace(applications: list[Object]) -> str | None:
+    """Where production has the operator, if an Application shows that; it may be a skipped one."""
+    found = {
+        dig(item, "spec", "destination", "namespace")
+        for item in applications
+        for part in mappings(item.get("spec"))
+        if "vault-secrets-operator" in (part.get("chart"), Path(str(part.get("path"))).name)
+    }
+    return found.pop() if len(found) == 1 else None
+
+
+def judge(kube: Kube, project: Project, applications: list[Object], findings: Findings, helps: bool) -> list[Access]:
+    """Adds what there is to say, and returns the accesses that the objects need."""
+    absent = [name.removeprefix(f"{VSO}/") for name in project.stand_ins["kinds"] if name.startswith(VSO)]
+    kinds = [kind for kind in SECRET_KINDS if kind in absent and project.follows_secrets]
+    settings = controller.Settings(kinds, list(project.stand_ins["secrets"]), operators_namespace(applications))
+    sources = Sources(kube, settings.home)
+    refusals = [refusal + IN_PRODUCTION for refusal in sources.refused]
+    (findings.failing if project.follows_secrets else findings.notes).extend(refusals)
+    findings.notes += dict.fromkeys(sources.unchecked) if project.applied else []
+    findings.notes += sources.remarks if kinds else []
+    for kind in sorted({*absent} - fields.KINDS.keys()):
+        findings.notes += [f"{label(item)}: the lab does not implement this kind" for item in kube.all(VSO, kind)]
+    for source in sources.usable:
+        name = source.destination
+        if settings.covers(source) and controller.has_templates(source):
             findings.rejected.append(
                 f"only the real operator can fill the templates of {name}; add it to stand-ins.yml"
             )
-            continue
-        try:
-            login = access.log_in(kube)
+        if name in settings.given and not source.spec["destination"].get("create"):
+            findings.notes.append(f"{label(source.item)} lacks `destination.create`, so production must have {name}")
+        if helps and source.is_dynamic and project.has_postgres and not settings.covers(source):
+            try_lease(kube, source, findings)
+    if helps and (kinds or "secrets operator" in recall("steps")):
+        # It reads all again after Vault or PostgreSQL has changed, since only a new lease shows a wrong grant.
+        if_changed("secrets operator", [settings, recall("servers").get("configured")], lambda: start(settings))
+    if any(map(settings.covers, sources.usable)):
+        delivered = ask_stand_in(findings)
+        if helps:
+            replace_outdated_pods(kube, delivered, findings)
+    return [source.access for source in sources.usable]
+
+
+def try_lease(kube: Kube, source: Source, findings: Findings) -> None:
+    """Takes a lease and ends it, once after each change of Vault or PostgreSQL."""
+
+    def take() -> None:
+        with source.access.explaining():
+            login = source.access.log_in(kube)
             try:
-                answer = vault.request(access.path, token=login["client_token"])
-            except Failure:
+                delivery.read(source, login["client_token"])
+            finally:
                 log_out(login)
-                raise
-        except Failure as error:
-            findings.failing.append(access.refusal(error))
-            continue
-        if not delivers:
-            log_out(login)
-        elif deliver(kube, name, answer["data"]["data"] if item["spec"].get("type") == "kv-v2" else answer["data"]):
-            findings.waiting.append(f"the pods with the Secret {name} are starting again")
-        # A lease also ends with its token.
-        seconds = min(filter(None, [answer["lease_duration"], login["lease_duration"], 86400]))
-        with remembered("leases") as leases:
-            leases[path_of(item)] = {"inputs": inputs, "until": time.time() + seconds * 2 / 3}
 
-
-def data_of(kube: Kube, name: str) -> Object:
-    """The data of a Secret; empty if there is none."""
     try:
-        return dict(kube.request("GET", path_of(secret(name, {}))).get("data", {}))
-    except Missing:
+        if_changed(label(source.item), [source.spec, source.access, recall("servers").get("configured")], take)
+    except Failure as error:
+        findings.failing.append(str(error))
+
+
+def start(settings: controller.Settings) -> None:
+    """Its programs are not part of the base, since most projects do not need them."""
+    copy = "tar -c --mode=go=rX __init__.py access.py project.py vault.py vso | ssh pi1 sudo tar -xoC /opt/gitops"
+    run("bash", "-o", "pipefail", "-c", copy, cwd=Path(__file__).parent)
+    script = "cat >/etc/gitops/secrets-operator.json && systemctl restart secrets-operator"
+    run("ssh", "pi1", f"sudo sh -c '{script}'", input=json.dumps(asdict(settings)))
+
+
+def ask_stand_in(findings: Findings) -> dict[str, str]:
+    """Adds its errors, and returns a digest of each Secret that it has delivered."""
+    connection = http.client.HTTPConnection(NODE, controller.PORT, timeout=30)
+    try:
+        connection.request("GET", "/")
+        report = json.load(connection.getresponse())
+    except (OSError, ValueError, http.client.HTTPException) as error:
+        findings.waiting.append(f"the unit secrets-operator on pi1 does not answer: {error}")
         return {}
+    findings.failing += report["errors"]
+    return dict(report["delivered"])
 
 
-def deliver(kube: Kube, name: str, data: Object) -> bool:
-    """Writes a Secret, and replaces the pods that have its old values or wait for it. Returns whether it is new."""
-    values = {key: value if isinstance(value, str) else json.dumps(value) for key, value in data.items()}
-    wanted = secret(name, values | {"_raw": json.dumps(data)})
-    if data_of(kube, name) == wanted["data"]:
-        return False
-    kube.apply(wanted)
-    for pod in kube.all("v1", "Pod", wanted["metadata"]["namespace"]):
-        uses = [part.get(key) for part in mappings(pod["spec"]) for key in ("secretKeyRef", "secretRef", "secret")]
-        is_user = any(wanted["metadata"]["name"] in (dig(use, "name"), dig(use, "secretName")) for use in uses)
-        if is_user and any(owner["kind"] != "Job" for owner in pod["metadata"].get("ownerReferences", [])):
-            kube.delete(path_of(pod))
-    return True
+def replace_outdated_pods(kube: Kube, delivered: dict[str, str], findings: Findings) -> None:
+    """A save shows what pods do at their next start, and a restored lab's pods have leases that nobody renews."""
+    with remembered("delivered") as known:
+        for place, version in sorted(delivered.items() - known.items()):
+            namespace, name = place.split("/")
+            for pod in kube.all("v1", "Pod", namespace):
+                owners = pod["metadata"].get("ownerReferences", [])
+                if uses(pod, name) and any(owner["kind"] != "Job" for owner in owners):
+                    kube.delete(path_of(pod))
+            findings.waiting.append(f"the pods with the Secret {place} are starting again")
+            known[place] = version
+
+
+def uses(pod: Object, secret: str) -> bool:
+    references = [part.get(key) for part in mappings(pod["spec"]) for key in ("secretKeyRef", "secretRef", "secret")]
+    return any(secret in (dig(one, "name"), dig(one, "secretName")) for one in references)

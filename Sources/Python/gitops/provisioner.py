@@ -1,60 +1,18 @@
 """Stands in for k3s's local-path provisioner and ServiceLB, which neither Debian nor conda-forge has.
 
-It runs on pi1. With three nodes, all have the same folder of volumes. After any error it ends, and systemd
-starts it again.
+It runs on pi1. After any error it ends, and systemd starts it again.
 """
 
 import os
-import shutil
 import subprocess
 import threading
 import traceback
 from collections.abc import Callable
-from pathlib import Path
 
-from .kube import NODE, Kube, Object, dig, new, path_of
+from . import volumes
+from .kube import NODE, Kube, Object, dig, path_of
 
-VOLUMES = Path("/mnt/volumes")
-NODES = ["pi1", "pi2", "pi3"]
-NODE_PORTS = {22, 80, 443, 6443, 8200, 10250, 18080}
-
-
-def grow(claim: Object) -> None:
-    """A folder has no size, so only the numbers change."""
-    wanted, name = claim["spec"]["resources"]["requests"], claim["spec"]["volumeName"]
-    if dig(claim, "status", "capacity") not in (None, wanted) and (VOLUMES / name).exists():
-        Kube().patch(new("v1", "PersistentVolume", name), {"spec": {"capacity": wanted}})
-        Kube().patch(claim, {"status": {"capacity": wanted}}, "/status")
-
-
-def provide_volume(claim: Object) -> None:
-    spec, metadata = claim["spec"], claim["metadata"]
-    if spec.get("volumeName"):
-        return grow(claim)
-    folder = VOLUMES / f"pvc-{metadata['uid']}"
-    folder.mkdir(parents=True, exist_ok=True)
-    folder.chmod(0o777)
-    any_node = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": NODES}]}
-    volume = {
-        "storageClassName": spec.get("storageClassName", ""),
-        "accessModes": spec["accessModes"],
-        "capacity": spec["resources"]["requests"],
-        "claimRef": {key: metadata[key] for key in ("namespace", "name", "uid")},
-        "local": {"path": str(folder)},
-        "nodeAffinity": {"required": {"nodeSelectorTerms": [any_node]}},
-        "persistentVolumeReclaimPolicy": "Delete",
-    }
-    # With this annotation, Kubernetes leaves the deletion to the provisioner.
-    annotations = {"pv.kubernetes.io/provisioned-by": "one-node.recovery-drills/folders"}
-    Kube().apply(new("v1", "PersistentVolume", folder.name, metadata={"annotations": annotations}, spec=volume))
-
-
-def remove_volume(volume: Object) -> None:
-    folder = VOLUMES / volume["metadata"]["name"]
-    is_released = dig(volume, "status", "phase") == "Released"
-    if is_released and volume["spec"]["persistentVolumeReclaimPolicy"] == "Delete" and folder.exists():
-        shutil.rmtree(folder)
-        Kube().delete(path_of(volume))
+NODE_PORTS = {22, 80, 443, 6443, 8200, 10250, 18080, 18200}
 
 
 def address_of(service: Object) -> str | None:
@@ -80,17 +38,25 @@ def provide_address(service: Object) -> None:
     kube.patch(service, {"status": {"loadBalancer": {"ingress": [{"ip": address}]}}}, "/status")
 
 
-def serve(kind: str, handle: Callable[[Object], None]) -> None:
+def serve(kind: tuple[str, str], handle: Callable[[Object], None]) -> None:
     try:
         while True:
-            for item in Kube(timeout=None).watch(kind):
+            for item in Kube(timeout=None).watch(*kind):
                 handle(item)
     except Exception:
         traceback.print_exc()
         os._exit(1)
 
 
+def main() -> None:
+    changed = threading.Event()
+    threading.Thread(target=serve, args=(("v1", "Service"), provide_address), daemon=True).start()
+    for kind in (volumes.CLAIM, volumes.VOLUME, volumes.CLASS):
+        threading.Thread(target=serve, args=(kind, lambda _: changed.set()), daemon=True).start()
+    while changed.wait():
+        changed.clear()
+        volumes.reconcile(Kube())
+
+
 if __name__ == "__main__":
-    threading.Thread(target=serve, args=("PersistentVolumeClaim", provide_volume)).start()
-    threading.Thread(target=serve, args=("PersistentVolume", remove_volume)).start()
-    serve("Service", provide_address)
+    main()

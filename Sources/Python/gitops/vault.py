@@ -2,11 +2,15 @@
 
 import http.client
 import json
+import posixpath
 from pathlib import Path
 from typing import Any
+from urllib.parse import quote
 
 from .kube import NODE, Failure, Kube, Object, dig, eventually
 from .project import LAB, Project, run
+
+ADDRESS = (NODE, 8200)
 
 
 def keys() -> Object:
@@ -24,14 +28,20 @@ def leave_key(is_wanted: bool) -> None:
     run("ssh", "pi1", f"sudo {command} /etc/gitops/unseal.json", input=key)
 
 
+def cleaned(path: str) -> str:
+    """Vault redirects a path with a slash too many, and its clients follow."""
+    return posixpath.normpath(path.strip("/"))
+
+
 def request(path: str, body: Object | None = None, token: str | None = None) -> Any:
-    connection = http.client.HTTPConnection(NODE, 8200, timeout=30)
+    connection = http.client.HTTPConnection(*ADDRESS, timeout=30)
     try:
         headers = {"X-Vault-Token": root_token() if token is None else token}
-        connection.request("GET" if body is None else "POST", f"/v1/{path}", json.dumps(body), headers)
+        url = f"/v1/{quote(cleaned(path), safe='/?=&')}"
+        connection.request("GET" if body is None else "POST", url, json.dumps(body), headers)
         response = connection.getresponse()
         answer = json.loads(response.read() or "{}")
-    except OSError as error:
+    except (OSError, http.client.HTTPException) as error:
         raise Failure(f"Vault does not answer: {error}") from None
     if response.status >= 400:
         words = " ".join(" ".join(answer.get("errors") or []).split()).removeprefix("1 error occurred: * ")

@@ -14,6 +14,7 @@ spec:
   mount: postgres
   path: creds/webapp
   destination: {name: database, create: true}
+  rolloutRestartTargets: [{kind: Deployment, name: orders}]
 ---
 # It is ready once it has written an order with its leased login.
 apiVersion: apps/v1
