@@ -1,3 +1,4 @@
+import Boundary
 import DrillManifest
 import Foundation
 import Machines
@@ -58,9 +59,16 @@ struct GitOpsTests {
         #expect(bare.plan.hosts == full.plan.hosts)
         #expect(full.plan.wildcards == ["db.home": "10.77.0.1", "s3.example.org": "10.77.0.252"])
         #expect(
-            full.manifest.addressesInFiles == ["192.168.1.202": "10.77.0.1", "192.168.1.9": "10.77.0.252"])
+            full.manifest.addressesInFiles == ["192.168.1.202": "10.77.0.1", "192.168.1.9": "10.77.0.251"])
         #expect(bare.builtInStandIns.isEmpty)
         #expect(full.builtInStandIns.map(\.component) == ["buckets", "PostgreSQL beside the cluster"])
+    }
+
+    @Test func `endpoints are one server only if they have a bucket and its key in common`() throws {
+        let buckets =
+            #"[https://a.test/one, https://b.test/two, https://c.test/one, {url: "https://d.test/one", accessKey: other}]"#
+        let hosts = try load(Self.manifest + "\nbuckets: \(buckets)").plan.wildcards
+        #expect(hosts.sorted(by: <).map(\.value) == [252, 251, 252, 250].map { "10.77.0.\($0)" })
     }
 
     @Test func `one line gives three nodes, with PostgreSQL on the second`() throws {
@@ -95,21 +103,26 @@ struct GitOpsTests {
         #expect((digests[0] != digests[1]) == outdates)
     }
 
-    @Test func `the saved lab is outdated by a runbook that is deployed, and by a file's mode`() throws {
+    @Test func `the saved lab is outdated by an image, a file's mode and the operator's variables`() throws {
         let digests = try inProject { top in
-            func digest(writing text: String, to path: String, mode: Int = 0o644) throws -> String {
+            func digest(writing text: String, to path: String, mode: Int = 0o644, more: String = "") throws
+                -> String
+            {
                 let file = top.appending(path: path)
+                try HostFiles.makePrivateFolder(file.deletingLastPathComponent().path)
                 try Data(text.utf8).write(to: file)
-                try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: file.path)
+                try FileManager.default.setAttributes(
+                    [.posixPermissions: mode, .modificationDate: Date(timeIntervalSince1970: 1)],
+                    ofItemAtPath: file.path)
                 var key = CacheKey()
-                try load(Self.manifest, in: top).addDeployedInputs(to: &key)
+                try load(Self.manifest + more, in: top).addDeployedInputs(to: &key)
                 return key.digest
             }
-            let generator = "configMapGenerator: [{name: help, files: [CLUSTER_RECOVERY.md]}]"
             return [
-                try digest(writing: generator, to: "kustomization.yaml"),
-                try digest(writing: "before", to: "CLUSTER_RECOVERY.md"),
-                try digest(writing: "after", to: "CLUSTER_RECOVERY.md"),
+                try digest(writing: "images/", to: ".gitignore"),
+                try digest(writing: "1", to: "drills/sandbox/images/app.tar"),
+                try digest(writing: "2", to: "drills/sandbox/images/app.tar"),
+                try digest(writing: "true", to: "seed.sh", more: "\noperator: {env: {ROWS: many}}"),
                 try digest(writing: "true", to: "seed.sh"),
                 try digest(writing: "true", to: "seed.sh", mode: 0o755),
             ]

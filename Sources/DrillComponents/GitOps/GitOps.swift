@@ -47,7 +47,7 @@ package struct GitOps: Sendable {
             ]
         return Dictionary(
             uniqueKeysWithValues: fixtures.map { ($0, "\(BuiltInBase.fixtures)/\($0)") }
-                + ["kube.py", "provisioner.py"].map { ($0, "\(programs)/\($0)") })
+                + ["kube.py", "provisioner.py", "volumes.py"].map { ($0, "\(programs)/\($0)") })
     }
 
     let settings: GitOpsSettings
@@ -82,6 +82,14 @@ package struct GitOps: Sendable {
         var key = CacheKey()
         key.add("profile", string: images)
         return "\(cache.root)/pulled/images-\(key.digest.prefix(16))"
+    }
+
+    /// A text that changes when that folder is deleted, which is the only way to pull a tag again.
+    func generationOfPulledImages(in cache: Cache) throws -> String {
+        try HostFiles.makePrivateFolder(pulledImages(in: cache))
+        let mark = SharedPath("\(pulledImages(in: cache))/generation")
+        if try !mark.exists() { try mark.replace(with: Array(UUID().uuidString.utf8)) }
+        return try mark.text()
     }
 
     /// Gives the lab the files of `~/lab`, and has Argo CD begin with them.

@@ -58,10 +58,14 @@ struct GitOpsLab: ServedLab, DeployedLab {
     func addDeployedInputs(to key: inout CacheKey) throws {
         try profile.addDeployedInputs(to: &key)
         try key.add("programs", folder: GitOps.programs, except: "reading")
+        key.add("pulled images", string: try gitOps.generationOfPulledImages(in: .standard()))
     }
 
-    func prepareToSave(_ sandbox: Sandbox) async throws {
-        try await gitOps.save(in: profile.testbed(in: sandbox))
+    func deployToSave(_ sandbox: Sandbox) async throws {
+        let testbed = try profile.testbed(in: sandbox)
+        try await profile.withholdDrillFiles(in: testbed)
+        try await handOver(sandbox)
+        try await gitOps.save(in: testbed)
     }
 }
 

@@ -20,24 +20,39 @@ extension ManifestProfile {
         try mark.replace(with: [UInt8]())
     }
 
-    /// Adds all that decides what is deployed on a built-in base, and nothing that only a drill reads.
+    /// Adds all that a saved deployment is made from.
     func addDeployedInputs(to key: inout CacheKey) throws {
         guard let gitOps, let tree = manifest.files.tree else { return }
         for name in ["schema", "gitops", "buckets", "provision"] {
             key.add(name, string: try manifest.document.anyMapping()[name]?.canonicalText ?? "")
         }
-        let steps = afterDeployment.map(\.script).joined(separator: "\n")
-        key.add("steps", string: steps)
-        let forDrills = ["RECOVERY_MAP.md", manifest.runbook.path, manifest.operatorSide.manualSteps]
-        let files = ProvisioningInputs.labFiles(tree.paths, of: self)
-            .deployed(followedBy: steps, besides: forDrills.compactMap(\.self))
-        try key.add("project", paths: files, in: tree.folder)
+        key.add("steps", string: ownSteps)
+        for (name, value) in operatorSide.environment { key.add("variable \(name)", string: value) }
+        for (old, new) in manifest.addressesInFiles { key.add("address \(old)", string: new) }
+        let withheld = drillFiles
+        let pushed = tree.paths.filter { path in !withheld.contains { "\(path)/".hasPrefix("\($0)/") } }
+        try key.add("project", paths: pushed, in: tree.folder)
+        key.add("empty files", string: withheld.filter { tree.paths.contains($0) }.joined(separator: "\n"))
         for clone in profileFiles.clones {
             try key.add(clone.seed.place, paths: clone.tree.paths, in: clone.tree.folder)
         }
-        for archive in gitOps.archives.sorted() {
-            let saved = try FileManager.default.attributesOfItem(atPath: archive)[.modificationDate]
-            key.add(archive, string: "\(saved ?? "")")
-        }
+        for archive in gitOps.archives { try key.add(archive, file: archive) }
+    }
+
+    /// Takes out of `~/lab` what is not among those inputs, so that no chart or step can depend on it.
+    ///
+    /// A single file stays as an empty one, since a chart may name it. Each restore pushes the whole tree.
+    func withholdDrillFiles(in testbed: Testbed) async throws {
+        let script =
+            #"for path; do if [ -f "$path" ]; then rm -- "$path"; : >"$path"; else rm -rf -- "$path"; fi; done"#
+        try await testbed.output(of: ["sh", "-ec", script, "withhold"] + drillFiles)
+    }
+
+    private var ownSteps: String { afterDeployment.map(\.script).joined(separator: "\n") }
+
+    /// The files and folders that describe drills, whose edits should cost no deployment.
+    private var drillFiles: [String] {
+        ["RECOVERY_MAP.md", manifest.runbook.path, manifest.operatorSide.manualSteps].compactMap(\.self)
+            + ProvisioningInputs.labFiles([], of: self).ofDrills(unlessIn: ownSteps)
     }
 }

@@ -42,18 +42,8 @@ extension LabFiles {
         return found
     }
 
-    /// The files and links that a deployment could read, with the commands that follow it.
-    ///
-    /// A chart can read any file. So only the drills' own are left out, unless YAML, a link or a command names them.
-    package func deployed(followedBy commands: String, besides forDrills: [String]) -> [String] {
-        let (all, excluded) = (paths + links.keys, forDrills + ofDrills(unlessIn: commands))
-        let others = all.filter { !$0.lies(in: excluded) }
-        let words = Self.fileNames(in: code(of: others, withGates: false) + [commands])
-        return others + all.filter { $0.lies(in: excluded) && words.contains($0.fileName) }
-    }
-
     /// The files and folders that only describe drills; a folder is not among them if some code reaches into it.
-    private func ofDrills(unlessIn code: String) -> [String] {
+    package func ofDrills(unlessIn code: String) -> [String] {
         var found = [ProfileMaterials.manifest, "parity.yml"].map(beside)
         found += Self.drillFolders.map(beside).filter { !code.contains("\($0)/") }
         if materials.isUsers { found += materials.root == "" ? [".gate", "evidence"] : [".gate"] }

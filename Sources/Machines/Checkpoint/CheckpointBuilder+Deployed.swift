@@ -2,8 +2,8 @@
 package protocol DeployedLab: LabProfile {
     /// Adds all that decides what is deployed.
     func addDeployedInputs(to key: inout CacheKey) throws
-    /// Leaves on the machines what a later hand-over needs, so that it has only the differences to do.
-    func prepareToSave(_ sandbox: Sandbox) async throws
+    /// Deploys just that, and leaves on the machines what a later hand-over needs to do only the differences.
+    func deployToSave(_ sandbox: Sandbox) async throws
 }
 
 extension CheckpointBuilder {
@@ -23,8 +23,7 @@ extension CheckpointBuilder {
             try await boot(base.runtime, from: source, freezeInto: folder).closing { sandbox in
                 try await lab.awaken(sandbox, progress: progress)
                 try await lab.verifyHealthy(sandbox, deadline: .seconds(120))
-                try await lab.handOver(sandbox)
-                try await lab.prepareToSave(sandbox)
+                try await lab.deployToSave(sandbox)
                 try await freeze(sandbox, with: base.runtime, into: folder)
             }
             try Checkpoint.describe(
