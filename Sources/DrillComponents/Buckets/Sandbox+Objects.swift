@@ -5,7 +5,9 @@ extension Sandbox {
     /// Whether the server of its buckets has stored something since a moment.
     package func hasObjects(writtenSince moment: Date) -> Bool {
         let files = FileManager.default.enumerator(atPath: "\(shared)/\(Site.kept)/buckets")
-        while files?.nextObject() != nil {
+        while let path = files?.nextObject() as? String {
+            // The server writes its own notes at any time.
+            if path.contains(".minio.sys") { continue }
             if let written = files?.fileAttributes?[.modificationDate] as? Date, written > moment {
                 return true
             }

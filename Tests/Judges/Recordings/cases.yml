@@ -57,3 +57,37 @@ right-start: {lab: club, drill: NoStart, result: passed}
 right-failover: {lab: club, drill: PrimaryDead, result: passed}
 right-new-disk: {lab: club, drill: DiskDead, result: passed}
 right-setting: {lab: club, drill: ReadOnly, result: passed}
+
+ldap-export-cut-short:
+  {lab: home, drill: RestoreOpenLDAP, runbook: docs/wrong/01-ldap-export-cut-short.md, result: failed,
+   says: ["dump of OpenLDAP, entries of dc=home,dc=example had 622 records, has 500"]}
+dns-without-journal:
+  {lab: home, drill: RestoreBIND, runbook: docs/wrong/03-dns-without-journal.md, result: failed,
+   says: ["dump of BIND, zone home.example had 110 records, has 107"]}
+mqtt-not-saved:
+  {lab: home, drill: RestoreMosquitto, runbook: docs/wrong/05-mqtt-not-saved.md, result: failed,
+   says: ["dump of Mosquitto, retained messages had 156 records, has 153"]}
+mqtt-owned-by-root:
+  {lab: home, drill: RestoreMosquitto, runbook: docs/wrong/06-mqtt-owned-by-root.md, result: failed,
+   says: ["had owner mosquitto:mosquitto, has root:root"]}
+influx-portable:
+  {lab: home, drill: RestoreInfluxDB, runbook: docs/wrong/07-influx-portable.md, result: failed,
+   says: ["dump of InfluxDB, continuous queries had 1 record, has 0"]}
+samba-without-users:
+  {lab: home, drill: RestoreSamba, runbook: docs/wrong/09-samba-without-users.md, result: failed,
+   says: ["dump of Samba, users had 3 records, has 0"]}
+postgres-archive-off:
+  {lab: home, drill: RestorePostgreSQL, runbook: docs/wrong/11-postgres-archive-off.md, result: failed,
+   says: ["postgresql.auto.conf"]}
+mail-without-queue:
+  {lab: home, drill: RestorePostfix, runbook: docs/wrong/12-mail-without-queue.md, result: failed,
+   says: ["dump of Postfix, waiting messages had 12 records, has 0"]}
+
+right-bind: {lab: home, drill: RestoreBIND, result: passed}
+right-influxdb: {lab: home, drill: RestoreInfluxDB, result: passed}
+right-mosquitto: {lab: home, drill: RestoreMosquitto, result: passed}
+right-openldap: {lab: home, drill: RestoreOpenLDAP, result: passed}
+right-postfix: {lab: home, drill: RestorePostfix, result: passed}
+right-postgresql: {lab: home, drill: RestorePostgreSQL, result: passed}
+right-radicale: {lab: home, drill: RestoreRadicale, result: passed}
+right-samba: {lab: home, drill: RestoreSamba, result: passed}
