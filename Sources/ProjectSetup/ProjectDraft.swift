@@ -54,7 +54,7 @@ struct ProjectDraft {
 
     /// A title as the name of a drill: "Redis is down" becomes `RedisIsDown`.
     static func drill(titled title: String) -> String {
-        let plain = title.folding(options: .diacriticInsensitive, locale: nil)
+        let plain = title.folding(options: .diacriticInsensitive, locale: nil).replacing("'s ", with: "s ")
         let words = plain.split { !($0.isASCII && ($0.isLetter || $0.isNumber)) }.drop {
             $0.first?.isLetter != true
         }

@@ -14,6 +14,8 @@ struct LabContents: Sendable {
     var data: [FoundData] = []
     /// The labels of the servers that have data, and no store.
     var otherServers: [String] = []
+    /// The drills that need no trial of a section.
+    var firstDrills: [DraftedDrill] = []
     /// A drill for a service that starts again by itself, in case that no section starts one.
     var crash: DraftedDrill?
     /// What was found and is not covered, in sentences.
@@ -60,10 +62,11 @@ struct DraftCompletion {
         let contents =
             try await hasBase ? readCluster(runbook: found, isFirst: isFirst) : readMachines(isFirst: isFirst)
         result.notes += contents.gaps.map { "not covered: \($0)" }
+        try fill("probes", with: contents.probes, replacing: [ProjectDraft.openProbe])
         try fill(
             "stores", with: contents.data.map { ($0.name, $0.yaml) },
             replacing: lab.machines.map(ProjectDraft.openStore))
-        try fill("probes", with: contents.probes, replacing: [ProjectDraft.openProbe])
+        if isFirst { try add(contents.firstDrills) }
         try save()
         profile = try Self.profile(profile.name, of: project)
         var trials = SectionTrials(of: profile, contents)
@@ -94,7 +97,6 @@ struct DraftCompletion {
             try await TriedLab(lab, started: started)
         }
         guard isFirst else { return tried.contents }
-        try add([tried.powerCut])
         if !tried.notBooted.isEmpty {
             result.notes.append(
                 "a boot does not start \(tried.notBooted.map(\.label).inWords), so PowerCut will fail")
@@ -133,8 +135,9 @@ struct DraftCompletion {
                 + draft.settings.map { "  \($0)" }
         }
         result.notes += draft.notes
-        try add(draft.drills)
-        return tried.contents
+        var contents = tried.contents
+        contents.firstDrills = draft.drills
+        return contents
     }
 
     /// Adds entries to a key that has a TODO, or that the manifest lacks.
@@ -145,8 +148,8 @@ struct DraftCompletion {
         let own = try edit.names(under: key) ?? []
         let new = entries.filter { !own.contains($0.name) }
         try edit.add(new.map { "\($0): \($1)" }, under: key)
-        result.choices.insert(
-            "\(key): \(new.isEmpty ? "none was found" : new.map(\.name).joined(separator: ", "))", at: 0)
+        result.choices.append(
+            "\(key): \(new.isEmpty ? "none was found" : new.map(\.name).joined(separator: ", "))")
     }
 
     /// The sections without a drill that a drill could follow; each is waived until it has one.

@@ -37,6 +37,7 @@ struct TriedLab {
             (survey.items(.dump) + survey.items(.keyspace)).map { "\($0.place): \($0.within)" }.distinct
         try await findCrash()
         for machine in lab.machines { try await findWhatDidNotBoot(on: machine, started: started) }
+        contents.firstDrills = [powerCut]
     }
 
     private mutating func addProbe(of port: LabSurvey.Item) async throws {
@@ -115,7 +116,7 @@ struct TriedLab {
     }
 
     /// The drill that any lab can begin with.
-    var powerCut: DraftedDrill {
+    private var powerCut: DraftedDrill {
         var keys = [
             "inject: {use: machine.power-cut, target: all}",
             "confirm: {use: machine.unreachable, target: all}",
