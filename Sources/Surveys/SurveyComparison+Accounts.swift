@@ -30,6 +30,12 @@ extension SurveyComparison {
             + byCommand + byItself).filter { seen.insert($0.subject).inserted }
     }
 
+    /// Whether only rows are lost, which a program may have deleted because their time was over.
+    package var mayHaveExpired: Bool {
+        !differences.isEmpty
+            && differences.allSatisfy { [.table, .dump].contains($0.item.kind) && $0.changes.map(\.aspect) == [.rows] }
+    }
+
     /// For each folder whose files are back with other times, a few words such as `app: folder /srv/mail (19 files)`.
     package var foldersWithNewTimes: [String] {
         Dictionary(grouping: retimed, by: \.subject).mapValues(\.count).sorted(by: <).map { folder, count in

@@ -82,6 +82,8 @@ struct ComparisonTests {
         var churn = Churn(from: rows(1, 2, 3), to: rows(1, 2, 4))
         #expect(words(rows(1, 2, 3), rows(1, 2), churn).isEmpty)
         #expect(words(rows(1, 2, 3), rows(1), churn).count == 1)
+        #expect(SurveyComparison(from: rows(1, 2, 3), to: rows(1), churn: churn).mayHaveExpired)
+        #expect(!SurveyComparison(from: rows(1, 2, 3), to: lab()).mayHaveExpired)
         churn.add(Churn(from: rows(1, 2, 3), to: rows(1, 3)))
         #expect(
             words(rows(1, 2, 3), rows(1), churn).isEmpty, "a later control has seen the second row expire")

@@ -1,4 +1,5 @@
 import Evidence
+import Foundation
 import Judges
 import Machines
 import Runbooks
@@ -56,6 +57,7 @@ extension CaseRun {
         }
         let surveyed = now
         if all.hasFindings { say("not explained so far: \(shown((all.differences + all.unseen).summary))") }
+        if all.mayHaveExpired { need.notBefore = Date() }
         need.isMet = { [judge] churn in
             var judge = judge
             judge.learned.churn.add(churn)

@@ -11,6 +11,8 @@ struct ControlNeed: Sendable {
     /// Whether it restarts the machines, because the case has restarted a machine or a service.
     var restarts = false
     var seconds = 0.0
+    /// Rows expire by the clock, so an older control does not stand in for a new one; what it has shown still holds.
+    var notBefore = Date(timeIntervalSinceNow: -3600)
     /// Whether so much explains all that differs in the case, so that the control can end early.
     var isMet: @Sendable (Churn) -> Bool = { _ in false }
 
@@ -31,10 +33,6 @@ protocol ControlSource: Sendable {
 /// The controls of one lab, in the cache: runs of its cases without fault and section (docs/survey.md).
 struct Controls: ControlSource {
     private static let kind = "control"
-    /// Rows expire by the clock, so an older control does not stand in for a new one.
-    ///
-    /// What it has shown still holds.
-    private static let freshness: TimeInterval = 3600
 
     private let fixture: DrillFixture
     private let profile: any SurveyedProfile
@@ -88,7 +86,7 @@ struct Controls: ControlSource {
     private func meets(_ control: Control, _ need: ControlNeed) -> Bool {
         guard control.backup == backup(of: need), control.restarts == need.restarts else { return false }
         return control.doubt != nil || !hasRoom
-            || control.seconds >= 0.8 * need.seconds && -control.made.timeIntervalSinceNow < Self.freshness
+            || control.seconds >= 0.8 * need.seconds && control.made > need.notBefore
     }
 
     private func provide(_ need: ControlNeed, say: @escaping @Sendable (String) -> Void) async throws -> Bool
