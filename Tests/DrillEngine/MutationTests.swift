@@ -73,7 +73,8 @@ struct MutationTests {
         }
         let earlier = EarlierMutations(in: store, madeWith: record.digests)
         #expect(
-            earlier.verdict(of: .emptySection, like: begun)?.result == (changed == "nothing" ? .failed : nil))
+            earlier.verdict(of: Mutation.emptySection, like: begun)?.result
+                == (changed == "nothing" ? .failed : nil))
     }
 
     @Test func anEmptySectionDoesNotFailForReportingNoLoss() {

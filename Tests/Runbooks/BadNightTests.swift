@@ -33,7 +33,7 @@ struct BadNightTests {
     ])
     func `the warning is quoted from above, inside or below the block`(words: String) throws {
         for text in [
-            "«date»This loads it. \(words)«pg_restore»«date»", "«# Load. \(words)\npg_restore»",
+            "«date»This loads it. \(words)«pg_restore»The time:«date»", "«# Load. \(words)\npg_restore»",
             "«pg_restore»\(words)",
         ] {
             let section = try wild(text).section()

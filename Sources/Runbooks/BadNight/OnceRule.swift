@@ -31,9 +31,11 @@ extension OnceRule {
         let nextHeading = headings.first { $0 > entry.line } ?? .max
         let isLast = entries.last { $0.line < nextHeading }?.line == entry.line
         let lines = first...(isLast ? nextHeading - 1 : end(of: entry.step))
-        let texts =
-            outline.prose.on(lines, by: \.line).map(\.text) + entry.comments.map(\.text)
+        let prose =
+            outline.prose.on(lines, by: \.line).map(\.text)
             + outline.labels.on(lines, by: \.line).map(\.title)
+        // A reader does not see an HTML comment, which may be the rule itself.
+        let texts = prose.map { $0.replacing(/<!--.*?-->/, with: "") } + entry.comments.map(\.text)
         let sentences = texts.flatMap { $0.matches(of: /\S.*?(?:[.!?](?=\s)|$)/).map { String($0.output) } }
         self.init(
             line: subject.lines.lowerBound, reason: reason,

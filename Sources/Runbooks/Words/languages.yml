@@ -78,7 +78,7 @@ english:
     only|exactly|just one time
     once|time only
     over|again|already , skip
-    over|again|already , * , and|then skip
+    over|again|already , * , skip
     skip * if|when * over|again|already
     twice|again|repeating|second * discard|discards|destroy|destroys|lose|loses|overwrite|overwrites|corrupt|corrupts
   alternative: |
