@@ -104,7 +104,7 @@ extension LabSurvey.Item {
         .max { $0.path.count < $1.path.count }?.id == root.id
     }
 
-    /// A program writes something new. A restore of a fresh backup writes what was there.
+    /// A program writes something new, but a restore of a fresh backup writes what was there.
     fileprivate func isPutBack(as new: Self) -> Bool {
         guard let was = trace, let now = new.trace else { return false }
         guard !isWhole, kind != .database else { return was.born != now.born }

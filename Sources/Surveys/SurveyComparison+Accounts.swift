@@ -33,7 +33,9 @@ extension SurveyComparison {
     /// Whether only rows are lost, which a program may have deleted because their time was over.
     package var mayHaveExpired: Bool {
         !differences.isEmpty
-            && differences.allSatisfy { [.table, .dump].contains($0.item.kind) && $0.changes.map(\.aspect) == [.rows] }
+            && differences.allSatisfy {
+                [.table, .dump].contains($0.item.kind) && $0.changes.map(\.aspect) == [.rows]
+            }
     }
 
     /// For each folder whose files are back with other times, a few words such as `app: folder /srv/mail (19 files)`.

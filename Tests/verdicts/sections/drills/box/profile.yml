@@ -22,4 +22,6 @@ provision:
       printf '[Service]\nExecStart=sleep infinity\n[Install]\nWantedBy=multi-user.target\n' >/etc/systemd/system/clock.service
       systemctl enable --now clock
 runbook: {path: RECOVERY.md}
+probes:
+  clock: {on: box, run: systemctl is-active clock}
 settle: 10s
