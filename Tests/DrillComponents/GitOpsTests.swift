@@ -1,4 +1,3 @@
-import Boundary
 import DrillManifest
 import Foundation
 import Machines
@@ -68,7 +67,8 @@ struct GitOpsTests {
         let buckets =
             #"[https://a.test/one, https://b.test/two, https://c.test/one, {url: "https://d.test/one", accessKey: other}]"#
         let hosts = try load(Self.manifest + "\nbuckets: \(buckets)").plan.wildcards
-        #expect(hosts.sorted(by: <).map(\.value) == [252, 251, 252, 250].map { "10.77.0.\($0)" })
+        let addresses = hosts.keys.sorted().compactMap { hosts[$0] }
+        #expect(addresses == ["10.77.0.252", "10.77.0.251", "10.77.0.252", "10.77.0.250"])
     }
 
     @Test func `one line gives three nodes, with PostgreSQL on the second`() throws {
@@ -109,7 +109,8 @@ struct GitOpsTests {
                 -> String
             {
                 let file = top.appending(path: path)
-                try HostFiles.makePrivateFolder(file.deletingLastPathComponent().path)
+                try FileManager.default.createDirectory(
+                    at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
                 try Data(text.utf8).write(to: file)
                 try FileManager.default.setAttributes(
                     [.posixPermissions: mode, .modificationDate: Date(timeIntervalSince1970: 1)],

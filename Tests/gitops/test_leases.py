@@ -43,7 +43,8 @@ def test_the_app_writes_for_five_minutes(leased):
 def test_it_writes_again_after_a_seal_that_has_outlasted_the_lease(leased):
     before = write_within(leased, 15)
     leased.as_operator(f"{AS_ROOT} vault operator seal")
-    valid = 'psql -h pi2 -U postgres -Atc \\"SELECT 1 FROM pg_roles WHERE rolvaliduntil > now()\\" | grep -q 1'
+    leases = "SELECT 1 FROM pg_roles WHERE isfinite(rolvaliduntil) AND rolvaliduntil > now()"
+    valid = f"psql -h pi2 -U postgres -Atc '{leases}' | grep -q 1"
     leased.as_operator(f'timeout 120 sh -c "while {valid}; do sleep 2; done"')
     leased.as_operator("bash /base/cluster/plays/scripts/unseal.sh")
     leased.as_operator("kubectl -n webapp wait --for=condition=Ready vaultdynamicsecret/database")
