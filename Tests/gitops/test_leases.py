@@ -46,7 +46,7 @@ def test_it_writes_again_after_a_seal_that_has_outlasted_the_lease(leased):
     leases = "SELECT 1 FROM pg_roles WHERE isfinite(rolvaliduntil) AND rolvaliduntil > now()"
     valid = f"psql -h pi2 -U postgres -Atc '{leases}' | grep -q 1"
     leased.as_operator(f'timeout 120 sh -c "while {valid}; do sleep 2; done"')
-    leased.as_operator("bash /base/cluster/plays/scripts/unseal.sh")
+    leased.as_operator("jq -j '.unseal_keys_b64[0]' /safe/cluster-keys.json | vault write sys/unseal key=-")
     leased.as_operator("kubectl -n webapp wait --for=condition=Ready vaultdynamicsecret/database")
     leased.as_operator("kubectl -n webapp rollout status deployment/orders --timeout=90s")
     assert write_within(leased, 60) != before
