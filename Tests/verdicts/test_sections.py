@@ -41,7 +41,7 @@ def drafted(new_project):
 def test_ctrl_c_keeps_what_is_drafted_and_the_users_lines_stay(drafted):
     assert "RestoreTheLetters" in drafted.kept and "NothingTicks" not in drafted.kept
     assert (drafted.folder / MANIFEST).read_text().startswith((LAB / MANIFEST).read_text())
-    assert "box: valid" in drafted.drillctl("validate")
+    assert drafted.start("map", "check").wait() == 0
 
 
 def test_a_section_gets_the_job_that_it_reads_and_the_service_that_it_starts(drafted):
