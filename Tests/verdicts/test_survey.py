@@ -27,7 +27,8 @@ def test_each_small_harm_is_named(cases):
         "box: database wiki no longer grants SELECT to 'reader'@'localhost'",
         "box: file /srv/wiki/one has another content",
         r"box: file /srv/wiki/tw\xf6 had owner root:root, has deploy:deploy",
-        "box: repository /srv/wiki/pages/.git had 2 commits, has 1",
+        "box: repository /srv/wiki/pages/.git had 2 commits, has 1, "
+        "and has the target of refs/heads/main, but not as it was",
         "box: table big has lost or changed 1 of its 1000000 rows (database postgres)",
         "box: table feeds had 2 rows, has 0 (database /opt/feeds/feeds.db)",
         "box: table users has other values of picture in 1 of its 2 rows (database wiki)",
