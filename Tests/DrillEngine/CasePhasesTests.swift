@@ -52,7 +52,7 @@ struct CasePhasesTests {
             scenario.rules?.areEnforced = false
         }
         #expect(verdict.result == .passed && done == "backup")
-        #expect(verdict.warnings?.first?.hasSuffix(#"mayDiffer: ["box: unit cron.service"]"#) == true)
+        #expect(verdict.warnings?.first?.hasSuffix("as before: `box: unit cron.service`.") == true)
     }
 
     @Test func `what is declared or switched off is in the verdict`() async throws {
