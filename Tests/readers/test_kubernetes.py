@@ -242,6 +242,8 @@ def test_what_controllers_and_a_right_recovery_change_is_no_loss(cluster):
         kubectl create job once --from=cronjob/backup
         {certificate("web.test")} {instance(2)}""")
     before = machine.read("kubernetes")
+    # Otherwise the new volume could be bound to the old claim, and would then stay Released.
+    machine.run("kubectl delete pvc/data")
     cluster.deploy()
     machine.run(f"""kubectl delete job/once pvc/pg-2 secret/leased deployment/svclb-web-0a1b2c32
         kubectl delete pv -l provisioned
