@@ -64,9 +64,10 @@ struct ApplicationsHealthy: Probe, Component {
     var interval: Duration { .milliseconds(700) }
 
     func check(in testbed: Testbed) async throws -> String {
+        // Argo CD can miss a request, and the same value again would not wake it. All values but `hard` mean `normal`.
         try await testbed.kubectl(
             "annotate", "applications.argoproj.io", "--all", "--namespace", namespace, "--overwrite",
-            "\(Self.refresh)=normal")
+            "\(Self.refresh)=normal-\(UInt32.random(in: 0...UInt32.max))")
         let path = "/apis/argoproj.io/v1alpha1/namespaces/\(namespace)/applications"
         let applications = try await eventually(
             "Argo CD has refreshed them", within: .seconds(10) * testbed.slowdown,
@@ -76,7 +77,9 @@ struct ApplicationsHealthy: Probe, Component {
                 !excepted.contains($0.metadata.name)
             }
             let waiting = all.filter { $0.metadata.annotations?[Self.refresh] != nil }.map(\.metadata.name)
-            guard waiting.isEmpty else { throw NotYet("not yet \(waiting.joined(separator: ", "))") }
+            guard waiting.isEmpty else {
+                throw NotYet("it has not refreshed \(waiting.joined(separator: ", "))")
+            }
             return all
         }
         let names = applications.map(\.metadata.name)
