@@ -3,7 +3,7 @@ import StrictYAML
 
 /// A lab that comes with the program, which a manifest names under `base` and adds to.
 package struct BuiltInBase: Sendable {
-    /// The one with a single machine, whose folder has the files of both.
+    /// The base with one machine; the base with three machines uses its files too.
     package static let oneNode = "one-node"
     package static let threeNodes = "three-nodes"
     /// The names of the machines of each.

@@ -79,12 +79,12 @@ package struct LedgerJudge: Codable, Sendable {
         }
         if let complaint = reportedLoss.flatMap(accounts.lossBeyond) { return .failed(complaint) }
         guard accounts.count == stores.count, complaints.isEmpty else {
-            return .unproven("the ledger cannot be judged: \(complaints)")
+            return .unproven("it is not known whether writes were lost: \(complaints)")
         }
         let gone = accounts.filter { $0.outage == nil }.map(\.store)
         guard injected != nil, !gone.isEmpty else { return nil }
         let words =
-            "stopped accepting writes again after the lab was healthy: \(gone.joined(separator: ", "))"
+            "the lab was healthy, but then these stores stopped accepting writes again: \(gone.joined(separator: ", "))"
         return slowStores.isSuperset(of: gone) ? .unproven(words) : .failed(words)
     }
 

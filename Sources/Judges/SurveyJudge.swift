@@ -57,7 +57,8 @@ package struct SurveyJudge: Codable, Sendable {
             }
         } else if let doubt = learned.doubt, rules.skipRestart == nil {
             ruling.objection = .unproven(
-                "\(found.differences.summary); it is not known what changes by itself in this lab: \(doubt)")
+                "\(found.differences.summary); this may also change without a fault, but the control that would show it has failed: \(doubt)"
+            )
         } else {
             ruling.objection = .failed(found.differences.summary)
         }
@@ -83,7 +84,7 @@ package struct SurveyJudge: Codable, Sendable {
         guard !all.foldersWithNewTimes.isEmpty else { return warnings }
         let folders = all.foldersWithNewTimes.joined(separator: "; ").brief
         return warnings + [
-            "In case `\(caseName)`, files came back with new times of modification: \(folders). "
+            "In case `\(caseName)`, files came back with new modification times: \(folders). "
                 + "If a program reads those times, as a mail server does, restore them too."
         ]
     }

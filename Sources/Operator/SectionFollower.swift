@@ -66,7 +66,10 @@ public enum SectionFollower {
                     command: runner.transcript(of: step)))
             if begins, let failed = await perform(of: entry, at: step, errands, onEvent: onEvent) {
                 outcome.end = failed
-                let reason = if case .failed(_, let why) = failed { why } else { "the run was cut off here" }
+                let reason =
+                    if case .failed(_, let why) = failed { why } else {
+                        "the run was stopped during this step"
+                    }
                 let record = StepRecord(step, notDone: reason)
                 onEvent(.stepFinished(record))
                 outcome.steps.append(record)

@@ -47,7 +47,7 @@ public struct SectionOutcome: Sendable, Equatable {
         case .unplayed(let line, let item):
             "\(file):\(line): human.yml has no entry for `\(item)`; add one"
         case .notRun(let problems): problems.map(\.description).joined(separator: "\n")
-        case .interrupted(let line): "\(file):\(line): the run was cut off here"
+        case .interrupted(let line): "\(file):\(line): the run was stopped during this step"
         }
     }
 }

@@ -76,7 +76,7 @@ struct StepFailure: Sendable, Equatable {
             }
             return at(nil, waited + (lastSaid == nil ? "; it had printed nothing" : lastWords))
         case .cancelled:
-            return at(nil, "the run was cut off here")
+            return at(nil, "the run was stopped during this step")
         }
     }
 

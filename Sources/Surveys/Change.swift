@@ -106,7 +106,7 @@ enum Change: Sendable, Equatable {
             "has lost \(names.prefix(2).joined(separator: ", "))"
                 + (names.count > 2 ? " and \(names.count - 2) more" : "")
         case .behind(let was, let now): "is behind: it was at \(was), is at \(now)"
-        case .otherFact("content", _, _): "has another content"
+        case .otherFact("content", _, _): "has different content"
         case .otherFact("type", let was, let now) where kind == .file: "was a \(was), is a \(now)"
         case .otherFact(let name, let was, let now): "had \(name) \(was), has \(now)"
         case .lostPart(let name): "no longer has \(name)"

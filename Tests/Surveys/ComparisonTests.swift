@@ -108,7 +108,7 @@ struct ComparisonTests {
         #expect(patterns == ["db: column users.seen", "db: only mode of file /srv/a[1]"])
         #expect(
             words(before, lab(users([1, 1, 1]), file("a[1]", "b", mode: "0600")), allowing: patterns) == [
-                "db: file /srv/a[1] has another content"
+                "db: file /srv/a[1] has different content"
             ])
         let allowed = SurveyComparison(from: before, to: after, allowing: patterns)
         #expect(allowed.differences.isEmpty && allowed.declared.count == 2)

@@ -79,7 +79,7 @@ struct ImpactTests {
         let restored = compare(before, atFault: lab(), lab(file("/etc/app/key", born: 2)))
         #expect(states(restored) == ["box: folder /etc/app": .back])
         let changed = compare(before, atFault: lab(), other)
-        #expect(changed.differences.summary == "box: file /etc/app/key has another content")
+        #expect(changed.differences.summary == "box: file /etc/app/key has different content")
         #expect(changed.withoutExtras.differences.isEmpty)
         let declared = compare(before, atFault: lab(), other, allowing: ["box: folder /etc/app"])
         #expect(states(declared) == ["box: folder /etc/app": .declared])

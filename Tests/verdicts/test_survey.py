@@ -25,7 +25,7 @@ def test_each_small_harm_is_named(cases):
     assert cases["wrong"]["result"] == "failed"
     assert sorted(cases["wrong"]["survey"]["differences"]) == [
         "box: database wiki no longer grants SELECT to 'reader'@'localhost'",
-        "box: file /srv/wiki/one has another content",
+        "box: file /srv/wiki/one has different content",
         r"box: file /srv/wiki/tw\xf6 had owner root:root, has deploy:deploy",
         "box: repository /srv/wiki/pages/.git had 2 commits, has 1, "
         "and has the target of refs/heads/main, but not as it was",

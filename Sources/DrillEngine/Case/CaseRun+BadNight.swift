@@ -17,7 +17,7 @@ extension CaseRun {
             try Task.checkCancellation()
             record(
                 "backup after the fault", holds: true,
-                seen: "it failed, as it may: \(shown("\(error)".brief))")
+                seen: "it failed, which is allowed while the lab is damaged: \(shown("\(error)".brief))")
         }
     }
 

@@ -33,7 +33,7 @@ extension CaseRun {
                         after: verdict, breaks: breaks, among: plan.section.steps.count, in: frame.evidence)
             else { return draft.search?.concluding(verdict) ?? verdict }
             drill.say("\(verdict.result.rawValue): \(verdict.reason)")
-            drill.say("looking for one break that fails the case, in a fresh sandbox")
+            drill.say("looking for the step after which starting over fails, in a fresh sandbox")
             try frame.evidence.discard()
             throw search
         }

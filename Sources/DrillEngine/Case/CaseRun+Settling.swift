@@ -91,7 +91,7 @@ extension CaseRun {
     }
 
     private var complaint: String {
-        "not healthy after \(plan.isByHand ? "a person's work" : "the section was followed")"
+        "not healthy after \(plan.isByHand ? "the recovery by hand" : "the section was followed")"
     }
 
     /// Waits until the lab is healthy and as the case expects; returns what was seen, and when.

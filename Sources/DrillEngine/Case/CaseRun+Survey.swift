@@ -56,7 +56,11 @@ extension CaseRun {
             return judge.counted(of: all)
         }
         let surveyed = now
-        if all.hasFindings { say("not explained so far: \(shown((all.differences + all.unseen).summary))") }
+        if all.hasFindings {
+            say(
+                "these differ, and a control may still explain them: \(shown((all.differences + all.unseen).summary))"
+            )
+        }
         if all.mayHaveExpired { need.notBefore = Date() }
         need.isMet = { [judge] churn in
             var judge = judge

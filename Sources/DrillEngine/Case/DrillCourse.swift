@@ -84,7 +84,10 @@ struct DrillCourse: Sendable {
         let words = "recovery took \(recovery.asTime), the budget is \(budget.asTime)"
         if let excuseForLateness { return (.unproven, "\(excuseForLateness); last seen: \(words)") }
         return verdict.sandbox.accelerator == Accelerator.emulation.rawValue
-            ? (.unproven, "\(words); on emulated machines, which are slower than prod's, that proves nothing")
+            ? (
+                .unproven,
+                "\(words); on emulated machines, which are slower than prod's, that proves nothing; next: run the case on containers or with KVM"
+            )
             : (.failed, words)
     }
 }

@@ -185,7 +185,7 @@ extension CheckRun {
         let complaints = accounts.compactMap(\.complaint).joined(separator: "; ")
         let isHarmed = accounts.contains { $0.judgement.isSound == false }
         guard isHarmed || (accounts.count == stores && complaints.isEmpty) else {
-            throw DrillEnding.unproven("the ledger cannot be judged: \(complaints)")
+            throw DrillEnding.unproven("it is not known whether writes were lost: \(complaints)")
         }
         let gaps = accounts.map { account in
             let gap = account.outage == nil ? .infinity : account.longestGap ?? .infinity

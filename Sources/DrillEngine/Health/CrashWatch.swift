@@ -78,7 +78,8 @@ extension ProbedSystem {
     func services(since moment: Double, in journal: Journal) async throws -> [Service] {
         do {
             return try await eventually(
-                "they are read", within: .seconds(45) * sandbox.provider.slowdown, every: .seconds(1)
+                "their states can be read", within: .seconds(45) * sandbox.provider.slowdown,
+                every: .seconds(1)
             ) { try await services(since: journal.elapsed.seconds - moment) }
         } catch let error as WaitError {
             throw DrillEnding.unproven("it is not known whether units and containers keep running: \(error)")

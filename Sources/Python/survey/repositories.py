@@ -63,7 +63,7 @@ class Repository:
         walk = ["rev-list", "--all", *stash, "--objects", "--no-object-names", "--missing=print"]
         size = sum(map(os.path.getsize, glob.glob(f"{glob.escape(self.path)}/objects/pack/*.pack")))
         said = self.ask(*walk, "--quiet", *["--verify-objects"] * (size <= MOST_BYTES), with_errors=True)
-        # git ends with success after it has named an object that is missing or has another content.
+        # git ends with success after it has named an object that is missing or has different content.
         is_whole = said is not None and not re.search(r"(?m)^(\?|error)", said)
         found = {"all objects that its refs reach": THERE} if is_whole else {}
         found |= {} if self.text("shallow") else {"its whole history": THERE}

@@ -47,7 +47,7 @@ writes-discarded:
 log-not-seen:
   {lab: hit, drill: Restore, result: unproven, says: ["not seen: box: folder /var/lib/diary/wal was hit"]}
 new-key:
-  {lab: hit, drill: NewKey, result: failed, says: ["box: file /etc/diary/key has another content"]}
+  {lab: hit, drill: NewKey, result: failed, says: ["box: file /etc/diary/key has different content"]}
 
 right-database: {lab: club, drill: DatabaseGone, result: passed}
 right-upgrade: {lab: club, drill: BadUpgrade, result: passed}

@@ -70,7 +70,7 @@ class Surroundings:
         }
 
     def is_outside(self, host: str) -> bool:
-        """Whether it is not the name of a Service, nor the pod itself."""
+        """Whether a host is outside the cluster."""
         if is_address(host):
             return is_lan(host)
         labels = host.split(".")
