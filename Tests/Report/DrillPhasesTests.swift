@@ -32,14 +32,14 @@ import Testing
     @Test func aWholeCaseHasAllPhases() throws {
         let ledger = JournalEntry.ledger(
             .init(store: "vault", acknowledged: 1, refused: 0, unknown: 0, lost: []))
-        let file = try journal(untilWhole + [(60, ledger)])
+        let file = try journal(untilWhole + [(60, ledger), (80, ledger), (90, .verdict(.init(result: .passed, reason: "")))])
         defer { try? FileManager.default.removeItem(at: file) }
         let phases = try #require(try DrillPhases(journal: file))
         #expect(
             [phases.steady, phases.confirm, phases.section, phases.settle, phases.ledger] == [
                 10, 2, 28, 15, 5,
             ])
-        #expect(phases.total == 60)
+        #expect(phases.afterwards == 30 && phases.total == 90)
     }
 
     @Test func aCaseThatWasCutOffHasNone() throws {

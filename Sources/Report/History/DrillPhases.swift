@@ -14,9 +14,11 @@ package struct DrillPhases: Sendable, Equatable {
     package let settle: Double
     /// Seconds until every write was read back.
     package let ledger: Double
+    /// Seconds until the verdict: the second survey, a control, the next backup and the restart.
+    package let afterwards: Double
 
     /// All phases together, without the restore before them.
-    package var total: Double { steady + confirm + section + settle + ledger }
+    package var total: Double { steady + confirm + section + settle + ledger + afterwards }
 
     /// Reads the journal of a case; nil if the case ended before its writes were read back.
     ///
@@ -25,7 +27,8 @@ package struct DrillPhases: Sendable, Equatable {
         var moments: [JournalEntry.Kind: Double] = [:]
         for event in try Journal.read(journal).events {
             // A fault that strikes again belongs to the recovery from the first one.
-            if [.inject, .confirmed].contains(event.entry.kind), moments[event.entry.kind] != nil {
+            // The writes are read back once more after a restart.
+            if [.inject, .confirmed, .ledger].contains(event.entry.kind), moments[event.entry.kind] != nil {
                 continue
             }
             moments[event.entry.kind] = event.at
@@ -38,6 +41,7 @@ package struct DrillPhases: Sendable, Equatable {
         section = stepped - confirmed
         settle = whole - stepped
         ledger = read - whole
+        afterwards = moments[.verdict, default: read] - read
     }
 
     /// The newest phases of each case whose writes were read back, by drill and by the case's folder.
