@@ -1,7 +1,7 @@
 package import Runbooks
 
 extension ProfileManifest {
-    /// A manifest's `schema`, and every way in which the schemas differ (docs/profiles.md has the same table).
+    /// A manifest's `schema`, and every way in which the schemas differ (docs/upgrade.md has the same table).
     ///
     /// A correction of a wrong verdict applies to all of them. A rule that could also fail a case which rightly passed
     /// belongs to the newer one, and under the older one a run only notes what that rule would say.

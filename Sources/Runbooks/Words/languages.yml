@@ -1,5 +1,5 @@
-# The words by which the check notices that a block is not simply the next thing to type. docs/runbooks.md explains the
-# keys and the notation. A language that is added here, or under `runbook.words` of a manifest, needs no code.
+# The words by which the check notices that a block is not simply the next thing to type. A language that is added here,
+# or under `runbook.words` of a manifest, needs no code. docs/profile.schema.json explains the keys and the notation.
 #
 # A phrase that ends in `!` leaves no doubt. It stops a drill under `schema: 1` too, so no phrase gains that mark later.
 english:
