@@ -541,12 +541,8 @@ drills:
         confirm: {use: machine.unreachable, target: pi2}
         keepsWorking: [vault, documents]
         allowedLoss: [postgres, git, rows]
-        mayDiffer:
-          # A new Gitea writes this file itself.
-          - "pi2: file /srv/gitea/data/data/home/.gitconfig"
-          # Debian starts these two servers once, before the plays mask them.
-          - "pi2: folder /var/lib/etcd"
-          - "pi2: folder /var/lib/redis"
+        # A new Gitea writes this file itself.
+        mayDiffer: ["pi2: file /srv/gitea/data/data/home/.gitconfig"]
         mustReport: LOST
       - name: pi3's disk, with Vault's data and the documents
         backup: *copy-backups
@@ -554,6 +550,6 @@ drills:
         confirm: {use: machine.unreachable, target: pi3}
         keepsWorking: [postgres, git]
         allowedLoss: [vault, documents]
-        # The first is a lease, which Vault Agent asks for again.
-        mayDiffer: ["kubernetes: file credentials.json", "pi3: folder /var/lib/etcd", "pi3: folder /var/lib/redis"]
+        # This is a lease, which Vault Agent asks for again.
+        mayDiffer: ["kubernetes: file credentials.json"]
         mustReport: LOST

@@ -61,6 +61,12 @@
              + ([] if inventory_hostname in groups.postgres else ['docker.socket', 'docker']) }}
       register: units
       changed_when: units.stdout != ''
+    - name: Delete what the masked servers have written at their only start
+      ansible.builtin.file:
+        path: "{{ item }}"
+        state: absent
+      loop: [/var/lib/etcd, /var/lib/redis]
+      when: inventory_hostname not in groups.control_plane
     - name: Apply the changes
       ansible.builtin.meta: flush_handlers
     - name: Build the pods' images
