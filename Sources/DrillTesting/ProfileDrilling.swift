@@ -15,7 +15,7 @@ public func drill(
     TestFront.begin()
     let runner = try TestFront.runner
     if runner.environment.skipping(one) == nil { try await runner.environment.judge([one]) }
-    switch try await runner.lab().run(one, body: body) {
+    switch try await TestFront.lab(for: sourceLocation).run(one, body: body) {
     case .notRun(let skipped):
         try Test.cancel("\(skipped.words)", sourceLocation: sourceLocation)
     case .ran(let verdict, let evidence):
@@ -26,7 +26,7 @@ public func drill(
 /// Runs a fidelity gate of the chosen profile in a freshly restored lab, and records its verdict as the test's result.
 public func check(_ gate: FidelityGate, sourceLocation: SourceLocation = #_sourceLocation) async throws {
     TestFront.begin()
-    let (verdict, evidence) = try await TestFront.runner.lab().run(gate)
+    let (verdict, evidence) = try await TestFront.lab(for: sourceLocation).run(gate)
     try record(verdict, evidence, at: sourceLocation)
 }
 

@@ -3,6 +3,8 @@ import DrillRunner
 import Evidence
 import Foundation
 import Machines
+import Synchronization
+import Testing
 
 /// The runner of `swift test`, whose suites call the cases one by one.
 enum TestFront {
@@ -16,6 +18,31 @@ enum TestFront {
     ///
     /// - Throws: `DrillError` if the profile cannot be read, or CASES names a case that does not exist.
     static var runner: Runner { get throws { try made.get() } }
+
+    /// The lab of all cases.
+    ///
+    /// If it cannot be prepared, one case fails with the reason, and the others are cancelled.
+    static func lab(for location: SourceLocation) async throws -> DrillFixture {
+        _ = hasOfferedCluster
+        do {
+            return try await runner.lab()
+        } catch  where hasNoLab.exchange(true, ordering: .relaxed) {
+            try Test.cancel("there is no lab; the case that has failed says why", sourceLocation: location)
+        }
+    }
+
+    private static let hasNoLab = Atomic(false)
+
+    private static let hasOfferedCluster: Bool = {
+        guard Settings.current.profile == nil, let environment = try? runner.environment,
+            environment.checkout.kind != .repository, environment.profile.name == Checkout.defaultProfile
+        else { return false }
+        Reporter.shared.tell(
+            "this drills the default profile `lab`, on VMs. Profile `cluster` is nearer to prod, and quicker."
+        )
+        Reporter.shared.tell("to choose it, put DRILL_PROFILE=cluster before this command.")
+        return true
+    }()
 
     /// Shows progress, ends the labs on Ctrl-C, and concludes when the process exits; further calls do nothing.
     static func begin() { _ = hasBegun }

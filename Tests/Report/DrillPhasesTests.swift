@@ -32,7 +32,8 @@ import Testing
     @Test func aWholeCaseHasAllPhases() throws {
         let ledger = JournalEntry.ledger(
             .init(store: "vault", acknowledged: 1, refused: 0, unknown: 0, lost: []))
-        let file = try journal(untilWhole + [(60, ledger), (80, ledger), (90, .verdict(.init(result: .passed, reason: "")))])
+        let file = try journal(
+            untilWhole + [(60, ledger), (80, ledger), (90, .verdict(.init(result: .passed, reason: "")))])
         defer { try? FileManager.default.removeItem(at: file) }
         let phases = try #require(try DrillPhases(journal: file))
         #expect(

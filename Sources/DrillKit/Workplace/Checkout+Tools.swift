@@ -19,7 +19,8 @@ extension Checkout {
         for program in ["bao", "vault"]
         where !FileManager.default.isExecutableFile(atPath: "\(folder)/\(program)") {
             throw DrillError(
-                "the program `\(program)` is missing", lastSeen: "looked in \(folder)",
+                "profile `lab` is not set up: the program `\(program)` is missing",
+                lastSeen: "looked in \(folder)",
                 next: "run `make setup\(foreign.isEmpty ? "" : " ARM64=1")`")
         }
         return folder

@@ -5,7 +5,8 @@ import Report
 enum PhaseTable {
     private static let phases: [(head: String, seconds: @Sendable (DrillPhases) -> Double)] = [
         ("steady", { $0.steady }), ("confirm", { $0.confirm }), ("section", { $0.section }),
-        ("settle", { $0.settle }), ("ledger", { $0.ledger }), ("afterwards", { $0.afterwards }), ("all", { $0.total }),
+        ("settle", { $0.settle }), ("ledger", { $0.ledger }), ("afterwards", { $0.afterwards }),
+        ("all", { $0.total }),
     ]
 
     /// The table for the newest run of each case whose writes were read back; nil if there is none.
