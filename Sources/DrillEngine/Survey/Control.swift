@@ -20,7 +20,7 @@ struct Control: Codable, Sendable {
 
     /// Runs one in a new sandbox.
     ///
-    /// Its first seconds count as a short control of their own, which is often enough.
+    /// Its first seconds count as a short control of their own, and so do those after a boot. That is often enough.
     static func run(
         _ need: ControlNeed, named backup: String, of profile: any SurveyedProfile,
         say: @escaping @Sendable (String) -> Void, restoring restore: () async throws -> Sandbox
@@ -63,13 +63,19 @@ struct Control: Codable, Sendable {
                 }
                 say("control: restarting the machines, then reading the lab again")
                 _ = try await system.restart()
-                try await write(turn: 1, until: need.seconds)
-                let churn = try await churn(of: system, from: first, running: running)
-                let late = churn.boot.late.joined(separator: ", ")
-                add(
-                    churn, restarts: true,
-                    doubt: late.isEmpty
-                        ? nil : "even without a fault, these are missing 2 min after a boot: \(late)")
+                for (turn, seconds) in [(1, 0), (2, need.seconds)] {
+                    try await write(turn: turn, until: seconds)
+                    let churn = try await churn(of: system, from: first, running: running)
+                    let late = churn.boot.late.joined(separator: ", ")
+                    add(
+                        churn, restarts: true,
+                        doubt: late.isEmpty
+                            ? nil : "even without a fault, these are missing 2 min after a boot: \(late)")
+                    guard late.isEmpty, (.now - began).seconds < need.seconds, !need.isMet(churn) else {
+                        return
+                    }
+                    say("control: clients write for as long as in the case")
+                }
             }
         } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
             controls.append(

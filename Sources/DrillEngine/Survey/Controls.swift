@@ -1,4 +1,5 @@
 import DrillManifest
+import Evidence
 import Foundation
 import Judges
 import Machines
@@ -47,6 +48,7 @@ struct Controls: ControlSource {
         guard let profile = fixture.environment.profile as? any SurveyedProfile else { return nil }
         var key = CacheKey()
         try key.add("checkpoint", file: fixture.checkpoint.entry.manifest)
+        key.add("engine", string: PackageVersion.number)
         try profile.addSurveyInputs(to: &key)
         for (name, source) in SurveyRequest.modules { key.add("reader \(name)", string: source) }
         (self.fixture, self.profile, lab) = (fixture, profile, key)
