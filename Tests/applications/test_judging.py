@@ -1,5 +1,8 @@
 """What is said about an Application, for states that a lab reaches only by chance."""
 
+import time
+from unittest.mock import Mock
+
 import pytest
 from gitops import images, large_ids, provisioner, status, sync
 from gitops.project import Remote
@@ -53,6 +56,18 @@ def test_a_sync_is_started_only_where_argo_cd_would_wait():
     failed = application(state="OutOfSync", automated={}, operationState={"phase": "Failed", "startedAt": "1"})
     assert sync.needs_sync(failed, status.attempt(failed))
     assert not sync.needs_sync(failed, None)
+
+
+def test_a_refresh_without_an_answer_is_asked_for_again_with_another_value(monkeypatch):
+    item, kube = application(), Mock()
+    sync.refresh(kube, item)
+    assert not sync.is_overdue(item)
+    later = time.time_ns() + 21 * 10**9
+    monkeypatch.setattr(time, "time_ns", lambda: later)
+    assert sync.is_overdue(item)
+    sync.refresh(kube, item)
+    first, second = (call.args[1] for call in kube.patch.call_args_list)
+    assert first != second and not sync.is_overdue(item)
 
 
 @pytest.mark.parametrize(

@@ -84,9 +84,9 @@ def check(kube: Kube, project: Project) -> None:
     def applications() -> list[Object]:
         return [item for item in kube.all(ARGO, "Application", project.namespace) if not project.skips(item)]
 
-    # A dead controller leaves its last status behind. Argo CD can miss a request, and only another value wakes it then.
+    # A dead controller leaves its last status behind.
     for item in applications():
-        kube.patch(item, {"metadata": {"annotations": {status.REFRESH["Application"]: f"normal-{time.time()}"}}})
+        sync.refresh(kube, item)
     eventually("Argo CD has refreshed them", lambda: not any(map(status.is_refreshing, applications())), 15)
     items = kube.all(ARGO, "ApplicationSet") + kube.all(ARGO, "Application")
     # A sync that has failed is history once the cluster matches Git.

@@ -31,22 +31,31 @@ def advance(kube: Kube, project: Project) -> list[Object]:
             elif not is_refreshing(item):
                 last, now = refreshed.get(metadata["uid"]), wanted(item, project)
                 if not last or last["wanted"] != now:
-                    refresh(kube, item, is_new=not last)
+                    refresh(kube, item, ends_sync=bool(last))
                     refreshed[metadata["uid"]] = {"wanted": now, "outdated": attempt(item) if last else None}
                 elif item["kind"] == "Application" and needs_sync(item, last["outdated"]):
                     start_sync(kube, item)
+            elif item["kind"] == "Application" and is_overdue(item):
+                refresh(kube, item)
     return items
 
 
-def refresh(kube: Kube, item: Object, is_new: bool) -> None:
-    key, value = REFRESH[item["kind"]], "normal"
+def is_overdue(item: Object) -> bool:
+    """Whether Argo CD may have missed the request for a refresh, whose value ends with its time."""
+    asked = dig(item, "metadata", "annotations", REFRESH["Application"]).rpartition("-")[2]
+    return asked.isdigit() and abs(time.time_ns() - int(asked)) > 20e9
+
+
+def refresh(kube: Kube, item: Object, ends_sync: bool = False) -> None:
+    # After an error or a missed request, only another value wakes the controller.
+    key, value = REFRESH[item["kind"]], f"normal-{time.time_ns()}"
     if item["kind"] == "ApplicationSet":
-        # After an error, only another value wakes its controller, and only a cleared status shows its next answer.
-        value, item["status"] = str(time.time()), {}
+        # Only a cleared status shows its next answer.
+        item["status"] = {}
         kube.patch(item, {"status": {"conditions": None}}, "/status")
     change: Object = {"metadata": {"annotations": {key: value}}}
     # Argo CD would retry the old commit for minutes, and only then look at the new one.
-    if not is_new and dig(item, "status", "operationState", "phase") == "Running":
+    if ends_sync and dig(item, "status", "operationState", "phase") == "Running":
         change["status"] = {"operationState": {"phase": "Terminating"}}
     kube.patch(item, change)
     item["metadata"].setdefault("annotations", {})[key] = value
