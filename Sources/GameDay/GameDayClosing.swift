@@ -6,7 +6,7 @@ import Runbooks
 package struct GameDayClosing: Sendable {
     /// The lines, in the plan's order.
     package let lines: [[String]]
-    /// Whether every case of every section passed.
+    /// Whether every case passed, except for those that the plan leaves out.
     package let allPassed: Bool
 
     /// The headings of the lines' columns.
@@ -16,7 +16,10 @@ package struct GameDayClosing: Sendable {
     package init(_ plan: GameDayPlan, _ board: GameDayBoard) {
         var allPassed = true
         lines = plan.rows.map { row in
-            let verdicts = plan.asked(in: row).map(board.verdict)
+            let asked = plan.asked(in: row)
+            let verdicts = asked.filter { !plan.leftOut.contains($0) || board.hasAnswer($0) }.map(
+                board.verdict)
+            let notRun = asked.count - verdicts.count
             let results = verdicts.map { $0?.result ?? .unproven }
             let passed = results.count { $0 == .passed }
             allPassed = allPassed && passed == results.count
@@ -26,7 +29,8 @@ package struct GameDayClosing: Sendable {
             let times = verdicts.map { $0?.recoverySeconds }
             let worst = times.contains(nil) ? nil : times.compactMap(\.self).max()
             return [
-                row.profile, row.section, result.rawValue, "\(passed) of \(results.count) passed",
+                row.profile, row.section, verdicts.isEmpty ? "not run" : result.rawValue,
+                "\(passed) of \(asked.count) passed" + (notRun == 0 ? "" : ", \(notRun) not run"),
                 "\(worst?.asTime ?? "-") of \(row.recoveryBudget.seconds.asTime)",
             ]
         }

@@ -1,4 +1,5 @@
 package import DrillEngine
+package import Machines
 package import Report
 package import Runbooks
 
@@ -14,11 +15,27 @@ package struct GameDayPlan: Sendable {
     /// The variants of the bad night by their profile, those that do not apply included.
     package var variants: [String: [DrillCase]] = [:]
 
+    /// The provider for all cases; by default, each gets the fastest that can run it.
+    private(set) var provider: String?
+    /// The cases that this provider cannot run.
+    private(set) var leftOut: Set<AskedCase> = []
+
     /// Orders the rows of a map.
     package init(_ map: [RecoveryMap.Row]) {
         rows = Self.profiles(of: map).flatMap { profile in
             map.filter { $0.profile == profile }
                 .sorted { ($0.recoveryBudget.seconds, $0.line) < ($1.recoveryBudget.seconds, $1.line) }
+        }
+    }
+
+    /// Uses only this provider, and leaves out the cases that need another one.
+    package mutating func use(only provider: any Provider, for profiles: [any Profile]) {
+        self.provider = provider.name
+        for profile in profiles {
+            for one in profile.drills.flatMap(\.cases).flatMap({ [$0] + $0.variants })
+            where !one.missing(from: provider).isEmpty {
+                leftOut.insert(AskedCase(profile: profile.name, drill: one.drill, case: one.name))
+            }
         }
     }
 

@@ -31,7 +31,7 @@ package struct GameDaySession: Sendable {
             let candidates = fastestFirst.filter { $0.name == profile.defaultProvider } + fastestFirst
             for one in profile.drills.flatMap(\.cases) + plan.variants[profile.name, default: []] {
                 providers[AskedCase(profile: profile.name, drill: one.drill, case: one.name)] =
-                    candidates.first { one.missing(from: $0).isEmpty }?.name
+                    plan.provider ?? candidates.first { one.missing(from: $0).isEmpty }?.name
             }
         }
         self.providers = providers
@@ -46,10 +46,14 @@ package struct GameDaySession: Sendable {
         try shelf.save(state)
         let began = ContinuousClock.now
         var board = try GameDayBoard(state, in: store)
-        let open = plan.cases.filter { !board.hasAnswer($0) }
+        let open = plan.cases.filter { !board.hasAnswer($0) && !plan.leftOut.contains($0) }
         for (index, row) in plan.rows.enumerated() {
-            let asked = plan.asked(in: row)
+            let asked = plan.asked(in: row).filter { !plan.leftOut.contains($0) }
             let (title, left) = ("\(row.profile) \(row.drill)", asked.filter(open.contains))
+            for one in plan.asked(in: row) where plan.leftOut.contains(one) {
+                say("\(title) / \(one.name): not run, because it needs another provider")
+            }
+            guard !asked.isEmpty else { continue }
             guard !left.isEmpty else {
                 say("\(title): all \(asked.count) cases have their verdicts already")
                 continue

@@ -90,4 +90,19 @@ final class GameDaySessionTests: Sendable {
         let providers = try await hold(plan(["PowerCut"])).asked.map { $0.prefix { $0 != ":" } }
         #expect(Set(providers) == ["containers", "qemu"])
     }
+
+    @Test func `with one provider, the other cases are listed as not run`() async throws {
+        var plan = try plan(["PowerCut"])
+        plan.use(only: try Providers.named("containers"), for: [try checkout.profile(named: "cluster")])
+        let ended = try await hold(plan)
+        #expect(ended.asked == ["containers: all at once", "containers: with a webhook deadlock"])
+        #expect(ended.closing.allPassed && ended.closing.lines[0][3] == "2 of 4 passed, 2 not run")
+    }
+
+    @Test func `going on with one provider does not hide a failure on the other`() async throws {
+        var plan = try plan(["PowerCut"])
+        _ = try await hold(plan) { $0 == "clocks long past" ? .failed : .passed }
+        plan.use(only: try Providers.named("containers"), for: [try checkout.profile(named: "cluster")])
+        #expect(try await !hold(plan).closing.allPassed)
+    }
 }

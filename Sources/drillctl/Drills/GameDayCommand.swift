@@ -30,13 +30,18 @@ struct GameDayCommand: AsyncParsableCommand {
 
             Examples:
               $ drillctl gameday --bad-night
-              $ drillctl gameday --profile cluster --new
+              $ drillctl gameday --profile cluster --provider containers
             """)
 
     @Flag(help: "Start over instead of resuming an unfinished game day.") var new = false
     @Flag(help: "Also run each case when it is found late, started over and struck twice.") var badNight =
         false
     @Option(help: ArgumentHelp("Only the drills of this profile.", valueName: "name")) var profile: String?
+    @Option(
+        help: ArgumentHelp(
+            "Use only containers, or only qemu. Cases that need the other one are listed as not run.",
+            valueName: "name"))
+    var provider: String?
     @OptionGroup var output: OutputChoice
 
     func run() async throws {
@@ -61,6 +66,7 @@ struct GameDayCommand: AsyncParsableCommand {
         for profile in profiles where badNight {
             plan.variants[profile.name] = profile.drills.flatMap(\.cases).flatMap(\.variants)
         }
+        if let provider { plan.use(only: try Providers.named(provider), for: profiles) }
         let binding = try await GameDayBinding(of: checkout, plan: plan, profiles: profiles)
         let last = new ? try? shelf.latest() : try shelf.latest()
         let start = try GameDayStart(after: last, binding: binding, isNew: new)
