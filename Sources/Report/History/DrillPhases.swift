@@ -26,9 +26,10 @@ package struct DrillPhases: Sendable, Equatable {
     package init?(journal: URL) throws {
         var moments: [JournalEntry.Kind: Double] = [:]
         for event in try Journal.read(journal).events {
+            // A second recovery, as on a bad night, is part of what comes afterwards.
+            if moments[.ledger] != nil, event.entry.kind != .verdict { continue }
             // A fault that strikes again belongs to the recovery from the first one.
-            // The writes are read back once more after a restart.
-            if [.inject, .confirmed, .ledger].contains(event.entry.kind), moments[event.entry.kind] != nil {
+            if [.inject, .confirmed].contains(event.entry.kind), moments[event.entry.kind] != nil {
                 continue
             }
             moments[event.entry.kind] = event.at
