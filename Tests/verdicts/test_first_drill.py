@@ -48,8 +48,8 @@ def test_all_is_filled_in_and_the_users_line_stays(described):
 
 def test_data_without_a_backup_is_named(described):
     _, printed = described
-    assert "no backup was found for wiki" in printed
-    assert "no backup was found for shop" not in printed
+    assert "no restore was seen for wiki" in printed
+    assert "no restore was seen for shop" not in printed
 
 
 def test_a_container_without_a_restart_policy_fails_the_power_cut(drilled):

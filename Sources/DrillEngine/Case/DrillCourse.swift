@@ -86,7 +86,7 @@ struct DrillCourse: Sendable {
         return verdict.sandbox.accelerator == Accelerator.emulation.rawValue
             ? (
                 .unproven,
-                "\(words); on emulated machines, which are slower than prod's, that proves nothing; next: run the case on containers or with KVM"
+                "\(words); on emulated machines, which are slower than prod's, that proves nothing; next: use a host with KVM, or containers if the case needs no VMs"
             )
             : (.failed, words)
     }

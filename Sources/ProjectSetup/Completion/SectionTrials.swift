@@ -28,7 +28,7 @@ struct SectionTrials {
 
     var dataWithoutBackup: [String] {
         uncovered.map {
-            "no backup was found for \($0): no section was seen to restore it from what a job writes"
+            "no restore was seen for \($0); next: check that a job backs it up, and that a section restores that backup"
         }
     }
 
