@@ -541,7 +541,7 @@ drills:
         confirm: {use: machine.unreachable, target: pi2}
         keepsWorking: [vault, documents]
         allowedLoss: [postgres, git, rows]
-        # A new Gitea writes this file itself.
+        # A new Gitea writes this file itself, and only sometimes as it was.
         mayDiffer: ["pi2: file /srv/gitea/data/data/home/.gitconfig"]
         mustReport: LOST
       - name: pi3's disk, with Vault's data and the documents

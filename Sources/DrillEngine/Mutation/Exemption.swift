@@ -42,11 +42,20 @@ enum Exemption: Hashable {
         }
     }
 
-    /// Whether a run without it is worse than the one with it; under an older schema, it may only prevent a warning.
-    func isNeeded(by verdict: Verdict, asWritten: Verdict) -> Bool {
-        guard asWritten.result == .passed, isAnswered(by: verdict) else { return false }
-        guard case .mayDiffer = self, verdict.result == .passed else { return verdict.result != .passed }
-        return verdict.warnings?.count ?? 0 > asWritten.warnings?.count ?? 0
+    /// What makes a run without it worse than the one with it; nil if nothing does.
+    ///
+    /// Under an older schema, it may only prevent a warning. Other warnings come and go by chance, and do not count.
+    func need(in verdict: Verdict, asWritten: Verdict) -> String? {
+        guard asWritten.result == .passed, isAnswered(by: verdict) else { return nil }
+        guard verdict.result == .passed else { return verdict.reason }
+        guard case .mayDiffer = self else { return nil }
+        // Each sentence begins with a place, a kind and a name. Its counts differ from run to run.
+        let labels = (asWritten.survey?.declared ?? []).map {
+            $0.split(separator: " ").prefix(3).joined(separator: " ") + " "
+        }
+        return verdict.warnings?.first {
+            labels.contains(where: $0.contains) && asWritten.warnings?.contains($0) != true
+        }
     }
 }
 

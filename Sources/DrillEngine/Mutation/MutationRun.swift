@@ -104,10 +104,8 @@ public final class MutationRun: Sendable {
             let without = try await verdict(of: exemption, in: trial.without)
             guard without.result != .passed || without.warnings != nil else { continue }
             let written = try await asWritten(trial.asWritten)
-            if exemption.isNeeded(by: without, asWritten: written) {
-                (result.finding, result.reason) = (
-                    .needed, without.result == .passed ? without.warnings?.last : without.reason
-                )
+            if let reason = exemption.need(in: without, asWritten: written) {
+                (result.finding, result.reason) = (.needed, reason)
             } else if without.result != .passed {
                 // A bad night that fails anyway takes nothing from the plain case's answer.
                 if case .mayDiffer = exemption, written.badNight != nil, written.result == .failed {
