@@ -1,4 +1,4 @@
-"""The shop as a29ae56 and 1edef3a4 wrote it, each with an evidence branch: it verifies, and passes again."""
+"""The shop as three releases wrote it, each with an evidence branch: it verifies, and passes again."""
 
 import os
 import re
@@ -9,12 +9,12 @@ import pytest
 
 RELEASED = Path(__file__).parent.parent / "released"
 #: Verdicts count for 40 days, so the gate is asked on the day after the newest of these.
-NEXT_DAY = "2026-12-31"
+NEXT_DAY = "2027-01-01"
 
 pytestmark = [pytest.mark.lab(minutes=2), pytest.mark.usefixtures("release")]
 
 
-@pytest.fixture(params=["signed-shop.bundle", "surveyed-shop.bundle"])
+@pytest.fixture(params=["signed-shop.bundle", "surveyed-shop.bundle", "bad-night-shop.bundle"])
 def shell(request, tmp_path):
     """Runs a script that must succeed in a clone with the evidence unpacked, and returns what it has printed."""
     variables = {name: value for name, value in os.environ.items() if name != "CI"}
@@ -41,6 +41,13 @@ def test_the_gate_reads_its_branch_and_asks_for_a_verdict_of_this_version(shell)
     said = shell(f"rm -r evidence/*; ! {gate}")
     assert said.startswith("refused: 1 file of class ansible")
     assert re.search(r"since run \S+ these changed: the version of drillctl\n", said)
+
+
+@pytest.mark.parametrize("shell", ["bad-night-shop.bundle"], indirect=True)
+def test_its_bad_night_is_reported_and_passes_again(shell):
+    run = shell("ls -d evidence/*/RedisIsDown/*struck-twice*").split("/")[1]
+    assert "struck twice" in shell(f'"$DRILLCTL" report --run {run} --out ../report.html; cat ../report.html')
+    assert "3 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" run RedisIsDown --bad-night')
 
 
 def test_it_still_passes_and_its_trail_goes_on(shell):
