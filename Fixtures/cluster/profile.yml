@@ -331,14 +331,11 @@ drills:
             on: pi1
             run: systemctl show etcd --property=AssertResult,NRestarts | grep -E 'AssertResult=no|NRestarts=[1-9]'
             history: true
-        # Gitea counts the languages again after each push.
-        mayDiffer: &statistics ["pi2: table language_stat"]
         keepsWorking: &all-stores [vault, postgres, git, rows, documents]
         expect: &git-is-applied
           name: Argo CD has pruned the old notice and brought back the new one
           run: kubectl -n erp get configmaps -l notice -o name | tee /dev/stderr | diff - <(echo configmap/after-snapshot)
       - name: its folder gone
-        mayDiffer: *statistics
         backup: *snapshot
         prepare: *change-git
         inject:
@@ -370,7 +367,8 @@ drills:
     stepTimeout: 5m
     cases:
       - name: a commit that renders and breaks the app
-        mayDiffer: *statistics
+        # Gitea counts the languages again after each push.
+        mayDiffer: &statistics ["pi2: table language_stat"]
         inject: {name: a push with a typo in the database's host, run: bash faults/push-value.sh database pgbouncer.tool.svc.cluster.local}
         confirm:
           - name: the app cannot find its database
