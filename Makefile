@@ -108,7 +108,8 @@ soak: build ## run the drills RUNS times (20), and require every case to pass; o
 
 gameday: build ## run every drill of every profile (or of PROFILE), print a summary, and write one report; resumes if it was stopped
 	@$(drillctl) gameday $(if $(filter 1,$(NEW)),--new) $(if $(filter 1,$(BAD_NIGHT)),--bad-night) \
-	  $(if $(filter command line,$(origin PROFILE)),--profile $(PROFILE))
+	  $(if $(filter command line,$(origin PROFILE)),--profile $(PROFILE)) \
+	  $(if $(filter command line,$(origin PROVIDER)),$(addprefix --provider ,$(PROVIDER)))
 
 # The test of a forwarded port is left out, since it listens on the host's loopback on purpose.
 wall-trace: build ## record the sockets of the modules that drive the lab, and check that none outside a sandbox uses IP

@@ -99,6 +99,13 @@ final class GameDaySessionTests: Sendable {
         #expect(ended.closing.allPassed && ended.closing.lines[0][3] == "2 of 4 passed, 2 not run")
     }
 
+    @Test func `on containers, a profile that needs VMs is listed as not run`() async throws {
+        var plan = GameDayPlan(try RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: "lab"))
+        plan.use(only: try Providers.named("containers"), for: [try checkout.profile(named: "lab")])
+        let ended = try await hold(plan)
+        #expect(ended.asked.isEmpty && Set(ended.closing.lines.map { $0[2] }) == ["not run"])
+    }
+
     @Test func `going on with one provider does not hide a failure on the other`() async throws {
         var plan = try plan(["PowerCut"])
         _ = try await hold(plan) { $0 == "clocks long past" ? .failed : .passed }

@@ -27,8 +27,9 @@ struct BuiltInProfile: CheckableProfile {
                 name: experiment.name, breaks: experiment.breaks, fails: experiment.fails,
                 cases: experiment.cases.map { one in
                     DrillCase(
-                        drill: experiment.name, name: one.name, details: Self.details(of: one),
-                        healsItself: one.healsItself != nil, relapse: one.relapse?.after)
+                        drill: experiment.name, name: one.name, needs: [.ownKernel],
+                        details: Self.details(of: one), healsItself: one.healsItself != nil,
+                        relapse: one.relapse?.after)
                 })
         }
     }
