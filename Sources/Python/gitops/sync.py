@@ -1,4 +1,4 @@
-"""Brings Argo CD to the newest commit at once. Probes never use this: in a drill, only the runbook repairs."""
+"""Brings Argo CD to the newest commit at once. Probes only refresh: in a drill, only the runbook repairs."""
 
 import time
 
