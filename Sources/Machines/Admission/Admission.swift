@@ -85,7 +85,10 @@ struct Admission: Sendable {
     }
 
     /// Whether each sandbox that the cores admit could have a second one beside it.
-    func hasRoomForGuest(_ demand: Demand) -> Bool {
+    ///
+    /// Emulated machines keep a core busy even while their lab is idle, so a guest might never become healthy.
+    func hasRoomForGuest(_ demand: Demand, under accelerator: Accelerator?) -> Bool {
+        guard accelerator != .emulation else { return false }
         let host = host()
         let admitted = max(1, Int(Double(host.cores) / max(demand.cores, 0.5)))
         return rule.most == nil && 2 * admitted * demand.memoryMB <= host.sandboxesMB

@@ -14,9 +14,10 @@ extension CheckpointBuilder {
         try await bringUp(checkpoint, purpose: purpose, use: use, as: strength, clockOffset: clockOffset)
     }
 
-    /// Whether this host has the memory for a guest beside each sandbox that its cores admit.
+    /// Whether this host has room for a guest beside each sandbox that its cores admit.
     package func hasRoomForGuest(of checkpoint: Checkpoint) throws -> Bool {
-        try Admission(runs: runs).hasRoomForGuest(demand(of: checkpoint.runtime, use: .drill))
+        try Admission(runs: runs).hasRoomForGuest(
+            demand(of: checkpoint.runtime, use: .drill), under: checkpoint.runtime.acceleration?.accelerator)
     }
 
     /// Restores a lab on the cores of the caller's own, which is idle meanwhile.
