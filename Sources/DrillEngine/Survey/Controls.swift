@@ -103,15 +103,25 @@ struct Controls: ControlSource {
         key.add("after", string: "\(earlier.map(\.path))")
         _ = try await cache.entry(kind: Self.kind, key: key) { folder in
             say("control: running the case without fault and section, to see what changes by itself")
-            let purpose = "a control: the case without its fault"
-            let controls = try await Control.run(need, named: backup(of: need), of: profile, say: say) {
+            // Before its case has begun, nothing else shows that time passes.
+            let controls =
                 try await hasRoom
-                    ? fixture.builder.restoreAsGuest(fixture.checkpoint, purpose: purpose)
-                    : fixture.builder.restore(fixture.checkpoint, purpose: purpose)
-            }
+                ? runInNewLab(need, say: say)
+                : fixture.builder.progress.step("control") { try await runInNewLab(need, say: say) }
             try JSONEncoder().encode(controls).write(to: URL(filePath: "\(folder)/\(file)"))
         }
         return true
+    }
+
+    private func runInNewLab(_ need: ControlNeed, say: @escaping @Sendable (String) -> Void) async throws
+        -> [Control]
+    {
+        let purpose = "a control: the case without its fault"
+        return try await Control.run(need, named: backup(of: need), of: profile, say: say) {
+            try await hasRoom
+                ? fixture.builder.restoreAsGuest(fixture.checkpoint, purpose: purpose)
+                : fixture.builder.restore(fixture.checkpoint, purpose: purpose)
+        }
     }
 }
 
