@@ -84,7 +84,9 @@ extension CheckpointBuilder {
     ) async throws -> Sandbox {
         var request = request(runtime, source, purpose: purpose)
         request.freezeInto = freezeInto
-        return try await progress.step("boot \(plan.machines.count) machines") { [request] in
+        let count = plan.machines.count
+        return try await progress.step(count == 1 ? "boot the machine" : "boot \(count) machines") {
+            [request] in
             try await start(request, claim: claim(for: request, use: .drill))
         }
     }
