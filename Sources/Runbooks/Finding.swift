@@ -2,17 +2,47 @@
 public struct Finding: Sendable, Hashable {
     /// What a finding is about; the raw values are those of `--json`.
     public enum Kind: String, Sendable, CaseIterable {
-        case markdown, title, setting, prompt, login, alternative, undecided, endless, background, placeholder
-        case syntax, production
+        /// Broken Markdown, such as an unclosed fence.
+        case markdown
+        /// A missing title, or one numbered step alone.
+        case title
+        /// A wrong setting.
+        case setting
+        /// A prompt, an unclear place, or `sudo`, `docker` or a machine's path without a login.
+        case prompt, login
+        /// A block that may be only one of several ways.
+        case alternative
+        /// Text that will not run until a setting decides.
+        case undecided
+        /// A command that never ends.
+        case endless
+        /// A command that outlives its block.
+        case background
+        /// A placeholder without a value.
+        case placeholder
+        /// What `bash -n` refuses, a crontab line, pasted output or `exit 0`.
+        case syntax
+        /// A name or address of production.
+        case production
+        /// A block that will not run.
         case notRun = "not-run"
+        /// A block that the text warns against.
         case doNotRun = "do-not-run"
+        /// A block of comments, or a section without steps.
         case doesNothing = "does-nothing"
+        /// A command in a sentence, which will not run.
         case inlineCommand = "inline-command"
+        /// A step that is only described in words.
         case proseStep = "prose-step"
+        /// An unknown `[HUMAN]` item.
         case manualStep = "manual-step"
+        /// An editor, or a command that asks a question.
         case needsPerson = "needs-person"
+        /// A variable that ShellCheck finds unset in its login.
         case unsetVariable = "unset-variable"
+        /// A command that is not in the image, the tools or `files`.
         case missingProgram = "missing-program"
+        /// A name or address outside the lab.
         case unknownHost = "unknown-host"
     }
 
