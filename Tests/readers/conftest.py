@@ -189,7 +189,7 @@ def generate(machine, pytestconfig, record_property):
         first, rounds = pytestconfig.option.seed, pytestconfig.option.rounds or 1
         machine.keep_readers_loaded()
         counts, errors = generator.play(subject(machine), range(first, first + rounds))
-        record_property("generated", (subject.__name__, counts))
+        record_property("generated", (subject.__name__, dict(counts)))
         if errors:
             pytest.fail("\n".join(errors), pytrace=False)
 
