@@ -1,10 +1,8 @@
-"""A machine without a lab: a temporary folder as the root of new namespaces, with this host's /usr and no network."""
+"""A machine without a lab, on which the readers run."""
 
 import base64
 import json
-import os
 import shlex
-import subprocess
 import time
 from array import array
 from collections import Counter
@@ -12,28 +10,9 @@ from pathlib import Path
 
 import generator
 import pytest
+from namespaces import Namespaces
 
 READERS = Path(__file__).parents[2] / "Sources/Python/survey"
-CACHE = Path(os.environ.get("DRILL_CACHE") or Path.home() / ".cache/recovery-drills")
-# Without root, servers get their users from the subordinate ids.
-AS_ROOT = [] if os.geteuid() == 0 else ["unshare", "--map-auto", "--map-root-user"]
-START = """
-mount --bind . . && cd "$PWD"
-mkdir -p usr proc dev etc/alternatives run root srv opt safe tools var/lib/dpkg var/log && mkdir -m 1777 tmp var/tmp
-mount --rbind /dev dev && mount -t tmpfs tmpfs dev/shm && mount -t proc proc proc
-for folder in /usr /etc/alternatives /var/lib/dpkg; do mount --bind -o ro $folder .$folder; done
-mount -t tmpfs tmpfs usr/local
-# What this host has installed by hand is none of the test's business.
-mount -t tmpfs tmpfs usr/share
-for name in mysql mariadb postgresql zoneinfo git-core; do
-    [ ! -d /usr/share/$name ] || { mkdir usr/share/$name && mount --bind -o ro /usr/share/$name usr/share/$name; }
-done
-for bao in "$0"/tools/openbao-*[0-9]; do [ ! -d "$bao" ] || mount --bind -o ro "$bao" tools; done
-for folder in bin sbin lib lib64; do ln -s usr/$folder $folder; done
-cp /etc/passwd /etc/group /etc/ld.so.cache /etc/debian_version etc && echo 127.0.0.1 localhost >etc/hosts
-chmod 755 . && ip link set lo up && mkdir old && pivot_root . old && umount --lazy /old
-echo ready && exec cat
-"""
 # Compiling the readers takes longer than most readings. This does it once, and forks for each request.
 RESIDENT = """
 import concurrent.futures.thread, importlib, json, os, pathlib, sys, tempfile
@@ -50,8 +29,6 @@ for request in sys.stdin:
         os._exit(0)
     assert os.wait()[1] == 0
 """
-VARIABLES = {"PATH": "/tools:/usr/local:/usr/sbin:/usr/bin", "HOME": "/root", "LANG": "C.UTF-8"}
-PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
 
 
 class Reading(dict):
@@ -106,30 +83,8 @@ def rows(item):
     return Counter(array("I", base64.b64decode(item.get("rows", ""))))
 
 
-class Machine:
-    def __init__(self, folder):
-        self.folder, self.first = folder, None
-        self.clients, self.resident = [], None
-        spaces = ["unshare", "--mount", "--net", "--ipc", "--pid", "--fork", "--kill-child"]
-        command = [*AS_ROOT, *spaces, "sh", "-ec", START, CACHE]
-        self.process = subprocess.Popen(command, cwd=folder, **PIPES)
-        assert self.process.stdout.readline() == "ready\n"
-        self.pid = Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children").read_text().strip()
-
-    def inside(self, script):
-        enter = ["nsenter", f"--target={self.pid}", "--mount", "--net", "--ipc", "--pid", *["--user"] * bool(AS_ROOT)]
-        return [*enter, "bash", "-euo", "pipefail", "-c", script]
-
-    def open(self, script):
-        """Starts a program that stays until its input ends, with pipes to it and from it."""
-        self.clients.append(subprocess.Popen(self.inside(script), env=VARIABLES, bufsize=1, **PIPES))
-        return self.clients[-1]
-
-    def run(self, script, text=None, check=True):
-        command = self.inside(script)
-        done = subprocess.run(command, input=text or "", env=VARIABLES, capture_output=True, text=True, timeout=90)
-        assert not check or done.returncode == 0, done.stdout + done.stderr
-        return done.stdout if done.returncode == 0 else None
+class Machine(Namespaces):
+    first = resident = None
 
     def serve(self, command, until):
         """Starts a server, and waits until another command succeeds."""
@@ -175,10 +130,7 @@ class Machine:
 def machine(tmp_path):
     machine = Machine(tmp_path)
     yield machine
-    # All of its processes end with the first one.
-    for process in (machine.process, *machine.clients):
-        process.communicate()
-    subprocess.run([*AS_ROOT, "rm", "-rf", "--one-file-system", tmp_path], check=True)
+    machine.close()
 
 
 @pytest.fixture
