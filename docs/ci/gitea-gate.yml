@@ -12,7 +12,7 @@ jobs:
     container: swift:6.3
     steps:
       - name: Install what the gate is built with
-        run: apt-get update && apt-get install --yes curl git nodejs libcmark-gfm-dev libcmark-gfm-extensions-dev pkg-config
+        run: apt-get update && apt-get install --yes curl git nodejs libcmark-gfm-dev libcmark-gfm-extensions-dev libssl-dev pkg-config
       - name: Check out the base
         uses: actions/checkout@v4
         with:
