@@ -218,11 +218,6 @@ let package = Package(
     swiftLanguageModes: [.v6]
 )
 
-#if os(macOS)
-    // It depends on nothing, so `swift test` stops at once with the command that runs the drills in the Linux VM.
-    package.targets.append(.testTarget(name: "DrillsNeedLinux", path: "Scripts/mac/DrillsNeedLinux"))
-#endif
-
 /// The name of a target of this package, with those of all that it depends on.
 @MainActor func withDependencies(_ name: String) -> Set<String> {
     (package.targets.first { $0.name == name }?.dependencies ?? []).reduce(into: [name]) { names, next in
@@ -250,3 +245,12 @@ if let only = Context.environment["DRILLS_ONLY"] ?? Context.environment["DRILL_P
             "DRILLS_ONLY=\(only) is neither 1 nor the name of a module that has tests, such as Runbooks")
     }
 }
+
+#if os(macOS)
+    // Drills need Linux. Only the target that says so is left, so that no missing header is reported before it.
+    if ["", "1"].contains(Context.environment["DRILLS_ONLY"] ?? "") {
+        package.dependencies = []
+        package.products = [.library(name: "DrillTesting", targets: ["DrillsNeedLinux"])]
+        package.targets = [.target(name: "DrillsNeedLinux", path: "Scripts/mac/DrillsNeedLinux")]
+    }
+#endif

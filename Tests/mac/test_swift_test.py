@@ -1,15 +1,22 @@
 """`swift test` on macOS itself."""
 
+import os
 import re
 import subprocess
 
-from simulated_mac import DEADLINE, REPOSITORY
+import pytest
+from simulated_mac import REPOSITORY
 
 
-def test_the_target_that_macos_adds_stops_the_build_with_the_command_that_works():
+@pytest.mark.slow(minutes=0.5)
+def test_the_first_error_has_the_command_of_the_readme(tmp_path):
     manifest = (REPOSITORY / "Package.swift").read_text()
-    folder = re.search(r'#if os\(macOS\)[^#]*\.testTarget\(name: "\w+", path: "([^"]+)"\)', manifest)[1]
-    command = ["swiftc", "-parse", *(REPOSITORY / folder).glob("*.swift")]
-    result = subprocess.run(command, capture_output=True, text=True, timeout=DEADLINE)
-    assert result.returncode != 0
-    assert re.search("error: .*`make drill FILTER=VaultSeal`", result.stderr)
+    (tmp_path / "Package.swift").write_text(manifest.replace("#if os(macOS)", "#if os(Linux)"))
+    (tmp_path / "Scripts").symlink_to(REPOSITORY / "Scripts")
+    variables = {name: value for name, value in os.environ.items() if not name.startswith("DRILL")}
+    command = ["swift", "test", "--filter", "VaultSeal"]
+    ended = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True, timeout=300)
+    advice = re.search(r"(?m)^(make drill.*?) +#", (REPOSITORY / "README.md").read_text())[1]
+    printed = ended.stdout + ended.stderr
+    assert ended.returncode != 0
+    assert f"`{advice}`" in re.search("error: .*", printed)[0], printed
