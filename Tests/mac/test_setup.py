@@ -3,6 +3,7 @@
 import re
 import subprocess
 
+import pytest
 from simulated_mac import DEADLINE, REPOSITORY, write
 
 STAND_INS = {
@@ -10,6 +11,7 @@ STAND_INS = {
     "sudo": 'printf "%s\\n" "$*" >>"$HOME/as-root"',
     "dpkg-query": 'for name in "${@:3}"; do [[ " $MISSING " == *" $name "* ]] || printf "%s=installed " "$name"; done',
     "swift": "",
+    "unshare": "[[ ! -e $HOME/restricted ]]",
     # As after a login by ssh, the shell's cgroup is not the user's.
     "findmnt": "echo /nowhere",
     # As on a bus that nobody has used yet, which systemd has not joined.
@@ -63,3 +65,27 @@ def test_a_proxy_that_is_there_keeps_its_service(tmp_path):
 def test_without_downloads_there_is_a_resolver_and_no_proxy(tmp_path):
     asked = set_up(tmp_path, "--chosen-profile", missing="squid haproxy dnsmasq-base")
     assert re.findall("squid|haproxy|dnsmasq-base", asked) == ["dnsmasq-base"]
+
+
+def test_the_quick_tests_get_no_server_no_qemu_and_no_cgroup(tmp_path):
+    asked = set_up(tmp_path, "--quick-tests", missing="python3-venv qemu-utils postgresql squid")
+    assert re.findall("python3-venv|qemu|postgresql|squid|cgroup", asked) == ["python3-venv"]
+
+
+def test_mariadb_is_installed_only_where_mysql_is_not(tmp_path):
+    assert "mariadb-client" in set_up(tmp_path, "--tests", missing="mariadb-client mysql-*-core*")
+    assert "mariadb-client" not in set_up(tmp_path, "--tests", missing="mariadb-client")
+
+
+@pytest.mark.parametrize("option", ["--chosen-profile", "--quick-tests"])
+def test_a_host_without_user_namespaces_gets_the_remedy_first(tmp_path, capfd, option):
+    write(tmp_path, {"restricted": ""})
+    with pytest.raises(subprocess.CalledProcessError):
+        set_up(tmp_path, option, missing="jq")
+    assert "kernel.apparmor_restrict_unprivileged_userns=0" in capfd.readouterr().err
+    assert (tmp_path / "as-root").read_text() == ""
+
+
+def test_such_a_host_can_still_build_the_package(tmp_path):
+    write(tmp_path, {"restricted": ""})
+    assert "dpkg-dev" in set_up(tmp_path, "--provider=containers", "--dist", missing="dpkg-dev")

@@ -2,6 +2,7 @@
 
 import json
 import re
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -21,8 +22,10 @@ AWS = "aws --endpoint-url https://s3.example.org"
 def run(network, conda):
     """Runs a script with the variables that a pod gets."""
     server = re.search(r"conda: (\S+)", (SOURCES / "DrillManifest/BucketEntry.swift").read_text())[1]
+    make_venv = ["bash", "Scripts/python-venv.sh", "awscli", "Tests/stand-ins/requirements.txt"]
+    awscli = subprocess.check_output(make_venv, cwd=SOURCES.parent, text=True).strip()
     network.variables |= dict.fromkeys(AUTHORITY_VARIABLES, f"{network.folder}/ca.pem") | {
-        "PATH": f"{conda(server)}:/usr/sbin:/usr/bin",
+        "PATH": f"{conda(server)}:{awscli}/bin:/usr/sbin:/usr/bin",
         "BUCKETS": json.dumps([dict(zip(KEYS, one, strict=True)) for one in BUCKETS]),
         "AWS_ACCESS_KEY_ID": "notes",
         "AWS_SECRET_ACCESS_KEY": "made-up",
