@@ -7,9 +7,13 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 mapfile -t releases < <(cut -d ' ' -f 1 Scripts/releases.txt)
 [ $# -gt 0 ] || set -- "${releases[@]}"
-# A user's package can import the library's two targets, and all that they depend on.
-importable='DrillTesting|DrillKit|DrillRunner|DrillComponents|DrillEngine|DrillManifest|Operator|QEMUProvider|ContainerProvider'
-importable+='|Machines|Boundary|Evidence|Ledger|Runbooks|StrictYAML'
+
+# public_modules RELEASE: prints its libraries that have public declarations. Programs have names in lower case.
+# Three modules had some in early releases, although no user's package could import them.
+public_modules() {
+    git grep -lP '^\s*(@\S+ )*public (?!import )' "$1" -- 'Sources/[A-Z]*.swift' | cut -d / -f 2 | sort -u |
+        grep -vxE 'GameDay|Gate|Report'
+}
 
 # baseline RELEASE MODULE...: prints a commit like the release, whose library has these targets; SwiftPM compares no others.
 baseline() {
@@ -32,7 +36,7 @@ compare() {
 status=0
 for release in "$@"; do
     echo "api-check: comparing with $release" >&2
-    mapfile -t modules < <(git ls-tree --name-only "$release:Sources" | grep -Ex "$importable")
+    mapfile -t modules < <(public_modules "$release")
     commit=$(baseline "$release" "${modules[@]}")
     arguments=("$commit" "${modules[@]/#/--targets=}")
     # The first comparison reads the release. It also counts what is only `package`, which is then taken out.
