@@ -54,14 +54,16 @@ final class Lifeline: Sendable {
         // From a new cgroup namespace, anybody inside could mount the harness's cgroup and kill what runs there, so
         // none may be made. Without a user namespace, this would change the host's own setting.
         let limit = wall.with(.privileges, ["echo 0 >/tmp/proc/sys/user/max_cgroup_namespaces"])
+        // In the host's own root, these devices are no mounts of their own.
+        let devices = wall.with(.root, ["null", "zero", "full", "random", "urandom", "tty", "net/tun", "kvm"])
         // The old /proc is unmounted only after the new one is mounted, because the kernel allows a new /proc only
         // where another is visible.
         let words =
             ["mkdir /tmp/proc; mount -n -t proc -o nosuid,nodev,noexec proc /tmp/proc"] + limit + [
                 "mount -n -o remount,bind,ro,nosuid,nodev,noexec /tmp/proc; umount -n -R /proc",
                 "mount -n --move /tmp/proc /proc; rmdir /tmp/proc",
-                "for device in null zero full random urandom tty net/tun kvm",
-                "do mount -n -o remount,bind,ro /dev/$device || true; done",
+                "for device in \(devices.joined(separator: " "))",
+                "do [ ! -e /dev/$device ] || mount -n -o remount,bind,ro /dev/$device; done",
             ]
         return words.joined(separator: "; ")
     }
