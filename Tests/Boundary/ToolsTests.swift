@@ -8,7 +8,8 @@ import Testing
 @Suite("Inside the wall") struct ToolsTests {
     static let tools = [
         ["ansible", "--version"], ["ssh", "-V"], ["openssl", "version"], ["qemu-img", "--version"],
-        ["qemu-system-x86_64", "--version"], ["nbdkit", "--version"], ["socat", "-V"], ["awk", "BEGIN {}"],
+        ["sh", "-c", "qemu-system-$(uname -m) --version"],
+        ["nbdkit", "--version"], ["socat", "-V"], ["awk", "BEGIN {}"],
         ["jq", "--version"], ["python3", "-c", "import ssl, yaml"],
         ["ssh-keygen", "-q", "-N", "", "-f", "key"],
         ["curl", "--version"], ["bash", "-c", "[ $(hostname) = operator ]"],

@@ -94,11 +94,13 @@ import Testing
         #expect(error?.description.contains(socket) == true)
     }
 
+    private static let program = "/usr/bin/qemu-system-\(Architecture.host.kernelName)"
+
     /// QEMU itself, with no machine in it: real greeting, commands and errors.
-    @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/qemu-system-x86_64")))
+    @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: program)))
     func aRealQEMUAnswers() async throws {
         let qemu = try Child([
-            "qemu-system-x86_64", "-M", "none", "-nodefaults", "-display", "none", "-S", "-qmp",
+            Self.program, "-M", "none", "-nodefaults", "-display", "none", "-S", "-qmp",
             "unix:\(socket),server=on,wait=off",
         ])
         defer { withExtendedLifetime(qemu) {} }
