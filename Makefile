@@ -34,7 +34,8 @@ endif
 drill up bench doctor soak: for := --chosen-profile
 # The tests and the controls are written for profile lab, whatever `drillctl use` has chosen.
 test controls wall-trace report-check: export DRILL_PROFILE := $(or $(DRILL_PROFILE),lab)
-test slices recordings: for := --tests
+test: for := --quick-tests
+slices recordings: for := --tests
 slices: for += --dist
 
 # The tests that need no lab are a third of the build. These targets leave them out, until another one has built them.
@@ -81,12 +82,12 @@ down: ## stop and delete that lab
 	@drillctl=$(drillctl); [ -x "$$drillctl" ] || \
 	  { echo 'down: error: drillctl is not built: make build' >&2; exit 2; }; "$$drillctl" down
 
-test: build ## set up, build, run every test that needs no lab, and check that the isolation tests ran and passed
+test: build ## set up, build, and run the quick tests, which need no machine and no server
 	@Scripts/pytest
 	@Scripts/test.sh
 
-slices: build ## run all tests that need container machines; CI runs one slice of them
-	@Scripts/pytest -m lab
+slices: build ## run all other tests, with container machines and real servers; CI runs one slice of them
+	@Scripts/pytest -m 'lab or slow'
 
 recordings: build ## run the cases that Tests/Judges replays, and save them again; FILTER chooses by name
 	@Scripts/pytest Tests/verdicts/record.py $(if $(FILTER),-k '$(FILTER)')
@@ -143,7 +144,7 @@ doctor: ## check this host, and print the command that fixes what is missing
 PREFIX ?= /usr/local
 configuration = --configuration $(if $(filter 1,$(DEBUG)),debug,release -debug-info-format none)
 programs = "$$(swift build $(native) $(configuration) --show-bin-path)"
-install: for := --provider=containers
+install api-check: for := --provider=containers
 dist: for := --provider=containers --dist
 version = $$($(programs)/drillctl --version)
 package = "dist/recovery-drills_$(version)_$$(dpkg --print-architecture).deb"

@@ -1,4 +1,4 @@
-"""Chooses the tests that run: those without a lab, one slice of those with one, or the generator's."""
+"""Chooses the tests that run: the quick ones, one slice of the others, or the generator's."""
 
 import os
 from collections import Counter
@@ -6,16 +6,17 @@ from pathlib import Path
 
 import pytest
 
-#: A slice is full when its tests take so long on an idle host with two cores.
-MINUTES = 8
+from Tests import slices
+
+#: A test that uses one of these fixtures is slow, also without the marker. It takes about so many seconds.
+SLOW_FIXTURES = {"generate": 10, "machine": 3, "mac": 3, "any_mac": 3, "ansible": 2, "conda": 2, "openbao": 1}
 
 os.environ.setdefault("DRILLCTL", str(Path(__file__).parents[1] / ".build/debug/drillctl"))
 
 
 def pytest_addoption(parser):
-    parser.addoption(
-        "--slice", type=int, metavar="N", help="only this slice of the tests with a lab; any number chooses one"
-    )
+    parser.addoption("--slice", type=int, metavar="N", help="only this slice of the slow tests; any number chooses one")
+    parser.addoption("--changed", action="store_true", help="only a slice of the slow tests that suits recent commits")
     parser.addoption("--rounds", type=int, metavar="N", help="only the readers' generator, N rounds for each program")
     parser.addoption("--seed", type=int, default=0, metavar="N", help="the seed of the generator's first round")
 
@@ -23,42 +24,70 @@ def pytest_addoption(parser):
 def pytest_configure(config):
     if config.option.rounds is not None and config.option.rounds < 1:
         raise pytest.UsageError("--rounds must be 1 or more")
-    if not config.option.markexpr and config.option.slice is None and config.args_source != config.ArgsSource.ARGS:
-        config.option.markexpr = "not lab"
-
-
-def slices(items):
-    """Packs the tests with a lab into slices. Those under one `lab` marker share their fixtures, and stay together."""
-    groups = {}
-    for item in items:
-        if (marker := item.get_closest_marker("lab")) and not item.get_closest_marker("always"):
-            groups.setdefault((item.path, id(marker)), (marker.kwargs["minutes"], []))[1].append(item)
-    packed = []
-    for group in sorted(groups.values(), key=lambda group: -group[0]):
-        room = next((one for one in packed if sum(minutes for minutes, _ in [*one, group]) <= MINUTES), None)
-        if room is None:
-            packed.append(room := [])
-        room.append(group)
-    return [{item for _, tests in one for item in tests} for one in packed]
+    is_slice = config.option.changed or config.option.slice is not None
+    if not (config.option.markexpr or config.option.rounds or is_slice or config.args_source == config.ArgsSource.ARGS):
+        config.option.markexpr = "not lab and not slow"
 
 
 # Before `-k` and `-m` take tests away, so that a number always means the same slice.
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config, items):
+    mark_by_fixtures(items)
     if config.option.rounds:
-        keep(config, items, {item for item in items if "generate" in item.fixturenames})
-    if config.option.slice is None:
-        return
-    if not (packed := slices(items)):
-        raise pytest.UsageError("--slice: none of these tests needs a lab")
+        keep(config, items, {item.nodeid for item in items if "generate" in item.fixturenames})
+    if config.option.changed or config.option.slice is not None:
+        choose = changed_slice if config.option.changed else numbered_slice
+        keep(config, items, {test for group in choose(config, groups_of(items)) for test in group.tests})
+
+
+def marker_of(item):
+    return item.get_closest_marker("lab") or item.get_closest_marker("slow")
+
+
+def mark_by_fixtures(items):
+    """Gives the tests of each file that use slow fixtures one marker, with the sum of their times."""
+    files = {}
+    for item in items:
+        if not marker_of(item) and (names := SLOW_FIXTURES.keys() & item.fixturenames):
+            files.setdefault(item.path, {})[item] = max(SLOW_FIXTURES[name] for name in names)
+    for seconds in files.values():
+        marker = pytest.mark.slow(minutes=sum(seconds.values()) / 60)
+        for item in seconds:
+            item.add_marker(marker)
+
+
+def groups_of(items):
+    groups = {}
+    for item in items:
+        if (marker := marker_of(item)) and not item.get_closest_marker("always"):
+            new = slices.Group(item.nodeid.partition("::")[0], marker.kwargs["minutes"])
+            groups.setdefault((item.path, id(marker)), new).tests.append(item.nodeid)
+    if not groups:
+        raise pytest.UsageError("none of these tests is in a slice")
+    return list(groups.values())
+
+
+def numbered_slice(config, groups):
+    packed = slices.pack(groups)
     number = config.option.slice % len(packed)
     config.get_terminal_writer().line(f"slice {number} of 0 to {len(packed) - 1}")
-    keep(config, items, packed[number])
+    return packed[number]
+
+
+def changed_slice(config, groups):
+    files, commit = slices.recent_changes(config.rootpath)
+    chosen = slices.choose(groups, files, seed=commit)
+    say = config.get_terminal_writer().line
+    for title, listed in ("not chosen", [group for group in groups if group not in chosen]), ("chosen", chosen):
+        say(f"{title}, {slices.minutes(listed):.1f} minutes:")
+        for group in listed:
+            say(f"{group.minutes:6.1f}  {'affected' if group.is_affected_by(files) else '':8}  {group.name}")
+    return chosen
 
 
 def keep(config, items, chosen):
-    config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
-    items[:] = [item for item in items if item in chosen]
+    config.hook.pytest_deselected(items=[item for item in items if item.nodeid not in chosen])
+    items[:] = [item for item in items if item.nodeid in chosen]
 
 
 def pytest_terminal_summary(terminalreporter, config):

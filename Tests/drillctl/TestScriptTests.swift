@@ -25,7 +25,7 @@ import Testing
             cat log; exit \(status)
             """,
         ]
-        for script in ["Scripts/test.sh", "Scripts/test-output.py"] {
+        for script in ["Scripts/test.sh", "Scripts/test-output.py", "Tests/swift/slow.txt"] {
             files[script] = try String(contentsOfFile: "\(Program.checkout)/\(script)", encoding: .utf8)
         }
         try program.write(files)

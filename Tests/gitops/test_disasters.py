@@ -8,7 +8,7 @@ from gitops_project import DRILLCTL, MANIFEST, make_project
 DRILLS = {"VaultSeal", "PowerCut", "NodeKill", "ClaimLoss", "DatabaseDrop"}
 OLD_DATA = "provision: {run: kubectl -n webapp exec deployment/webapp -- sh -c 'echo an old page >/www/old.html'}\n"
 
-pytestmark = pytest.mark.lab(minutes=12)
+pytestmark = pytest.mark.lab(minutes=8)
 
 
 @pytest.fixture(scope="module")
@@ -44,6 +44,7 @@ def test_pods_find_their_volume_on_another_node(drafted):
     assert "volumes that follow their pods" in [one["component"] for one in verdict["sandbox"]["substitutions"]]
 
 
+@pytest.mark.lab(minutes=8)
 def test_the_other_disasters(drafted):
     drafted.run(DRILLCTL, "run", *DRILLS - {"NodeKill"})
     assert len(verdicts(drafted)) == 4

@@ -10,7 +10,7 @@ SQL = "INSERT INTO orders VALUES (session_user) RETURNING login"
 WRITE = f"kubectl -n webapp exec deployment/orders -- psql -qAtc '{SQL}'"
 AS_ROOT = "VAULT_TOKEN=$(jq -r .root_token /safe/cluster-keys.json)"
 
-pytestmark = pytest.mark.lab(minutes=11)
+pytestmark = pytest.mark.lab(minutes=6)
 
 
 @pytest.fixture(scope="module")
@@ -30,6 +30,7 @@ def write_within(project, seconds):
     return project.as_operator(f'timeout {seconds} sh -c "until {WRITE}; do sleep 1; done"')
 
 
+@pytest.mark.lab(minutes=8)
 def test_the_app_writes_for_five_minutes(leased):
     end, logins = time.monotonic() + 300, set()
     while time.monotonic() < end:

@@ -8,9 +8,8 @@ import pytest
 import yaml
 
 ROOT = Path(__file__).parents[2]
-#: CI drills these each time.
-DISASTERS = {"VaultSeal", "NodeKill", "PowerCut", "DatabaseDrop", "VolumeLoss"}
-OTHERS = sorted(yaml.safe_load((ROOT / "Fixtures/cluster/profile.yml").read_text())["drills"].keys() - DISASTERS)
+#: CI drills VaultSeal each time.
+DRILLS = sorted(yaml.safe_load((ROOT / "Fixtures/cluster/profile.yml").read_text())["drills"].keys() - {"VaultSeal"})
 
 
 def run(*command):
@@ -27,11 +26,11 @@ def test_the_gate_with_two_repositories():
     run("Scripts/test-promotion.sh")
 
 
-@pytest.mark.lab(minutes=12)
-def test_one_case_of_each_other_drill_of_cluster():
-    run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "--one-each", *OTHERS)
+@pytest.mark.parametrize("drill", [pytest.param(name, marks=pytest.mark.lab(minutes=2)) for name in DRILLS])
+def test_one_case_of_cluster(drill):
+    run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "--one-each", drill)
 
 
 @pytest.mark.lab(minutes=3)
 def test_the_fidelity_gates_of_cluster():
-    run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "Canary", "Idempotence", "Plan")
+    run(os.environ["DRILLCTL"], "run", "--profile", "cluster", "Canary", "Idempotence", "Parity", "Plan")
