@@ -55,7 +55,8 @@ final class Lifeline: Sendable {
         // none may be made. Without a user namespace, this would change the host's own setting.
         let limit = wall.with(.privileges, ["echo 0 >/tmp/proc/sys/user/max_cgroup_namespaces"])
         // In the host's own root, these devices are no mounts of their own.
-        let devices = wall.with(.root, ["null", "zero", "full", "random", "urandom", "tty", "net/tun", "kvm"])
+        let devices = wall.with(
+            .root, ["null", "zero", "full", "random", "urandom", "tty", "net/tun", "kvm"])
         // The old /proc is unmounted only after the new one is mounted, because the kernel allows a new /proc only
         // where another is visible.
         let words =
