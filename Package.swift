@@ -95,6 +95,7 @@ let package = Package(
                     "start", "survey", "place", "processes", "configuration", "rows", "system", "firewall",
                     "kubernetes", "vault", "postgres", "mariadb", "sqlite", "redis", "etcd", "roots",
                     "lasting", "dumps", "manifests", "folders", "files", "repositories", "rewritten",
+                    "texts", "accounts", "packages",
                 ]
             ]),
         module("Evidence", ["Basics", "Ledger", "StrictYAML", "CCrypto"]),
@@ -175,7 +176,11 @@ let package = Package(
         tests("Runbooks", ["StrictYAML"]),
         tests("Evidence", ["Ledger"]),
         tests("Ledger"),
-        tests("Surveys"),
+        // Lets the tests in Tests/readers ask the product what a reading has lost.
+        .executableTarget(
+            name: "compare-surveys", dependencies: ["Surveys"], path: "Tests/compare-surveys",
+            swiftSettings: strict),
+        tests("Surveys", ["compare-surveys"]),
         .testTarget(
             name: "JudgesTests", dependencies: ["Judges", subprocess, yams], path: "Tests/Judges",
             exclude: ["Recordings"],

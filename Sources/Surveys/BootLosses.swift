@@ -35,9 +35,13 @@ package struct BootLosses: Codable, Sendable, Equatable {
                 if shouldStart { late.append(item.label) } else { neverStarted.insert(item.label) }
             }
         }
+        late.sort()
     }
 
-    mutating func add(_ other: BootLosses) { neverStarted.formUnion(other.neverStarted) }
+    mutating func add(_ other: BootLosses) {
+        neverStarted.formUnion(other.neverStarted)
+        late = Set(late + other.late).sorted()
+    }
 
     /// Whether an item is one of them, or is the data of one.
     func includes(_ item: LabSurvey.Item) -> Bool {

@@ -1,6 +1,6 @@
 /// A part of an item that can change.
-enum Aspect: Codable, Sendable, Hashable {
-    case existence, rows, repeats, position
+package enum Aspect: Codable, Sendable, Hashable {
+    case existence, rows, lines, repeats, position
     case column(String)
     case fact(String)
     case part(String)
@@ -9,10 +9,10 @@ enum Aspect: Codable, Sendable, Hashable {
     static let content = fact("content")
 
     /// How `mayDiffer` names it after the word `only`.
-    var name: String {
+    package var name: String {
         switch self {
         case .existence: "existence"
-        case .rows, .fact("size"): "content"
+        case .rows, .lines, .fact("size"): "content"
         case .repeats: "repeats"
         case .position: "position"
         case .column(let name): "column \(name)"
@@ -22,13 +22,15 @@ enum Aspect: Codable, Sendable, Hashable {
 }
 
 /// One way in which an item is not as it was.
-enum Change: Sendable, Equatable {
+package enum Change: Sendable, Equatable {
     case gone
     /// It no longer does this, or it is a service that is gone.
     case lostState(LabSurvey.State)
     case fewer(had: Int, has: Int)
     /// So many of its rows are missing or different; the columns, if only their values have changed.
     case otherRows(Int, of: Int, columns: [String])
+    /// So many lines of a file that its program writes are missing or different; in JSON, keys and values.
+    case otherLines(Int, had: Int, has: Int, isJSON: Bool)
     /// So many further copies of its old rows have come.
     case repeated(Int)
     /// These files of a cache or a backup are gone.
@@ -49,11 +51,12 @@ enum Change: Sendable, Equatable {
             }
     }
 
-    var aspect: Aspect {
+    package var aspect: Aspect {
         switch self {
         case .gone, .lostFiles, .secondPrimary: .existence
         case .lostState(let state): .state(state.rawValue)
         case .fewer, .otherRows: .rows
+        case .otherLines: .lines
         case .repeated: .repeats
         case .behind: .position
         case .otherFact(let name, _, _): .fact(name)
@@ -77,6 +80,7 @@ enum Change: Sendable, Equatable {
         case .gone, .fewer, .lostFiles, .lostState(.runs), .lostState(.listens): .loss
         case .otherRows(_, _, []), .otherFact("size", _, "0"): .damage
         case .lostState, .lostPart, .repeated, .behind, .secondPrimary: .damage
+        case .otherLines(_, let had, let has, _): has < had ? .loss : .damage
         case .otherRows, .otherPart, .otherFact("content", _, _), .otherFact("type", _, _): .otherContent
         case .otherFact: .otherSetting
         }
@@ -101,6 +105,8 @@ enum Change: Sendable, Equatable {
         case .otherRows(let missing, let had, []): "has lost or changed \(missing) of its \(members(had))"
         case .otherRows(let missing, let had, let columns):
             "has other values of \(columns.joined(separator: ", ")) in \(missing) of its \(members(had))"
+        case .otherLines(let missing, let had, _, let isJSON):
+            "has lost or changed \(missing) of its \(isJSON ? "\(had) keys and values" : members(had))"
         case .repeated(let count): "has \(members(count)) too often"
         case .lostFiles(let names):
             "has lost \(names.prefix(2).joined(separator: ", "))"

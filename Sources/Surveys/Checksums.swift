@@ -1,25 +1,29 @@
 import Foundation
 
 /// Checksums of four bytes each, which JSON has as one text in Base64.
-struct Checksums: Sendable, Equatable {
+struct Checksums: Sendable, Hashable {
     var values: [UInt32]
 
-    /// Those that the others have too, each as often as both have it; both must be sorted.
-    func shared(with others: Checksums) -> Checksums {
-        guard self != others else { return self }
-        var (shared, next) = ([UInt32](), 0)
+    /// Those that the others have too, each as often as both have it, and the rest; both must be sorted.
+    func split(by others: Checksums) -> (shared: Checksums, missing: Checksums) {
+        guard self != others else { return (self, Checksums(values: [])) }
+        var (shared, missing, next) = ([UInt32](), [UInt32](), 0)
         let (others, end) = (others.values, others.values.count)
         for value in values {
             while next < end, others[next] < value { next += 1 }
-            guard next < end, others[next] == value else { continue }
-            shared.append(value)
-            next += 1
+            if next < end, others[next] == value {
+                shared.append(value)
+                next += 1
+            } else {
+                missing.append(value)
+            }
         }
-        return Checksums(values: shared)
+        return (Checksums(values: shared), Checksums(values: missing))
     }
 
-    /// How many of them the others lack; both must be sorted.
-    func count(missingFrom others: Checksums) -> Int { values.count - shared(with: others).values.count }
+    func shared(with others: Checksums) -> Checksums { split(by: others).shared }
+
+    func count(missingFrom others: Checksums) -> Int { split(by: others).missing.values.count }
 
     /// How many further copies of them the others have; 0 if new rows may have these checksums by chance.
     func count(repeatedIn others: Checksums) -> Int {
@@ -42,26 +46,5 @@ extension Checksums: Codable {
     func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(values.withUnsafeBytes { Data($0) })
-    }
-}
-
-extension LabSurvey.Item {
-    /// The sorted checksums of its rows if it had only these columns; nil if it lacks one, or is too large to tell.
-    func rows(of chosen: [String]) -> Checksums? {
-        guard let columns, let cells = cells?.values, !columns.isEmpty else { return nil }
-        let offsets = chosen.compactMap(columns.firstIndex)
-        guard offsets.count == chosen.count else { return nil }
-        let rows = (0..<cells.count / columns.count).map { row in
-            offsets.reduce(0 as UInt32) { ($0 ^ cells[row * columns.count + $1]) &* 0x0100_0193 }
-        }
-        return Checksums(values: rows.sorted())
-    }
-
-    /// The columns in which a later reading lacks one of its values; empty if either is too large to tell.
-    func columns(changedIn later: Self) -> [String] {
-        guard later.cells != nil else { return [] }
-        return (columns ?? []).filter { column in
-            later.rows(of: [column]).flatMap { rows(of: [column])?.count(missingFrom: $0) } != 0
-        }
     }
 }

@@ -1,15 +1,8 @@
 /// What changes by itself in a healthy lab, such as log-ins, leases and counters, and so is not compared.
 ///
-/// It leaves out as little as it can: one column rather than its table, and the rows or files that come and go rather
+/// It leaves out as little as it can: one cell rather than its column, and the rows or files that come and go rather
 /// than those that stay beside them.
 package struct Churn: Codable, Sendable, Equatable {
-    /// What changes by itself in one item.
-    struct Changes: Codable, Sendable, Equatable {
-        var aspects: Set<Aspect> = []
-        /// The rows that have stayed, if others have not.
-        var lastingRows: Checksums?
-    }
-
     /// The files that have kept still in an item in which some have not; the empty name is the item itself.
     struct Motion: Codable, Sendable, Equatable {
         /// Those that were neither deleted nor made again, and those that were not even written.
@@ -24,16 +17,22 @@ package struct Churn: Codable, Sendable, Equatable {
     private(set) var motions: [String: Motion] = [:]
     /// The ids of what has come by itself.
     private(set) var added: Set<String> = []
+    /// Whether it has learned from any reading.
+    private(set) var isMeasured: Bool?
     /// What a boot does to the services.
     package private(set) var boot = BootLosses()
 
     /// Nothing changes by itself.
     package init() {}
 
-    /// Learns from two surveys of a control: a lab to which no harm was done between them.
+    /// Learns from two surveys of a quiet run: a lab to which no harm was done between them.
     package init(from first: LabSurvey, to second: LabSurvey) {
         let (earlier, later) = (first.itemsByID, second.itemsByID)
         added = Set(later.keys).subtracting(earlier.keys)
+        isMeasured = true
+        for file in second.items.flatMap(\.packageFindings) {
+            changes[file.item.id] = Changes(aspects: Set(file.changes.map(\.aspect)))
+        }
         let hasLeft = { (item: LabSurvey.Item) in
             later[item.id] == nil && !second.mayLack(item, unlike: first)
         }
@@ -43,7 +42,7 @@ package struct Churn: Codable, Sendable, Equatable {
         }
         for (id, old) in earlier {
             guard let new = later[id] else { continue }
-            let found = old.looksLike == nil ? Self.changes(from: old, to: new) : Changes()
+            let found = old.looksLike == nil ? Changes(from: old, to: new) : Changes()
             if found != Changes() { changes[id] = found }
             guard let was = old.trace, let now = new.trace else { continue }
             let (replaced, touched) = (was.replaced(by: now), was.touched(by: now))
@@ -63,14 +62,9 @@ package struct Churn: Codable, Sendable, Equatable {
         boot = losses
     }
 
-    /// Adds what has changed in another control of the same lab.
+    /// Adds what has changed in another reading of the same lab; neither order nor repetition matters.
     package mutating func add(_ other: Churn) {
-        changes.merge(other.changes) { one, other in
-            let lasting = [one, other].compactMap(\.lastingRows)
-            return Changes(
-                aspects: one.aspects.union(other.aspects),
-                lastingRows: lasting.last.flatMap { lasting.first?.shared(with: $0) })
-        }
+        changes.merge(other.changes) { $0.adding($1) }
         lastingNames.merge(other.lastingNames) { $0.intersection($1) }
         motions.merge(other.motions) {
             Motion(
@@ -78,27 +72,8 @@ package struct Churn: Codable, Sendable, Equatable {
                 untouched: $0.untouched.intersection($1.untouched))
         }
         added.formUnion(other.added)
+        isMeasured = isMeasured ?? other.isMeasured
         boot.add(other.boot)
-    }
-
-    private static func changes(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Changes {
-        var found = Changes(aspects: Set(ItemComparison(old: old, new: new).changes.map(\.aspect)))
-        if found.aspects.contains(.fact("content")) { found.aspects.insert(.fact("size")) }
-        guard found.aspects.contains(.rows), let oldRows = old.rows, let newRows = new.rows else {
-            return found
-        }
-        found.aspects.remove(.rows)
-        let columns = old.columns(changedIn: new)
-        var byColumn = found
-        byColumn.aspects.formUnion(columns.map(Aspect.column))
-        // The first column is mostly the key. If it changes, rows are replaced and not updated.
-        if columns.first != old.columns?.first,
-            ItemComparison(old: old, new: new, ignoring: byColumn).changes.isEmpty
-        {
-            return byColumn
-        }
-        found.lastingRows = oldRows.shared(with: newRows)
-        return found
     }
 
     /// Whether an item is one of those that come and go, or is in such a folder.

@@ -25,9 +25,11 @@ extension SurveyComparison {
 
     /// One thing that is not as it was, or that is not known to be.
     package struct Finding: Sendable, Equatable {
-        let item: LabSurvey.Item
-        var changes: [Change] = []
+        package let item: LabSurvey.Item
+        package var changes: [Change] = []
         var doubt: Doubt?
+        /// Whether its rows differ only in columns of which other cells change by themselves.
+        var isInChangingColumns = false
 
         /// It in a sentence, such as `db: table payments had 3000 rows, has 0 (database shop)`.
         package var words: String {
@@ -44,13 +46,24 @@ extension SurveyComparison {
         /// Whether it is only that a service does not run, which may still be starting.
         var mayPass: Bool { item.kind.starts && changes.count == 1 && changes[0].isNotStarted }
 
+        /// Whether it is only of rows, keys or lines, which a program may update, or delete when their time is over.
+        var isOfRecords: Bool {
+            let aspects = changes.map(\.aspect)
+            return aspects == [.lines]
+                || aspects == [.rows] && [.table, .keyspace, .dump].contains(item.kind)
+        }
+
         var gravity: Change.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
         /// Whether only `schema: 4` counts it.
         var isExtra: Bool {
             item.isExtra
-                || changes.map(\.aspect).allSatisfy {
-                    $0 == .repeats || item.extras?.contains($0 == .rows ? "rows" : $0.name) == true
+                || changes.allSatisfy { change in
+                    switch change.aspect {
+                    case .repeats, .lines: true
+                    case .rows: isInChangingColumns || item.extras?.contains("rows") == true
+                    case let aspect: item.extras?.contains(aspect.name) == true
+                    }
                 }
         }
 

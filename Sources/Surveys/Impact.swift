@@ -44,6 +44,34 @@ struct Impact {
             && (isWrittenByItself(item) ? origin.isCutDown(in: now) : origin.written != now.written)
     }
 
+    /// Whether it is sure that the case has touched an item; a section lasts so long that a periodic job may have.
+    func isSurelyHit(_ item: LabSurvey.Item) -> Bool {
+        if item.kind == .server { return hasHit(item) }
+        return wasHitByFault(item)
+            || item.trace == nil
+                && (item.server ?? item.parentID).flatMap { first[$0] }.map(isSurelyHit) == true
+    }
+
+    /// Whether the folder around an item is gone, and is reported in its place; that of a cache would only warn.
+    func isGoneWithItsFolder(_ item: LabSurvey.Item) -> Bool {
+        guard let id = item.folderID, last[id] == nil, let folder = first[id] else { return false }
+        return folder.looksLike == nil
+    }
+
+    /// What of an item is not compared, since it changes without the case.
+    func mask(of item: LabSurvey.Item) -> Churn.Changes {
+        var mask = churn.changes[item.id] ?? .init()
+        guard item.isExtra, item.kind == .file, item.trace?.isOpen == true || hasChangedBeforeFault(item)
+        else { return mask }
+        // If no quiet run writes it, then a preparation has, and it is not known which lines were there at the fault.
+        let isUnknown = churn.isMeasured == true && !mask.aspects.contains(.content)
+        if isUnknown || origin(of: item)?.written == last[item.id]?.trace?.written {
+            mask.aspects.insert(.lines)
+        }
+        mask.aspects.formUnion([.content, .fact("size"), .fact("target"), .rows])
+        return mask
+    }
+
     /// Whether the fault has done that, before the section began.
     private func wasHitByFault(_ item: LabSurvey.Item) -> Bool {
         guard !isDestroyed(item) else { return true }
@@ -58,7 +86,7 @@ struct Impact {
         return !origin.touched(by: now).isDisjoint(with: still)
     }
 
-    /// Whether it, or a file in it, was deleted or made again, which did not happen in a control.
+    /// Whether it, or a file in it, was deleted or made again, which did not happen in a quiet run.
     private func isReplaced(_ item: LabSurvey.Item, from origin: Trace, to now: Trace) -> Bool {
         !origin.replaced(by: now).isDisjoint(with: churn.motions[item.id]?.staying ?? origin.names)
     }

@@ -2,10 +2,31 @@
 struct ItemComparison {
     let old: LabSurvey.Item
     let new: LabSurvey.Item
-    var ignoring = Churn.Changes()
+    let ignoring: Churn.Changes
+    /// What has become of its rows; nil if it has none, or they were only counted.
+    let rows: RowComparison?
+    /// The same for the lines of a text file whose content has changed, and may change.
+    private(set) var lines: RowComparison?
+
+    init(old: LabSurvey.Item, new: LabSurvey.Item, ignoring: Churn.Changes = .init()) {
+        (self.old, self.new, self.ignoring) = (old, new, ignoring)
+        rows = RowComparison(from: old, to: new, ignoring: ignoring)
+        if ignoring.aspects.contains(.content), old.facts["content"] != new.facts["content"],
+            let was = old.lines, let now = new.lines
+        {
+            lines = RowComparison(from: was, to: now, ignoring: ignoring)
+        }
+    }
+
+    func alsoIgnoring(_ aspects: [Aspect]) -> ItemComparison {
+        var more = ignoring
+        more.aspects.formUnion(aspects)
+        return more == ignoring ? self : ItemComparison(old: old, new: new, ignoring: more)
+    }
 
     var changes: [Change] {
         var found = lostRows.map { [$0] } ?? []
+        if let lines, lines.lost > 0 { found.append(otherLines(lines.lost)) }
         if let repeats = new.rows.flatMap({ old.rows?.count(repeatedIn: $0) }), repeats > 0,
             !ignoring.aspects.contains(.rows)
         {
@@ -30,24 +51,41 @@ struct ItemComparison {
         return found.filter { !ignoring.aspects.contains($0.aspect) }
     }
 
-    private var lostRows: Change? {
+    /// The rows or lines that are gone, including those that also go in a quiet run.
+    var goneRows: Change? {
+        if let lines, lines.gone > 0 { return otherLines(lines.gone) }
         guard let had = old.count, let has = new.count else { return nil }
-        let missing = missingRows ?? had - has
-        guard missing > 0 else { return nil }
         guard has >= had else { return .fewer(had: had, has: has) }
-        let changed = old.columns(changedIn: new).filter { !ignoring.aspects.contains(.column($0)) }
-        // The first column is mostly the key. If it changes, rows are replaced and not updated.
-        return .otherRows(
-            min(missing, had), of: had, columns: changed.first == old.columns?.first ? [] : changed)
+        return rows.flatMap { $0.gone > 0 ? .otherRows(min($0.gone, had), of: had, columns: []) : nil }
     }
 
-    /// How many of the old rows are not among the new ones; nil if only their counts can be compared.
-    private var missingRows: Int? {
-        guard let oldRows = old.rows, let newRows = new.rows else { return nil }
-        let missing = (ignoring.lastingRows?.shared(with: oldRows) ?? oldRows).count(missingFrom: newRows)
-        guard missing > 0 else { return 0 }
-        let compared = old.columns?.filter { !ignoring.aspects.contains(.column($0)) } ?? []
-        guard let was = old.rows(of: compared), let now = new.rows(of: compared) else { return missing }
-        return min(missing, was.count(missingFrom: now))
+    /// Whether enough of its content was compared and found again; a heading alone shows nothing.
+    var showsContent: Bool {
+        if old.isWhole { return old.about["digest"] != nil && old.about["digest"] == new.about["digest"] }
+        if let lines, let had = old.lines?.values.count {
+            let compared = had - lines.masked
+            return lines.lost == 0 && lines.masked <= max(compared, compared > 0 ? Self.fewLines : 0)
+        }
+        if let rows, let had = old.count, old.kind == .table, old.cells == nil, old.rows != new.rows {
+            return rows.masked <= max(had / 2, Self.fewRows)
+        }
+        return old.facts["content"] == new.facts["content"]
+    }
+
+    /// So many may change by themselves even if they are the greater part, as in a status file or a table of sessions.
+    private static let fewLines = 5, fewRows = 1000
+
+    private var lostRows: Change? {
+        guard let had = old.count, let has = new.count else { return nil }
+        let lost = rows?.lost ?? had - has
+        guard lost > 0 else { return nil }
+        guard has >= had else { return .fewer(had: had, has: has) }
+        return .otherRows(min(lost, had), of: had, columns: rows?.columns ?? [])
+    }
+
+    private func otherLines(_ count: Int) -> Change {
+        .otherLines(
+            count, had: old.lines?.values.count ?? 0, has: new.lines?.values.count ?? 0,
+            isJSON: old.isJSON == true)
     }
 }

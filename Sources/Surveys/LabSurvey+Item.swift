@@ -82,6 +82,12 @@ extension LabSurvey {
         /// The columns of a small table, and the checksums of its cells, row by row.
         var columns: [String]?
         var cells: Checksums?
+        /// The sorted checksums of a text file's lines, which count only if its program writes it.
+        var lines: Checksums?
+        /// Whether those are the keys and values of a JSON document instead.
+        var isJSON: Bool?
+        /// For a machine's root folder, the files of packages that have changed since the first survey.
+        var packageFiles: [PackageFile]?
         /// What shows whether a file or a folder was touched.
         var trace: Trace?
         /// The label of the server whose data it is.
@@ -102,7 +108,7 @@ extension LabSurvey {
         /// How messages and `mayDiffer` name it, such as `db: table payments`.
         package var label: String { "\(place): \(kind.rawValue) \(name)" }
 
-        var id: String { within.isEmpty ? label : "\(label) in \(within)" }
+        package var id: String { within.isEmpty ? label : "\(label) in \(within)" }
         var parentID: String? { within.isEmpty ? nil : "\(place): \(within)" }
 
         /// The id of the folder around a file, unless that is the data folder itself.
@@ -131,7 +137,7 @@ extension LabSurvey {
 extension LabSurvey.Item: Codable {
     private enum CodingKeys: CodingKey {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
-        case trace, server, doubt, isWhole, looksLike, isExtra, extras
+        case trace, server, doubt, isWhole, looksLike, isExtra, extras, lines, isJSON, packageFiles
     }
 
     /// The readers leave out what is empty.
@@ -151,6 +157,7 @@ extension LabSurvey.Item: Codable {
         (rows, columns, cells) = try (value(.rows), value(.columns), value(.cells))
         (trace, server, doubt) = try (value(.trace), value(.server), value(.doubt))
         (looksLike, extras) = try (value(.looksLike), value(.extras))
+        (lines, isJSON, packageFiles) = try (value(.lines), value(.isJSON), value(.packageFiles))
         isWhole = try value(.isWhole) ?? false
         isExtra = try value(.isExtra) ?? false
     }

@@ -38,6 +38,16 @@ extension SurveyComparison {
             }
     }
 
+    /// Whether all differences are changed values of rows, keys or lines, and nothing is gone.
+    package var hasOnlyOtherValues: Bool {
+        !differences.isEmpty
+            && differences.allSatisfy { finding in
+                guard finding.isOfRecords, finding.gravity > .loss else { return false }
+                // Only where cells are known can an updated row be told from one that was replaced.
+                return finding.item.cells == nil || finding.gravity == .otherContent
+            }
+    }
+
     /// For each folder whose files are back with other times, a few words such as `app: folder /srv/mail (19 files)`.
     package var foldersWithNewTimes: [String] {
         Dictionary(grouping: retimed, by: \.subject).mapValues(\.count).sorted(by: <).map { folder, count in

@@ -8,6 +8,12 @@ package struct SurveyComparison: Sendable {
     package private(set) var declared: [Finding] = []
     /// The logs, caches and backups that are gone, and do not fail the case.
     package private(set) var tolerated: [Finding] = []
+    /// What was hit and is gone, and does not fail the case since it also goes in a quiet run.
+    package private(set) var excused: [Finding] = []
+    /// A sentence for each place where changed rows have passed only by their number.
+    package private(set) var allowances: [String] = []
+    /// The ids of the items that differ, and that the case was seen to touch.
+    private var touched: Set<String> = []
     /// Why the recovery may not survive a boot; nil if only the data of servers and volumes has changed.
     package private(set) var reasonToRestart: String?
     /// What was not seen, and has a `baseline` command.
@@ -63,11 +69,15 @@ package struct SurveyComparison: Sendable {
         for old in LabSurvey.Kind.allCases.flatMap({ byKind[$0] ?? [] }) {
             // What is gone with its machine, its database or its folder is reported once, as that.
             guard old.looksLike == nil, old.kind == .machine || !stopped.contains(old.place),
-                old.parentID.map({ now[$0] != nil }) != false
+                old.parentID.map({ now[$0] != nil || then[$0]?.looksLike != nil }) != false
             else { continue }
-            let isExcused = impact.excuses(old) || (churn.boot.excuses(old) && impact.hasBooted(under: old))
-            if isExcused || churn.isPassing(old) {
+            if impact.excuses(old) {
                 churning.append(old.id)
+            } else if churn.isPassing(old) || churn.boot.excuses(old) && impact.hasBooted(under: old) {
+                churning.append(old.id)
+                if now[old.id] == nil, !impact.isGoneWithItsFolder(old) {
+                    excuse(Change(missing: old), of: old, impact)
+                }
             } else if old.isWhole, let server = old.server, then[server] != nil {
                 compare(ofServer: old, with: now[old.id], isRead: now[server] != nil, impact)
             } else if let new = now[old.id] {
@@ -82,7 +92,7 @@ package struct SurveyComparison: Sendable {
                 if !unseen.contains(where: { $0.item == parent }) {
                     add(Finding(item: parent, doubt: .onlyCounted))
                 }
-            } else if old.folderID.map({ then[$0] != nil && now[$0] == nil }) != true {
+            } else if !impact.isGoneWithItsFolder(old) {
                 // A mail queue names each message after its inode, and so renames it after a restore.
                 let isRenamed =
                     old.facts["content"] != nil && newContents.contains([old.family, old.facts["content"]])
@@ -97,15 +107,25 @@ package struct SurveyComparison: Sendable {
         }
         reasonToRestart = unread.first.map { "this was not read: \($0)" } ?? impact.changeOnAMachine
         findSecondPrimaries(from: before, to: after)
+        findChangedPackageFiles(in: after, history)
         findUnreadFiles(in: before)
         findEmptyData(in: before, impact)
         (differences, unseen) = (differences.mostTellingFirst, unseen.mostTellingFirst)
+        touched = history.afterFault.changedPackageFiles.union(
+            differences.map(\.item).filter(impact.isSurelyHit).map(\.id))
+    }
+
+    /// Whether there are differences, and a further quiet run might explain each.
+    ///
+    /// That is so for what the case was not seen to touch, and for rows, which may expire or change at random.
+    package var mayBeChance: Bool {
+        !differences.isEmpty && differences.allSatisfy { $0.isOfRecords || !touched.contains($0.item.id) }
     }
 
     /// Whether items were read before and could not be read now, so that they may be lost.
     package var isIncomplete: Bool { !unreadable.isEmpty }
 
-    /// Whether it has found something that a control might show to change by itself.
+    /// Whether it has found something that a quiet run might show to change by itself.
     package var hasFindings: Bool { !differences.isEmpty || !unseen.isEmpty }
 
     /// Whether waiting may end a difference, because a service that is missing may still be starting.
@@ -125,47 +145,50 @@ package struct SurveyComparison: Sendable {
     }
 
     private mutating func compare(_ old: LabSurvey.Item, with new: LabSurvey.Item, _ impact: Impact) {
-        let learned = churn.changes[old.id]
         compared[old.kind.rawValue, default: 0] += 1
         if let count = old.count, count > 0 { compared[old.kind.member, default: 0] += count }
         if old.isOnlyCounted || new.isOnlyCounted { onlyCounted.append(old.id) }
-        var comparison = ItemComparison(old: old, new: new, ignoring: learned ?? .init())
-        if old.isExtra, old.kind == .file, old.trace?.isOpen == true || impact.hasChangedBeforeFault(old) {
-            comparison.ignoring.aspects.formUnion(Self.content)
-        }
+        var comparison = ItemComparison(old: old, new: new, ignoring: impact.mask(of: old))
         if comparison.ignoring != .init() { churning.append(old.id) }
         let all = comparison.changes
         guard !all.isEmpty else { return account(for: comparison, impact) }
-        for aspect in all.map(\.aspect) + (old.columns ?? []).map(Aspect.column) where allows(aspect, of: old)
-        {
-            comparison.ignoring.aspects.insert(aspect)
-        }
+        // A declaration of a file's content includes its lines.
+        let aspects = all.flatMap { $0.aspect == .content ? [.content, .lines] : [$0.aspect] }
+        comparison = comparison.alsoIgnoring(
+            (aspects + (old.columns ?? []).map(Aspect.column)).filter { allows($0, of: old) })
         let left = comparison.changes
-        guard left.isEmpty else { return add(Finding(item: old, changes: left)) }
+        guard left.isEmpty else {
+            let changing = (comparison.ignoring.updatedKeys ?? [:]).keys.map { Aspect.column($0.name) }
+            let isInChangingColumns = comparison.alsoIgnoring(changing).rows?.lost == 0
+            return add(Finding(item: old, changes: left, isInChangingColumns: isInChangingColumns))
+        }
         declared.append(Finding(item: old, changes: all))
         // A declared mode does not show that the content is back.
         if !all.contains(where: { Self.content.contains($0.aspect) }) { account(for: comparison, impact) }
     }
 
-    private static let content: Set<Aspect> = [.fact("content"), .fact("size"), .fact("target"), .rows]
+    private static let content: Set<Aspect> = [.content, .fact("size"), .fact("target"), .rows, .lines]
 
     /// Decides whether an item without a difference is shown to be back.
     private mutating func account(for comparison: ItemComparison, _ impact: Impact) {
         let (old, new) = (comparison.old, comparison.new)
+        allowances += (comparison.rows ?? comparison.lines)?.allowances.map { $0.words(for: old) } ?? []
+        if !comparison.ignoring.aspects.contains(.lines), let gone = comparison.goneRows {
+            excuse(gone, of: old, impact)
+        }
         let hasNewVolume = old.kind == .claim && old.about["volume"] != new.about["volume"]
         let isPartial = old.doubt ?? new.doubt != nil || old.isOnlyCounted || new.isOnlyCounted
-        guard hasNewVolume || (old.trace != nil || old.kind == .server || isPartial) && impact.hasHit(old)
+        let needsAccount =
+            old.trace != nil || old.kind == .server || isPartial
+            || old.kind == .table && !comparison.showsContent
+        guard hasNewVolume || needsAccount && impact.hasHit(old)
         else {
             return
         }
         if isPartial {
             return add(Finding(item: old, doubt: (old.doubt ?? new.doubt).map(Doubt.unread) ?? .onlyCounted))
         }
-        let isSame =
-            old.isWhole
-            ? old.about["digest"] != nil && old.about["digest"] == new.about["digest"]
-            : old.facts["content"] == new.facts["content"]
-        guard isSame else { return add(Finding(item: old, doubt: .rewritten)) }
+        guard comparison.showsContent else { return add(Finding(item: old, doubt: .rewritten)) }
         // A folder that is there again shows nothing by itself.
         if old.kind != .folder || old.isWhole || old.count != nil { back.append(old) }
         if old.facts["content"] != nil, !old.isConfiguration, !impact.isWrittenByItself(old),
@@ -176,6 +199,10 @@ package struct SurveyComparison: Sendable {
         {
             retimed.append(old)
         }
+    }
+
+    private mutating func excuse(_ loss: Change, of item: LabSurvey.Item, _ impact: Impact) {
+        if impact.hasHit(item), !allows(item) { excused.append(Finding(item: item, changes: [loss])) }
     }
 
     /// A server's reader answers for its files, which count only if they are gone while the server has lost something.
@@ -207,6 +234,16 @@ package struct SurveyComparison: Sendable {
             else { continue }
             let others = primaries.filter { $0.id != standby.id }.map(\.place)
             add(Finding(item: standby, changes: [.secondPrimary(beside: others)]))
+        }
+    }
+
+    /// What has changed before the fault, or changes in a quiet run, is no damage.
+    private mutating func findChangedPackageFiles(in after: LabSurvey, _ history: CaseHistory) {
+        let prepared = history.beforeFault.changedPackageFiles
+        for var finding in after.items.flatMap(\.packageFindings) {
+            let id = finding.item.id
+            finding.changes.removeAll { churn.changes[id]?.aspects.contains($0.aspect) == true }
+            if finding.changes.isEmpty || prepared.contains(id) { churning.append(id) } else { add(finding) }
         }
     }
 

@@ -75,7 +75,8 @@ package struct SurveyRequest: Encodable, Sendable {
         "folders": PackageResources.folders_py, "files": PackageResources.files_py,
         "repositories": PackageResources.repositories_py, "rewritten": PackageResources.rewritten_py,
         "dumps": PackageResources.dumps_py, "programs.toml": PackageResources.programs_toml,
-        "manifests": PackageResources.manifests_py,
+        "manifests": PackageResources.manifests_py, "texts": PackageResources.texts_py,
+        "accounts": PackageResources.accounts_py, "packages": PackageResources.packages_py,
     ].mapValues(text)
 
     /// The standard input of ``command``.

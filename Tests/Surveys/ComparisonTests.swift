@@ -53,13 +53,13 @@ struct ComparisonTests {
         #expect(words(lab(users([1, 1, 1], [2, 2, 2])), lab(users([1, 2, 1], [2, 1, 2]))).count == 1)
     }
 
-    @Test func `a column that changes by itself is left out, and its table is not`() throws {
+    @Test func `a cell that changes by itself is left out, and its row is not`() throws {
         let learned = Churn(from: lab(users([1, 1, 1], [2, 2, 2])), to: lab(users([1, 1, 5], [2, 2, 2])))
         let churn = try JSONDecoder().decode(Churn.self, from: JSONEncoder().encode(learned))
         let before = lab(users([1, 1, 6], [2, 2, 2]))
-        #expect(words(before, lab(users([1, 1, 7], [2, 2, 8])), churn).isEmpty)
+        #expect(words(before, lab(users([1, 1, 7], [2, 2, 2])), churn).isEmpty)
         #expect(
-            words(before, lab(users([1, 9, 7], [2, 2, 8])), churn) == [
+            words(before, lab(users([1, 9, 7], [2, 2, 2])), churn) == [
                 "db: table users has other values of name in 1 of its 2 rows (database club)"
             ])
     }
@@ -77,16 +77,15 @@ struct ComparisonTests {
     }
 
     @Test(arguments: ["tokens", "geocaches"])
-    func `only the rows that a control loses too may be lost, whatever the table is called`(name: String) {
+    func `only the rows that a quiet run loses too may be lost, whatever the table is called`(name: String) {
         func rows(_ ids: UInt32...) -> LabSurvey { lab(table(name, ids.map { [$0, $0, $0] })) }
         var churn = Churn(from: rows(1, 2, 3), to: rows(1, 2, 4))
         #expect(words(rows(1, 2, 3), rows(1, 2), churn).isEmpty)
         #expect(words(rows(1, 2, 3), rows(1), churn).count == 1)
-        #expect(SurveyComparison(from: rows(1, 2, 3), to: rows(1), churn: churn).mayHaveExpired)
-        #expect(!SurveyComparison(from: rows(1, 2, 3), to: lab()).mayHaveExpired)
+        #expect(SurveyComparison(from: rows(1, 2, 3), to: rows(1), churn: churn).mayBeChance)
         churn.add(Churn(from: rows(1, 2, 3), to: rows(1, 3)))
         #expect(
-            words(rows(1, 2, 3), rows(1), churn).isEmpty, "a later control has seen the second row expire")
+            words(rows(1, 2, 3), rows(1), churn).isEmpty, "a later quiet run has seen the second row expire")
         #expect(words(rows(1, 2, 3), rows(), churn).count == 1)
     }
 
@@ -136,7 +135,7 @@ struct ComparisonTests {
         #expect(found.usedDeclarations == ["db: file /srv/a"])
     }
 
-    @Test func `an old row must not come more often, unless it does in a control`() {
+    @Test func `an old row must not come more often, unless it does in a quiet run`() {
         let (before, after) = (
             lab(users([1, 1, 1])), lab(users([1, 1, 1], [1, 1, 1], [2, 2, 2], [2, 2, 2]))
         )

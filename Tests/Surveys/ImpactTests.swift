@@ -171,13 +171,84 @@ struct ImpactTests {
         }
     }
 
-    @Test func `a change fails unless a control has it too, or it came before the fault`() {
+    @Test func `a change fails unless a quiet run has it too, or it came before the fault`() {
         let (before, after) = (
             lab(file("/srv/app/a")), lab(file("/srv/app/a", "b", written: 2, modified: 200))
         )
         #expect(compare(before, after).differences.count == 1)
         #expect(!compare(before, after, churn: Churn(from: before, to: after)).hasFindings)
         #expect(compare(before, after) { ($0.beforeFault, $0.afterFault) = (after, after) }.accounts.isEmpty)
+    }
+
+    /// A text file whose lines are their own checksums.
+    private func text(_ lines: [UInt32], born: Int = 1, written: Int? = nil) -> LabSurvey {
+        var text = file("/srv/app/a", "\(lines)", born: born, written: written, modified: written ?? born)
+        text.lines = Checksums(values: lines)
+        return lab(text)
+    }
+
+    @Test func `the lines that stay in a quiet run must be back`() {
+        let churn = Churn(from: text([1, 2, 3, 10]), to: text([1, 2, 3, 11], written: 2))
+        func restored(_ lines: [UInt32], allowing patterns: [String] = []) -> SurveyComparison {
+            compare(
+                text([1, 2, 3, 12]), atFault: lab(), text(lines, born: 3), churn: churn, allowing: patterns)
+        }
+        #expect(states(restored([1, 2, 3, 13, 14])) == ["box: folder /srv/app": .back])
+        let short = restored([1, 13])
+        #expect(short.differences.summary == "box: file /srv/app/a has lost or changed 2 of its 4 lines")
+        #expect(!short.hasOnlyOtherValues && restored([1, 2, 4, 13]).hasOnlyOtherValues)
+        #expect(!restored([1, 13], allowing: ["box: only content of file /srv/app/a"]).hasFindings)
+    }
+
+    @Test func `a file of which only the heading stays is not seen`() {
+        let (before, after) = (text([1] + Array(10..<20)), text([1] + Array(30..<40), born: 3))
+        let churn = Churn(from: before, to: text([1] + Array(20..<30), written: 2))
+        #expect(compare(before, atFault: lab(), after, churn: churn).unseen.count == 1)
+    }
+
+    @Test
+    func `a file that was written before the fault keeps its lines, unless only a preparation writes it`() {
+        let (before, written) = (text([1, 2]), text([1, 2, 3], written: 2))
+        func differences(_ churn: Churn) -> Int {
+            compare(before, text([1, 3], written: 3), churn: churn) {
+                ($0.beforeFault, $0.afterFault) = (written, written)
+            }.differences.count
+        }
+        #expect(differences(Churn()) == 1 && differences(Churn(from: before, to: written)) == 1)
+        #expect(differences(Churn(from: before, to: before)) == 0)
+    }
+
+    @Test func `what was hit and is gone is named, even if it also goes in a quiet run`() {
+        var table = Item(.table, "jobs", in: "box")
+        (table.server, table.count, table.rows) = (server().label, 2, Checksums(values: [1, 2]))
+        let before = lab(server(), log(1, of: table.server), table, file("/srv/app/old"))
+        (table.count, table.rows) = (1, Checksums(values: [1]))
+        let after = lab(server(), log(1, of: table.server), table)
+        let churn = Churn(from: before, to: after)
+        let found = compare(before, atFault: lab(), after, churn: churn)
+        #expect(!found.hasFindings)
+        #expect(found.excused.summary == "box: table jobs had 2 rows, has 1; box: file /srv/app/old is gone")
+        #expect(
+            compare(before, atFault: after, after, churn: churn) { $0.beforeFault = after }.excused.isEmpty)
+    }
+
+    @Test func `a difference may be chance unless the fault has touched it`() {
+        let (before, after) = (lab(file("/srv/app/a")), lab(file("/srv/app/a", "b", written: 2)))
+        #expect(compare(before, after).mayBeChance)
+        #expect(!compare(before, atFault: after, after).mayBeChance && !compare(before, before).mayBeChance)
+    }
+
+    @Test func `a file of a package must be as it was, unless it changes without the fault`() {
+        var junk = lab()
+        junk.items[3].packageFiles = [
+            .init(path: "/etc/a.conf", was: ["content": "a"], now: ["content": "b"])
+        ]
+        let found = compare(lab(), atFault: junk, junk)
+        #expect(found.differences.summary == "box: file /etc/a.conf has different content")
+        #expect(!found.mayBeChance && found.withoutExtras.differences.isEmpty)
+        #expect(!compare(lab(), junk, allowing: ["box: folder /etc"]).hasFindings)
+        #expect(!compare(lab(), junk, churn: Churn(from: lab(), to: junk)).hasFindings)
+        #expect(!compare(lab(), junk) { $0.beforeFault = junk }.hasFindings)
     }
 
     @Test func `a file that is back under another name is not seen`() {

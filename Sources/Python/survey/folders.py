@@ -17,6 +17,7 @@ import files
 import repositories
 import rewritten
 import sqlite
+import texts
 from place import Json, Place, label
 from processes import inode
 from rows import digest, packed
@@ -74,6 +75,15 @@ class Folder:
     def looks_like(self, path: str, is_folder: bool) -> str | None:
         return "cache" if not self.is_data and path != self.root and PASSING.search(os.path.basename(path)) else None
 
+    def listing(self, folder: str) -> list[os.DirEntry[str]]:
+        with contextlib.suppress(FileNotFoundError, NotADirectoryError):
+            return list(os.scandir(folder))
+        return []
+
+    def data_in(self, cache: str) -> Iterator[Entry]:
+        """The files that count with their content, although their folder does not."""
+        yield from ()
+
     def name(self, path: str) -> str:
         return files.shown(path if self.item["kind"] == "folder" else os.path.relpath(path, self.root))
 
@@ -91,13 +101,13 @@ class Folder:
         is_whole = dumped or self.earlier("folder", folder).get("isWhole")
         if not is_whole and (looks_like := self.looks_like(folder, True)):
             yield Entry("folder", folder, status, looks_like=looks_like)
+            yield from self.data_in(folder)
             return
         statuses = {}
-        with contextlib.suppress(FileNotFoundError, NotADirectoryError), os.scandir(folder) as listing:
-            for one in listing:
-                if not self.leaves_out(one.path, one.is_dir(follow_symlinks=False)):
-                    with contextlib.suppress(FileNotFoundError):
-                        statuses[one.name] = one.stat(follow_symlinks=False)
+        for one in self.listing(folder):
+            if not self.leaves_out(one.path, one.is_dir(follow_symlinks=False)):
+                with contextlib.suppress(FileNotFoundError):
+                    statuses[one.name] = one.stat(follow_symlinks=False)
         names = set(statuses)
         server = self.servers.get(inode(status))
         of_server: Json = {"server": server["about"].get("reader", label(server))} if server else {}
@@ -166,6 +176,8 @@ class Folder:
             with contextlib.suppress(FileNotFoundError):
                 if not self.read_special(entry):
                     keys = (self.describe(entry) if self.has_content else {}) | self.schema_of(entry)
+                    if "content" in keys.get("facts", {}):
+                        texts.add_lines(place, keys, entry.path, entry.status, self.earlier("file", entry.path))
                     trace = files.trace(place, entry.path, entry.status)
                     place.add_within(self.item, entry.kind, self.name(entry.path), trace=trace, **keys)
 

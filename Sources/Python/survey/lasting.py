@@ -2,27 +2,29 @@
 
 import contextlib
 import functools
-import glob
-import hashlib
 import os
 import re
 import stat
 from collections.abc import Iterator
 
+import accounts
 import files
 from folders import OF_CONTAINERS, PASSING, Entry, Folder
+from packages import PackageFiles, defaults, md5, packaged
 from place import Json, Place
-from rows import checksums
 
 # Each folder in one of these belongs to another program or person, and so is reported by itself.
 SHARED = re.compile(r"(/(etc|home|media|mnt|opt|srv|usr(/local|/share)?|var(/lib|/local|/opt|/spool|/www)?))?")
 # These last only until the next boot, or other readers have them.
 LEFT_OUT = re.compile(r"/(dev|proc|run|sys|etc/(cron\.d|crontab|systemd/system/[^/]+\.wants)|var/spool/cron)$")
+# In these folders, the system makes only links and a few indexes. Any other file is a package's or the user's.
+INDEXED = re.compile(r"/(etc/(alternatives|rc.\.d|ssl/certs)|usr/share/(doc|info|man|mime))$")
+INDEXES = re.compile(r"/etc/ssl/certs/(ca-certificates\.crt|java/cacerts)$|/usr/share/(info/dir|mime/(?!packages/))")
 # What the system makes again for itself. Like a cache, it may be lost with a warning.
 OF_THE_SYSTEM = re.compile(
-    r"/(swapfile|boot/initrd.*|usr/share/(doc|info|man|mime)|var/(crash|spool/(anacron|rsyslog)))$"
+    rf"{INDEXED.pattern}|/(swapfile|boot/initrd.*|var/(crash|spool/(anacron|rsyslog)))$"
     r"|.*/(node_modules|\.ansible|\.gnupg/random_seed|\.lesshst|\.npm|\.viminfo|\.\w+_history|known_hosts(\.old)?)$"
-    r"|/etc/(\.updated|adjtime|alternatives|mtab|rc.\.d|resolv\.conf|ssl/certs|\w+-)$"
+    r"|/etc/(\.updated|adjtime|mtab|resolv\.conf|\w+-)$"
     r"|/var/lib/(NetworkManager|PackageKit|apt|chrony|cloud|command-not-found|dbus|dhcp\w*|dpkg|fail2ban|lastlog)$"
     r"|/var/lib/(logrotate|man-db|ntp\w*|pam|php/sessions|sudo|systemd|ucf|wtmpdb)$"
     r"|/var/lib/(containerd|containers|docker|rancher/k3s/(agent|data))$|.*/\.local/share/containers$"
@@ -30,31 +32,9 @@ OF_THE_SYSTEM = re.compile(
 # A folder of copies. Settings and programs are none, whatever their name.
 BACKUPS = re.compile(r"(?!/(etc|usr)/).*[/_.-]backups?$", re.IGNORECASE)
 # A new machine makes these for itself.
-IDENTITY = re.compile(r"/etc/(machine-id|ssh/ssh_host_|ssl/private/ssl-cert-snakeoil|docker/key\.json|rancher/node/)")
-# Each line is an account. New ones do not count, and a rebuilt machine may number them differently.
-ACCOUNTS = re.compile(r"/etc/(passwd|group|g?shadow|sub[ug]id)")
+IDENTITY = re.compile(r"/etc/(machine-id|ssh/ssh_host_|ssl/\w+/ssl-cert-snakeoil|docker/key\.json|rancher/node/)")
 # Their files are in memory, or belong to a container or to another machine.
 FOREIGN = re.compile(r"tmpfs|ramfs|overlay|nsfs|squashfs|autofs|nfs\d?|cifs|smb3|ceph|9p|virtiofs|fuse\..*")
-
-
-@functools.cache
-def packaged() -> dict[str, float]:
-    """The files and folders that packages have brought, each with the time at which that was."""
-    found: dict[str, float] = {}
-    for listing in glob.glob("/var/lib/dpkg/info/*.list"):
-        with open(listing, errors="surrogateescape") as file:
-            # Debian 12's packages name /bin and /lib, which are links into /usr.
-            paths = re.sub(r"\n(?=/(s?bin|lib\w*)/)", "\n/usr", file.read()).splitlines()
-        found |= dict.fromkeys(paths, os.stat(listing).st_mtime)
-    return found
-
-
-@functools.cache
-def defaults() -> dict[str, str]:
-    """The MD5 of each configuration file of a package, as it was shipped."""
-    with contextlib.suppress(OSError), open("/var/lib/dpkg/status", errors="replace") as file:
-        return dict(re.findall(r"\n (/\S+) ([0-9a-f]{32})\b", file.read()))
-    return {}
 
 
 @functools.cache
@@ -79,11 +59,24 @@ def read_elsewhere(place: Place) -> set[str]:
 class LastingFolder(Folder):
     """A folder without the unchanged files of packages, and without what is read as another folder."""
 
-    def __init__(self, place: Place, root: str) -> None:
+    def __init__(self, place: Place, root: str, shipped: PackageFiles) -> None:
         super().__init__(place, "folder", root, root, place.name, is_extra=True)
         self.elsewhere = read_elsewhere(place)
-        # The times at which the files of packages were last touched.
-        self.shipped: list[int] = []
+        self.shipped = shipped
+
+    def listing(self, folder: str) -> list[os.DirEntry[str]]:
+        found = super().listing(folder)
+        self.shipped.note_folder(folder, (one.path for one in found))
+        return found
+
+    def data_in(self, cache: str) -> Iterator[Entry]:
+        if not INDEXED.match(cache):
+            return
+        for path in sorted(f"{folder}/{name}" for folder, _, names in os.walk(cache) for name in names):
+            if path not in packaged() and not INDEXES.match(path) and not is_cache(path):
+                with contextlib.suppress(FileNotFoundError):
+                    if stat.S_ISREG((status := os.lstat(path)).st_mode):
+                        yield Entry("file", path, status)
 
     def leaves_out(self, path: str, is_folder: bool) -> bool:
         if not is_folder and path in packaged() and path not in defaults():
@@ -96,13 +89,14 @@ class LastingFolder(Folder):
         """dpkg gives a file the time at which it was packed, so a later time shows an edit."""
         if self.has_content:
             status = os.lstat(path)
-            self.shipped.append(status.st_ctime_ns)
-            if status.st_mtime > packaged()[path] + 1:
+            self.shipped.statuses[path] = status
+            if status.st_mtime > packaged()[path].installed + 1:
+                self.shipped.edited.add(path)
                 return False
         return not self.earlier("file", path)
 
     def looks_like(self, path: str, is_folder: bool) -> str | None:
-        if PASSING.search(os.path.basename(path)) or OF_THE_SYSTEM.match(path):
+        if is_cache(path):
             return "cache"
         if not is_folder or SHARED.fullmatch(path.rstrip("/")):
             return None
@@ -113,15 +107,17 @@ class LastingFolder(Folder):
         return "cache" if has_only_caches(path) else None
 
     def counts(self, entry: Entry) -> bool:
-        if entry.path in defaults() and stat.S_ISREG(entry.status.st_mode):
-            return self.is_edited(entry.path)
+        if entry.path in defaults() and entry.kind == "file":
+            self.shipped.statuses[entry.path] = entry.status
+            if is_edited := not stat.S_ISREG(entry.status.st_mode) or self.is_edited(entry.path):
+                self.shipped.edited.add(entry.path)
+            return is_edited
         return entry.kind == "file" or bool(entry.looks_like) or entry.whole is not None or entry.path not in packaged()
 
     def is_edited(self, path: str) -> bool:
         if self.earlier("file", path) or not self.has_content:
             return bool(self.earlier("file", path))
-        with open(path, "rb") as file:
-            return hashlib.file_digest(file, "md5").hexdigest() != defaults()[path]
+        return md5(path) != defaults()[path]
 
     def describe(self, entry: Entry) -> Json:
         # A machine may have gigabytes of programs.
@@ -129,15 +125,17 @@ class LastingFolder(Folder):
             keys: Json = {"facts": files.ownership(entry.status) | {"type": "file", "size": str(entry.status.st_size)}}
         else:
             keys = super().describe(entry)
-        if ACCOUNTS.fullmatch(entry.path):
-            with open(entry.path, "rb") as file:
-                names = [line.partition(b":")[0] for line in file]
-            keys = {"facts": {"mode": keys["facts"]["mode"]}} | checksums(self.place, len(names), names)
+        if accounts.FILES.fullmatch(entry.path):
+            keys = {"facts": {"mode": keys["facts"]["mode"]}} | accounts.describe(self.place, entry.path)
         if entry.path in packaged():
             keys["about"] = {"edited": "yes"}
         if IDENTITY.match(entry.path):
             keys["about"] = {"identity": "yes"}
         return keys
+
+
+def is_cache(path: str) -> bool:
+    return bool(PASSING.search(os.path.basename(path)) or OF_THE_SYSTEM.match(path))
 
 
 def has_only_caches(folder: str) -> bool:
@@ -170,17 +168,23 @@ def roots(folder: str, elsewhere: set[str]) -> Iterator[str]:
 def read(place: Place) -> None:
     # These files have room of their own, and so take none from the data folders.
     place.room["files"] = place.most_files
-    folders = [LastingFolder(place, root) for root in roots("/", read_elsewhere(place))]
+    shipped = PackageFiles(place)
+    folders = [LastingFolder(place, root, shipped) for root in roots("/", read_elsewhere(place))]
     # The small ones come first, so that the room ends in as few as possible.
     for folder in sorted(folders, key=lambda one: len(one.entries[0])):
         if folder.entries[0] or folder.root not in packaged() or folder.earlier("folder", folder.root):
             folder.read()
-    if folders[0].has_content:
+    top = folders[0]
+    if place.is_first:
+        top.item["about"] |= shipped.summary()
+    elif "packages" in (first := top.earlier("folder", "/").get("about", {})):
+        top.item["packageFiles"] = list(shipped.changes(first, is_cache))
+    if top.has_content:
         # These two show changes that no item has, and that a boot may bring to light.
-        shipped = [time for folder in folders for time in folder.shipped]
+        times = [status.st_ctime_ns for path, status in shipped.statuses.items() if path not in defaults()]
         opened = {name for process in place.processes.values() for name in process.descriptors.values()}
         deleted = [name for name in opened if re.match(r"/(?!memfd:|(dev|run|tmp|var/tmp)/).* \(deleted\)$", name)]
-        folders[0].item["about"] |= {
-            "shipped": f"{len(shipped)} {max(shipped, default=0)}",
+        top.item["about"] |= {
+            "shipped": f"{len(times)} {max(times, default=0)}",
             "deleted": str(len(deleted)),
         }

@@ -72,9 +72,11 @@ class Place:
         # Most files have no such item, and these show that at once.
         self.earlier_names = {os.path.basename(item["name"]) for item in self.earlier.values()}
         # A folder may grow, and must still have the same items.
-        self.most_files = 10_000 if self.is_first else 30_000
+        self.growth = 1 if self.is_first else 3
+        self.most_files = 10_000 * self.growth
         # These bound the time, the memory and the size of the answer. docs/readers.md states them.
         self.room = {"rows": 1_500_000, "cells": 300_000, "files": self.most_files, "bytes": 1 << 30}
+        self.room |= {"lines": 100_000 * self.growth, "live lines": 300_000 * self.growth}
 
     def add(self, kind: str, name: str, states: Iterable[str | None] = (), **more: Any) -> Json:
         """Reports an item. The keys are those of LabSurvey.Item."""
@@ -99,7 +101,7 @@ class Place:
         return self.add("server", name.format(where=where), ["runs"], place=home, about=about, **more)
 
     def take(self, what: str, amount: int) -> bool:
-        """Takes this much of the room for rows, cells, files or bytes, if that much is left."""
+        """Takes this much of the room for rows, cells, lines, files or bytes, if that much is left."""
         if amount > self.room[what]:
             return False
         self.room[what] -= amount

@@ -94,6 +94,10 @@ def packed(values: Iterable[int]) -> str:
     return base64.b64encode(array("I", sorted(values))).decode()
 
 
+def unpacked(text: str) -> set[int]:
+    return set(array("I", base64.b64decode(text)))
+
+
 def checksums(place: Place, count: int, rows: Iterable[bytes], columns: Sequence[str] = ()) -> Json:
     """An item's keys for its rows, whose cells are separated by tabs. What is too large is only counted."""
     if not place.take("rows", count):
