@@ -1,16 +1,17 @@
 """A machine without a lab, on which the readers run."""
 
-import base64
+import atexit
+import functools
 import json
+import os
 import shlex
+import subprocess
 import time
-from array import array
-from collections import Counter
 from pathlib import Path
 
 import generator
 import pytest
-from namespaces import Namespaces
+from namespaces import PIPES, Namespaces
 
 READERS = Path(__file__).parents[2] / "Sources/Python/survey"
 # Compiling the readers takes longer than most readings. This does it once, and forks for each request.
@@ -36,51 +37,29 @@ class Reading(dict):
 
     def __init__(self, answer):
         super().__init__((f"{one['kind']} {one['name']}", one) for one in answer["items"])
-        self.by_id = {(one["place"], one["kind"], one["name"], one.get("within")): one for one in answer["items"]}
+        self.answer = answer
         self.unread = [f"{one['what']}: {one['reason']}" for one in answer["unread"]]
 
-    def lost_in(self, later):
-        """What a later reading lacks of each item. The engine's rules, and its words, are tested in Tests/Surveys."""
-        found = {}
-        for key, old in self.by_id.items():
-            if lost := sorted(changes(old, later.by_id[key])) if key in later.by_id else ["all"]:
-                found.setdefault(f"{old['kind']} {old['name']}", []).extend(lost)
-        return found
+    def lost_in(self, later, quiet=()):
+        """What the product reports of each item. `quiet` are the later readings of a quiet run."""
+        question = {"before": self.answer, "after": later.answer, "quiet": [one.answer for one in quiet]}
+        print(json.dumps(question), file=comparison().stdin, flush=True)
+        return json.loads(comparison().stdout.readline())
 
 
-def changes(old, new):
-    """Mirrors ItemComparison.swift."""
-    yield from (name for name, was in old.get("facts", {}).items() if new.get("facts", {}).get(name, was) != was)
-    is_only_counted = "count" in new and "rows" not in new or new["kind"] in ("file", "folder", "volume")
-    if not new.get("doubt") or is_only_counted:
-        yield from (state for state in old.get("states", []) if state not in new.get("states", []))
-        yield from (name for name, was in old.get("parts", {}).items() if new.get("parts", {}).get(name) != was)
-    if None not in (old.get("position"), new.get("position")) and new["position"] < old["position"]:
-        yield "position"
-    if None in (old.get("count"), new.get("count")):
-        return
-    had, has = rows(old), rows(new)
-    missing = (had - has).total() if "rows" in old and "rows" in new else old["count"] - new["count"]
-    if missing > 0 and "cells" in old and "cells" in new and set(old["columns"]) <= set(new["columns"]):
-        missing = min(missing, (cells(old, old["columns"]) - cells(new, old["columns"])).total())
-    if missing > 0:
-        yield f"{missing} rows"
-    elif repeated := sum(has[row] > count for row, count in had.items()):
-        yield f"{repeated} rows more often"
-
-
-def cells(item, columns):
-    """Its rows if it had only these columns."""
-    values, own = array("I", base64.b64decode(item["cells"])), item["columns"]
-    return Counter(zip(*(values[own.index(name) :: len(own)] for name in columns), strict=True))
+@functools.cache
+def comparison():
+    """The program of Tests/compare-surveys, which stays for all tests."""
+    program = Path(os.environ["DRILLCTL"]).with_name("compare-surveys")
+    if not program.exists():
+        pytest.exit(f"{program} is missing: run `make build`", returncode=2)
+    process = subprocess.Popen([program], **PIPES)
+    atexit.register(process.communicate)
+    return process
 
 
 def sources():
     return {file.name.removesuffix(".py"): file.read_text() for file in READERS.glob("[a-z]*.*")}
-
-
-def rows(item):
-    return Counter(array("I", base64.b64decode(item.get("rows", ""))))
 
 
 class Machine(Namespaces):

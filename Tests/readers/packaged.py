@@ -72,10 +72,9 @@ class Packaged(Subject):
         return self.machine.run(script).splitlines()
 
     def lost(self, before, after):
-        """As in the engine, a dump answers for the files that it owns. All other files must be as they were."""
-        rewritten = {name: item for name, item in before.items() if item.get("isWhole")}
-        assert all("server" in item for item in rewritten.values() if item["kind"] == "folder"), "a folder is not seen"
-        return {name: what for name, what in before.lost_in(after).items() if name not in rewritten}
+        rewritten = [item for item in before.values() if item.get("isWhole") and item["kind"] == "folder"]
+        assert all("server" in item for item in rewritten), "a folder is not seen"
+        return super().lost(before, after)
 
 
 def word(random):

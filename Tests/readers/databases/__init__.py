@@ -52,5 +52,5 @@ class Database(generator.Subject):
         return ["".join(one) for line in lines for one in itertools.product(*(piece.split("|") for piece in line))]
 
     def lost(self, before, after):
-        assert "hidden" not in json.dumps([*after.by_id.values(), after.unread]), "an item has content"
+        assert "hidden" not in json.dumps(after.answer), "an item has content"
         return super().lost(before, after)
