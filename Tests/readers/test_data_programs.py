@@ -90,9 +90,11 @@ class InfluxDB(Packaged):
             self.machine.run(f"write {policy}", "\n".join([*points, "future f=1 4000000000000000000", "whole n=1i 1"]))
 
     def restore(self, random):
+        """InfluxDB's own restore gives the folders other modes."""
         self.machine.run("""rm -rf /tmp/backup; influxd backup -database home /tmp/backup
-            down; cd /var/lib/influxdb; rm -r *; influxd restore -metadir meta -datadir data -database home /tmp/backup
-            up; write autogen <<<'air,room=a,floor=1 new=1 1'""")
+            down; cd /var/lib/influxdb; getfacl meta wal >/tmp/modes
+            rm -r *; influxd restore -metadir meta -datadir data -database home /tmp/backup
+            up; setfacl --restore=/tmp/modes; write autogen <<<'air,room=a,floor=1 new=1 1'""")
 
     def damages(self, random):
         for statement in (
