@@ -111,6 +111,11 @@ struct Impact {
             || (isDestroyed(item) && item.about["identity"] != nil)
     }
 
+    /// How many Git repositories have more commits than at first.
+    var grownRepositories: Int {
+        first.count { id, old in old.kind == .repository && last[id]?.count ?? 0 > old.count ?? 0 }
+    }
+
     /// The folders and contents of the files that the first survey did not have.
     var newContents: Set<[String?]> {
         Set(

@@ -159,8 +159,17 @@ package struct SurveyComparison: Sendable {
         let left = comparison.changes
         guard left.isEmpty else {
             let changing = (comparison.ignoring.updatedKeys ?? [:]).keys.map { Aspect.column($0.name) }
-            let isInChangingColumns = comparison.alsoIgnoring(changing).rows?.lost == 0
-            return add(Finding(item: old, changes: left, isInChangingColumns: isInChangingColumns))
+            let rest = comparison.alsoIgnoring(changing)
+            // A forge keeps a row for each repository, and a quiet run pushes only to that of the clients.
+            if rest.changes.isEmpty, let changed = ItemComparison(old: old, new: new).rows?.lost,
+                changed <= impact.grownRepositories
+            {
+                allowances.append(
+                    "In `\(old.label)`, one row may differ for each repository that has new commits, "
+                        + "but only in the columns that change by themselves.")
+                return account(for: rest, impact)
+            }
+            return add(Finding(item: old, changes: left, isInChangingColumns: rest.rows?.lost == 0))
         }
         declared.append(Finding(item: old, changes: all))
         // A declared mode does not show that the content is back.

@@ -71,6 +71,25 @@ struct CellTests {
         #expect(lost.withoutExtras.hasFindings && !lost.hasOnlyOtherValues)
     }
 
+    @Test func `a push may change one more row, as the push of a quiet run does`() {
+        func forge(_ table: Table, pushes: Int) -> LabSurvey {
+            let repositories = (0..<3).map { number in
+                var repository = LabSurvey.Item(.repository, "/srv/\(number).git", in: "db")
+                repository.count = number < pushes ? 2 : 1
+                return repository
+            }
+            return LabSurvey(items: table.survey.items + repositories)
+        }
+        let (before, pushed) = (forge(Table(), pushes: 0), Table().raising("seen", in: [0]))
+        func found(_ column: String, pushes: Int) -> SurveyComparison {
+            SurveyComparison(
+                from: before, to: forge(pushed.raising(column, in: [1]), pushes: pushes),
+                churn: Churn(from: before, to: forge(pushed, pushes: 1)))
+        }
+        #expect(!found("seen", pushes: 2).hasFindings && found("seen", pushes: 2).allowances.count == 1)
+        #expect(found("seen", pushes: 1).hasFindings && found("name", pushes: 2).hasFindings)
+    }
+
     @Test func `a column that changes in all rows hides no other, even while rows go`() {
         let live = Table().raising("seen", in: 0..<200).raising("balance", in: [0]).without(199)
         #expect(!Table().compared(with: live.raising("seen", in: 0..<199), quietly: [live]).hasFindings)
