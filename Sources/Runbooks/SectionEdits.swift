@@ -69,7 +69,7 @@ extension Section {
             problems: problems)
     }
 
-    private func copy(
+    func copy(
         source: String, steps: [Step], subsections: [Section], problems: [RunbookProblem]
     ) -> Section {
         Section(

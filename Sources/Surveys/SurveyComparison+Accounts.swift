@@ -30,14 +30,6 @@ extension SurveyComparison {
             + byCommand + byItself).filter { seen.insert($0.subject).inserted }
     }
 
-    /// Whether only rows are lost, which a program may have deleted because their time was over.
-    package var mayHaveExpired: Bool {
-        !differences.isEmpty
-            && differences.allSatisfy {
-                [.table, .dump].contains($0.item.kind) && $0.changes.map(\.aspect) == [.rows]
-            }
-    }
-
     /// Whether all differences are changed values of rows, keys or lines, and nothing is gone.
     package var hasOnlyOtherValues: Bool {
         !differences.isEmpty

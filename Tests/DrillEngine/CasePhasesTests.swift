@@ -68,20 +68,45 @@ struct CasePhasesTests {
 
     @Test func `a difference proves nothing if it might come by itself`() async throws {
         let (verdict, _) = try await FakeLab.drill(
-            "rm broken cron.service", controls: FakeControls(showing: LearnedChurn(doubt: "no boot")))
+            "rm broken cron.service", quiet: ImaginedLab { _ in throw NotYet("no boot") })
         #expect(verdict.result == .unproven && verdict.reason.hasSuffix("no boot"))
     }
 
-    @Test func `only a difference leads to a control, and what differs there too is listed and not compared`()
-        async throws
-    {
+    @Test func `what differs in a later quiet run too is listed and not compared`() async throws {
         let running = LabSurvey(items: [.init(.unit, "cron.service", in: "box", states: ["runs"])])
-        let controls = FakeControls(showing: LearnedChurn(churn: Churn(from: running, to: LabSurvey())))
-        _ = try await FakeLab.drill("rm broken", controls: controls)
-        #expect(controls.runs.withLock(\.self) == 0)
-        let (verdict, _) = try await FakeLab.drill("rm broken cron.service", controls: controls)
-        #expect(controls.runs.withLock(\.self) == 1 && verdict.result == .passed && verdict.cause == nil)
-        #expect(verdict.survey?.changesByItself == ["box: unit cron.service"])
+        let quiet = ImaginedLab { Churn(from: running, to: $0.takesBackup ? LabSurvey() : running) }
+        let (verdict, done) = try await FakeLab.drill("rm broken cron.service", quiet: quiet)
+        #expect(verdict.result == .passed && verdict.cause == nil && done == "backup backup boot")
+        #expect(
+            verdict.survey?.changesByItself == ["box: unit cron.service"]
+                && verdict.survey?.quietRuns?.count == 2)
+    }
+
+    @Test(arguments: [
+        ("false", false, true), ("rm broken; sed -i 1d rows", false, true),
+        ("rm broken cron.service", true, true),
+        ("rm broken cron.service", false, false),
+    ])
+    func `a phase throws the released ending, unless a quiet run is still to come`(
+        block: String, keepsLab: Bool, isThrown: Bool
+    ) async throws {
+        let thrown = Mutex<String?>(nil)
+        let (verdict, done) = try await FakeLab.drill(
+            block, keepsLab: keepsLab,
+            body: { drill, scenario in
+                do { try await drill.play(scenario) } catch DrillEnding.failed(let reason) {
+                    thrown.withLock { $0 = reason }
+                    throw DrillEnding.failed(reason)
+                }
+            })
+        #expect(verdict.result != .passed && done == (isThrown ? "backup" : "backup backup boot"))
+        #expect(thrown.withLock(\.self).map(verdict.reason.hasSuffix) == (isThrown ? true : nil))
+    }
+
+    @Test func `a drill that swallows a lost write still fails`() async throws {
+        let (verdict, _) = try await FakeLab.drill(
+            "rm broken; sed -i 1d rows", body: { try? await $0.play($1) })
+        #expect(verdict.result == .failed && verdict.cause == .ledger)
     }
 
     @Test func `the drill's own wait is no recovery time and no outage`() async throws {
@@ -121,25 +146,10 @@ struct CasePhasesTests {
 
     @Test func `a pause counts although the sandbox is busy after it, and its own load is no pause`() {
         func share(queued: Double, isOwnLoad: Bool) -> Double? {
-            HostDelays.delay(in: 0...11, queued: queued, share: 0.1) { isOwnLoad }?.share
+            HostWatch.delay(in: 0...11, queued: queued, share: 0.1) { isOwnLoad }?.share
         }
         #expect(share(queued: 0.1, isOwnLoad: true) == 0)
         #expect(share(queued: 10, isOwnLoad: true) == nil)
         #expect(share(queued: 10, isOwnLoad: false) == 0.1)
-    }
-
-    @Test func `only a delay within the expired wait excuses it`() {
-        func excuse(_ span: ClosedRange<Double>, share: Double) -> String? {
-            let host = HostDelays(now: { 100 }, delays: [.init(span: span, share: share)])
-            #expect(host.excuse == nil)
-            host.noteExpiredWait(since: 60)
-            return host.excuse
-        }
-        #expect(excuse(0...70, share: 0) == nil)
-        #expect(
-            excuse(70...100, share: 0)?.hasSuffix("suspended or paused, which took 30.0 s of 40.0 s") == true)
-        #expect(
-            excuse(0...100, share: 0.1)?.hasSuffix("busy with other work, which took 36.0 s of 40.0 s")
-                == true)
     }
 }

@@ -7,7 +7,6 @@ import Ledger
 import Operator
 import Runbooks
 import Surveys
-import Synchronization
 
 @testable import DrillEngine
 @testable import Machines
@@ -23,10 +22,12 @@ struct FakeLab: SurveyedSystem, Baseline {
     let sandbox: Sandbox
     let hasStore: Bool
 
-    /// Runs a case whose section is one block, and checks that its evidence verifies.
+    /// Runs a case whose section is one block, and checks that its evidence verifies and its recording gives its verdict.
     static func drill(
-        _ block: String, hasStore: Bool = true, controls: FakeControls = FakeControls(),
-        adjust: (inout Scenario, FakeLab) -> Void = { _, _ in }
+        _ block: String, hasStore: Bool = true, keepsLab: Bool = false,
+        quiet: ImaginedLab = ImaginedLab { _ in Churn() },
+        adjust: (inout Scenario, FakeLab) -> Void = { _, _ in },
+        body: @Sendable (CaseRun, Scenario) async throws -> Void = { try await $0.play($1) }
     ) async throws -> (verdict: Verdict, done: String) {
         let folder = FileManager.default.temporaryDirectory.appending(
             path: "fake-\(UUID().uuidString.prefix(8))")
@@ -41,10 +42,20 @@ struct FakeLab: SurveyedSystem, Baseline {
             var draft = VerdictDraft(try store.openRun(RunRecord()), of: Checkout(path: folder.path)) { _ in
                 [:]
             }
-            (draft.baseline, draft.controls) = (lab, controls)
-            let (verdict, evidence) = try await CaseRun.run(plan(block), on: lab, draft: draft) {
-                [scenario] in
-                try await $0.play(scenario)
+            (draft.baseline, draft.keepsLab) = (lab, keepsLab)
+            draft.quietRuns = { _ in
+                QuietRuns(lab: quiet, cache: Cache(root: folder.path), shared: .init(), mayReboot: true)
+            }
+            var plan = try plan(block)
+            plan.recordings = folder.path
+            let (verdict, evidence) = try await CaseRun.run(plan, on: lab, draft: draft) { [scenario] in
+                try await body($0, scenario)
+            }
+            let recording = try Data(contentsOf: folder.appending(path: "Broken, one.json"))
+            var replayed = Ruling.verdict(on: try JSONDecoder().decode(CaseRecord.self, from: recording))
+            (replayed.finished, replayed.reason) = (verdict.finished, replayed.reason.brief)
+            guard replayed == verdict else {
+                throw NotYet("the recording gives \(replayed), and not \(verdict)")
             }
             if let recovery = verdict.recoverySeconds, let waited = verdict.waitedSeconds {
                 let events = try Journal.read(evidence.folder.appending(path: CaseFiles.journal)).events
@@ -155,22 +166,6 @@ struct FakeLab: SurveyedSystem, Baseline {
     func baseline() -> any Baseline { self }
     func change(in sandbox: Sandbox) -> String? { nil }
     func lastLogs() -> [JournalEntry.Logged] { [] }
-}
-
-/// Controls that have shown nothing until one has run.
-final class FakeControls: ControlSource {
-    let runs = Mutex(0)
-    private let shown: LearnedChurn
-
-    init(showing shown: LearnedChurn = LearnedChurn()) { self.shown = shown }
-
-    func learned(for need: ControlNeed) -> LearnedChurn {
-        runs.withLock(\.self) == 0 ? LearnedChurn() : shown
-    }
-
-    func run(_ need: ControlNeed, say: @escaping @Sendable (String) -> Void) -> Bool {
-        runs.withLock { exchange(&$0, with: 1) } == 0
-    }
 }
 
 /// A fault that is a file in a ``FakeLab``.

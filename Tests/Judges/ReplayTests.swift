@@ -1,8 +1,6 @@
 import Evidence
 import Foundation
-import Ledger
 import Subprocess
-import Surveys
 import Testing
 import Yams
 
@@ -25,33 +23,19 @@ struct ReplayTests {
             [String: Expected].self, from: Data(contentsOf: folder.appending(path: "cases.yml")))
     }
 
-    /// What the judges make of a recording: the first objection, or else the first doubt, and all warnings.
     private func replay(_ name: String, changing change: (inout RecoveryRules) -> Void = { _ in })
-        async throws -> (
-            result: Verdict.Result, reason: String, warnings: [String]
-        )
+        async throws -> Verdict
     {
         let file = Self.folder.appending(path: "\(name).json.zst").path
         let unpacked = try await run(
             .name("zstd"), arguments: ["-dc", file], output: .bytes(limit: 64 << 20))
         try #require(
             unpacked.terminationStatus.isSuccess, "it is not recorded yet: make recordings FILTER=\(name)")
-        var (objections, doubts, warnings) = ([Objection?](), [Objection?](), [String]())
-        for check in try JSONDecoder().decode(Recording.self, from: Data(unpacked.standardOutput)).checks {
-            switch check {
-            case .ledger(let judge, let journal):
-                objections.append(judge.ruling(on: try LedgerJournal(parsing: Data(journal.utf8))).objection)
-            case .survey(var judge, let after):
-                change(&judge.rules)
-                let ruling = judge.ruling(on: judge.compare(after))
-                objections.append(ruling.objection)
-                doubts.append(ruling.doubt.map(Objection.unproven))
-                warnings += ruling.warnings
-            }
-        }
-        let first = (objections + doubts).compactMap(\.self).first
-        try #require(first != nil || !doubts.isEmpty, "a pass without a survey shows nothing")
-        return (first?.result ?? .passed, first?.reason ?? "", warnings)
+        var record = try JSONDecoder().decode(CaseRecord.self, from: Data(unpacked.standardOutput))
+        var rules = try #require(record.rules)
+        change(&rules)
+        record.rules = rules
+        return Ruling.verdict(on: record)
     }
 
     @Test(arguments: try cases().keys.sorted())
@@ -73,14 +57,15 @@ struct ReplayTests {
         let found = try await replay(name) { $0.accountsForDamage = false }
         #expect(
             found.result == .passed
-                && found.warnings.first?.hasPrefix("With `schema: 4`, case \(words)") == true)
+                && found.warnings?.first?.hasPrefix("With `schema: 4`, case \(words)") == true)
     }
 
     @Test func `schema 2 only warns of any difference`() async throws {
         let found = try await replay("load-cut-short") { $0.areEnforced = false }
         #expect(found.result == .passed)
         #expect(
-            found.warnings.first?.hasPrefix("With `schema: 3`, case `dropped` would fail: db: table") == true)
+            found.warnings?.first?.hasPrefix("With `schema: 3`, case `dropped` would fail: db: table") == true
+        )
     }
 
     @Test func `a baseline command stands in for a reader, but hides no difference`() async throws {

@@ -1,4 +1,4 @@
-"""Runs the cases of Tests/Judges/Recordings/cases.yml in their labs, and saves what the judges were given."""
+"""Runs the cases of Tests/Judges/Recordings/cases.yml in their labs, and saves their records."""
 
 import json
 import subprocess
@@ -19,12 +19,10 @@ pytestmark = pytest.mark.lab(minutes=10)
 
 def shrink(recording):
     """Leaves out the large tables, and the folders outside the data, in which no survey shows a change."""
-    checks = [check["survey"] for check in recording["checks"] if "survey" in check]
-    if not checks:
+    if not (record := recording.get("survey")):
         return recording
-    surveys = [survey for check in checks for survey in (check["judge"]["before"], check["after"])]
-    histories = [check["judge"]["history"] for check in checks]
-    looks = [history[name] for history in histories for name in ("afterBackup", "beforeFault", "afterFault")]
+    surveys = [record["before"], *(reading["after"] for reading in record["readings"])]
+    looks = [record["history"][name] for name in ("afterBackup", "beforeFault", "afterFault")]
 
     def part(item):
         if item["isExtra"] and "trace" in item and item["kind"] != "database" and item["name"] != "/":
@@ -53,7 +51,9 @@ def test_record(name, new_project, tmp_path):
         project.edit(manifest, old, new)
     choice = ["--case", entry["case"]] if "case" in entry else ["--one-each"]
     runbook = {"CLUSTER_RECOVERY": str(project.folder / entry["runbook"])} if "runbook" in entry else {}
-    project.drillctl("run", entry["drill"], *choice, "--record", tmp_path, **runbook)
+    if "after" in entry:
+        project.drillctl("run", entry["after"])
+    project.drillctl("run", entry["drill"], *choice, "--record", tmp_path, **runbook, **entry.get("variables", {}))
 
     (case,) = project.cases().values()
     assert case["result"] == entry["result"] and all(part in case["reason"] for part in entry.get("says", [])), (

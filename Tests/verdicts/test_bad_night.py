@@ -93,6 +93,17 @@ def test_starting_over_finds_the_one_break_that_is_enough(new_project):
     ]
 
 
+def test_a_loss_stays_failed_although_no_single_break_repeats_it(new_project):
+    project = new_project(LAB)
+    third_time = "echo >>~/tries; test $(wc -l <~/tries) -lt 3 || ssh box 'echo junk | sudo tee /srv/notes/first'"
+    write_sections(project, Careful=[third_time, RESTORE])
+    project.drillctl("run", "Careful", "--bad-night", "--case", OVER)
+    (case,) = cases(project).values()
+    assert case.said.startswith(f"failed: {OVER}: box: file /srv/notes/first") and "No single break" in case.notes
+    assert len(case["steps"]) == 5 and len(list(case.folder.iterdir())) == 3
+    assert project.drillctl("verify").endswith("\nverified\n")
+
+
 def test_a_slow_section_breaks_only_after_changes_and_only_its_last_pass_is_timed(new_project):
     project = new_project(LAB)
     slow = "echo >>~/tries; case $(wc -l <~/tries) in 2 | 3) sleep 21 ;; esac"

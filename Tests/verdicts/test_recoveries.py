@@ -37,7 +37,7 @@ def follow(project, wrong, drill):
 )
 def test_a_wrong_runbook_fails_without_a_line_from_the_author(new_project, wrong, drill, words):
     case = follow(new_project(CLUB), wrong, drill)
-    assert case["result"] == "failed" and all(part in case["reason"] for part in words), case.said
+    assert case["result"] == "failed" and all(part in case["reason"] + case.notes for part in words), case.said
     assert "Mitglied" not in (case.folder / "verdict.json").read_text()
 
 

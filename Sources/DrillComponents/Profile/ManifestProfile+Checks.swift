@@ -5,6 +5,11 @@ import Foundation
 extension ManifestProfile {
     /// SHA-256 of a case, the probes and the stores, with the files that they name as these are now.
     func digest(drill: String, case name: String) throws -> String? {
+        try checks().digest(drill: drill, case: name)
+    }
+
+    /// The manifest's checks, with the files that they name as these are now.
+    func checks() throws -> ManifestChecks {
         let root = manifest.files.folder
         // The same files that the gate finds at a commit.
         let paths =
@@ -24,6 +29,6 @@ extension ManifestProfile {
         }
         let onDisk = try checks(with: [:])
         let stored = Git(in: root).storedContents(at: Array(onDisk.namedFiles))
-        return try (stored.isEmpty ? onDisk : checks(with: stored)).digest(drill: drill, case: name)
+        return try stored.isEmpty ? onDisk : checks(with: stored)
     }
 }

@@ -1,6 +1,8 @@
 package import DrillEngine
 import DrillManifest
+import Evidence
 import Foundation
+import Judges
 package import Machines
 import StrictYAML
 package import Surveys
@@ -51,19 +53,33 @@ extension Testbed {
         await withTaskGroup(of: LabSurvey?.self) { group in
             for machine in (try? await sandbox.runningMachines()) ?? [] {
                 group.addTask {
-                    var request = SurveyRequest([.traces], in: machine, seconds: 20 * slowdown, after: first)
+                    var request = SurveyRequest([.traces], in: machine, seconds: 45 * slowdown, after: first)
                     (request.folders, request.installed) = (
                         manifest.dataFolders[machine] ?? [], manifest.installedFolders
                     )
-                    guard let found = try? await ask(request, within: .seconds(20)), found.unread.isEmpty
-                    else {
-                        return nil
-                    }
-                    return LabSurvey(joining: [found, LabSurvey(running: [machine])])
+                    return await traces(by: request)
                 }
             }
             return LabSurvey(joining: await group.reduce(into: []) { $0 += $1.map { [$0] } ?? [] })
         }
+    }
+
+    /// A machine that is too slow is named as unread; nil for one that is too broken to be asked.
+    private func traces(by request: SurveyRequest) async -> LabSurvey? {
+        do {
+            let found = try await ask(request, within: .seconds(60))
+            if found.unread.isEmpty {
+                return LabSurvey(joining: [found, LabSurvey(running: [request.place])])
+            }
+            guard found.unread.contains(where: { $0.reason == LabSurvey.Unread.timedOut }) else { return nil }
+        } catch {
+            guard error.isExpiredWait else { return nil }
+        }
+        var late = LabSurvey()
+        late.unread = [
+            .init(place: request.place, what: "its files", kinds: [], reason: LabSurvey.Unread.timedOut)
+        ]
+        return late
     }
 
     private static let outside = "the operator's side"
@@ -108,14 +124,15 @@ extension ProfileManifest {
 }
 
 extension ManifestProfile: SurveyedProfile {
-    package func backupName(of one: DrillCase) -> String {
-        cases.first { $0.declared == one }?.backup.map(\.summary).joined(separator: "; ") ?? ""
-    }
+    package var judgesBySurvey: Bool { manifest.version.judgesBySurvey }
 
-    package func addSurveyInputs(to key: inout CacheKey) throws {
-        for name in ["probes", "stores", "data", "baseline", "gitops"] {
-            key.add(name, string: try manifest.document.anyMapping()[name]?.canonicalText ?? "")
+    package func addSurveyInputs(to key: inout CacheKey, withBackupOf one: DrillCase?) throws {
+        let keys = try manifest.document.anyMapping()
+        let shared = ["probes", "stores", "data", "baseline", "gitops", "afterBoot", "operator"].compactMap {
+            keys[$0]
         }
+        let backup = cases.first { $0.declared == one }?.entry.backup ?? []
+        key.add("manifest", string: try checks().digest(of: shared + backup))
         // The base's checkpoint has nothing of what is deployed on it.
         try addDeployedInputs(to: &key)
     }

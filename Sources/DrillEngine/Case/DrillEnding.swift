@@ -19,13 +19,16 @@ public enum DrillEnding: Error, CustomStringConvertible {
         case .failed(let reason), .unproven(let reason): reason
         }
     }
+}
 
-    /// The result and the reason of a case that an error has ended.
-    static func result(after error: any Error) -> (Verdict.Result, String) {
+extension Objection {
+    /// What an error means for the case that it has ended; only an objection or an ending can fail it.
+    init(_ error: any Error, cause: Verdict.Cause) {
         switch error {
-        case DrillEnding.failed(let reason): (.failed, reason)
-        case is CancellationError: (.unproven, Verdict.wasCutOff)
-        default: (.unproven, "\(error)")
+        case let objection as Objection: self = objection
+        case DrillEnding.failed(let reason): self = .failed(cause, reason)
+        case is CancellationError: self = .unproven(.cutOff, Verdict.wasCutOff)
+        default: self = .unproven(cause, "\(error)")
         }
     }
 }

@@ -1,4 +1,5 @@
 import Evidence
+import Judges
 public import Operator
 public import Runbooks
 
@@ -35,6 +36,10 @@ public struct DrillPlan: Sendable {
     public var mutation: String?
     /// What is different that night; nil for a plain case.
     var variant: NightVariant?
+    /// The only step after which the operator starts over, while a case searches for the break that fails it.
+    var onlyBreak: Int?
+    /// The case's name in its profile, which a variant or a control does not change.
+    let declaredName: String
     /// What the check of the section has to tell the reader of the verdict.
     package var notes: [String] = []
     /// What production would not achieve even if this case passes, one sentence each.
@@ -47,7 +52,7 @@ public struct DrillPlan: Sendable {
         human: HumanTable, stepDeadline: Duration
     ) {
         self.drill = drill
-        self.caseName = caseName
+        (self.caseName, declaredName) = (caseName, caseName)
         self.section = section
         self.row = row
         self.bindings = bindings
@@ -74,5 +79,13 @@ public struct DrillPlan: Sendable {
         verdict.drillSHA256 = drillSHA256
         verdict.budgetSeconds = row.recoveryBudget.seconds
         return verdict
+    }
+
+    /// A record with what the ruling has to know of this plan.
+    func completing(_ blank: CaseRecord) -> CaseRecord {
+        var record = blank
+        (record.section.lines, record.section.isByHand) = (section.steps.map(\.position), isByHand)
+        record.ledger.budget = row.lossBudget
+        return record
     }
 }

@@ -1,6 +1,7 @@
 import Boundary
 import DrillManifest
 import Evidence
+import Judges
 import Machines
 import Operator
 import Runbooks
@@ -33,7 +34,7 @@ struct SectionPlayer: Sendable {
     /// Follows a section, or a part of one.
     ///
     /// - Returns: The outcome, and how the case ends if the section was not followed to its end.
-    func follow(_ section: Section) async throws -> (outcome: SectionOutcome, ending: DrillEnding?) {
+    func follow(_ section: Section) async throws -> (outcome: SectionOutcome, ending: Objection?) {
         let launch = try ShellLaunch(
             in: system.sandbox.namespace, root: system.operatorRoot(isDrilled: true),
             folder: "\(system.sandbox.folder)/steps")
@@ -45,7 +46,7 @@ struct SectionPlayer: Sendable {
             throw DrillEnding.unproven("\(error)")
         }
         let unwritten = Mutex<(any Error)?>(nil)
-        let ended = Mutex<DrillEnding?>(nil)
+        let ended = Mutex<Objection?>(nil)
         let outcome = try await OperatorShell.with(launch) { shell in
             await SectionFollower.follow(
                 section, in: shell, human: human, bindings: bindings,
@@ -55,7 +56,10 @@ struct SectionPlayer: Sendable {
                         if step.isAtTheMachines { try await beforeTouchingMachines() }
                         return try await system.perform(step)
                     } catch {
-                        ended.withLock { $0 = Self.ending(ofManualStep: error, at: step) }
+                        let ending = Self.ending(ofManualStep: error, at: step).map {
+                            Objection($0, cause: .section)
+                        }
+                        ended.withLock { $0 = error as? Objection ?? ending }
                         throw error
                     }
                 }, goesOn: goesOn
@@ -75,12 +79,12 @@ struct SectionPlayer: Sendable {
         if let error = unwritten.withLock({ $0 }) {
             throw DrillEnding.unproven("a step could not be written to the journal: \(error)")
         }
-        return (outcome, ended.withLock(\.self) ?? Self.ending(of: outcome))
+        return (outcome, ended.withLock(\.self) ?? ending(of: outcome))
     }
 
     private func entry(for event: SectionEvent) -> JournalEntry {
         guard withholdsOutput, case .stepFinished(var record) = event else { return JournalEntry(event) }
-        (record.stdout, record.stderr) = (RealBackups.withheld, "")
+        (record.stdout, record.stderr) = (CaseRecord.withheld, "")
         return JournalEntry(.stepFinished(record))
     }
 
@@ -103,37 +107,35 @@ struct SectionPlayer: Sendable {
         }
     }
 
-    private static func ending(of outcome: SectionOutcome) -> DrillEnding? {
+    private func ending(of outcome: SectionOutcome) -> Objection? {
         guard let message = outcome.message else { return nil }
+        let now = journal.elapsed.seconds
         return switch outcome.end {
         case .followed: nil
-        case .failed, .notRun: .failed(message)
-        case .unplayed: .unproven(message)
-        case .interrupted(let line): .unproven("\(Verdict.wasCutOff) at \(outcome.file):\(line)")
+        case .failed, .notRun:
+            .failed(
+                .section, message, withoutOutput: outcome.failureWithoutOutput,
+                after: outcome.secondsOfExpiredStep.map { .init(from: now - $0, to: now) })
+        case .unplayed: .unproven(.section, message)
+        case .interrupted(let line): .unproven(.cutOff, "\(Verdict.wasCutOff) at \(outcome.file):\(line)")
         }
     }
 }
 
 extension SectionOutcome {
+    /// Where and how the section ended early, without a word that a step has printed; nil if no step failed.
+    var failureWithoutOutput: String? {
+        guard case .failed(let line, _) = end else { return nil }
+        return
+            "\(file):\(line): \(steps.last?.exit.map { "the step failed with exit status \($0)" } ?? "the step did not end")"
+    }
+
     /// For how long the step that failed had run, if it only ran out of time: the drill's, or that of its own command.
     var secondsOfExpiredStep: Double? {
         guard case .failed = end, let step = steps.last else { return nil }
         // 124 is the status of `timeout`. Other programs, such as kubectl and ssh, say so in their last words.
         let hasSaidSo = [step.stdout, step.stderr].contains { $0.suffix(300).contains(/(?i)timed out/) }
         return step.hasExpired || step.exit == 124 || hasSaidSo ? step.seconds : nil
-    }
-}
-
-extension Verdict {
-    /// Adds the steps of a section, and names the commands that failed without ending it.
-    mutating func take(_ outcome: SectionOutcome) {
-        steps += outcome.steps.map(Step.init)
-        if case .interrupted = outcome.end { cause = .cutOff }
-        for failed in outcome.steps.flatMap(\.failedCommands) {
-            note(
-                "\(outcome.file):\(failed.line): `\(failed.command)` failed with exit status \(failed.status)"
-            )
-        }
     }
 }
 

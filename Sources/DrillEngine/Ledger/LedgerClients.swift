@@ -1,6 +1,7 @@
 import Boundary
 import Evidence
 package import Foundation
+import Judges
 import Ledger
 package import Machines
 import Synchronization
@@ -28,7 +29,7 @@ package final class LedgerClients: Sendable {
     /// Clients of a case; they count time as its own journal does.
     ///
     /// The writes of a first round are in no evidence, and the second round does not read them back.
-    convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: Round = .only)
+    convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: CaseLab.Round)
         throws
     {
         try self.init(
@@ -83,7 +84,7 @@ package final class LedgerClients: Sendable {
     ) async throws {
         let clients = try LedgerClients(
             in: system.sandbox, journal: URL(filePath: system.sandbox.log("further-writes-\(turn)")),
-            epoch: Monotonic.nanoseconds, stores: system.stores, first: firstRound.upperBound + 40_000 * turn)
+            epoch: Monotonic.nanoseconds, stores: system.stores, first: firstRound.upperBound + 4_000 * turn)
         do {
             try await clients.begin()
             try await work()
@@ -148,15 +149,39 @@ package final class LedgerClients: Sendable {
         await client.terminate(grace: .seconds(270))
     }
 
-    /// Ends the writing in a lab that may still be broken, and reads back what can be; nil if that is nothing.
-    func readBackBrokenLab() async -> LedgerJournal? {
-        guard !Task.isCancelled, !OpenSandboxes.areClosing else { return nil }
+    /// Ends the writing in a lab that may still be broken, and reads back what can be; returns whether that is anything.
+    func readBackBrokenLab() async -> Bool {
+        guard !Task.isCancelled, !OpenSandboxes.areClosing else { return false }
         // Long enough for a store that works to answer the write in progress.
         await process.withLock { $0.take() }?.terminate(grace: timeout / 15)
-        guard (try? shortenReadings()) != nil, let found = try? await readBack(),
-            found.accounts().contains(where: { $0.judgement.unread == nil })
-        else { return nil }
-        return found
+        do {
+            try shortenReadings()
+            try await readBack()
+            return try LedgerJournal(contentsOf: journal.path).accounts().contains {
+                $0.judgement.unread == nil
+            }
+        } catch {
+            return false
+        }
+    }
+
+    /// Takes the lab's words out of the journal, once the clients have ended, since they may quote a real backup.
+    ///
+    /// What the clients wrote themselves stays, so that the ledger can be judged again with the same result.
+    func withholdOutput() throws {
+        guard let data = FileManager.default.contents(atPath: journal.path) else { return }
+        var (kept, prefix) = (Data(), "")
+        for bytes in data.split(separator: UInt8(ascii: "\n")) {
+            guard var line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
+            prefix = line.prefix ?? prefix
+            if line.event != .began, line.detail != nil { line.detail = CaseRecord.withheld }
+            line.content = line.content.map {
+                $0 == LedgerContent.of(store: line.store ?? "", prefix: prefix, number: line.number ?? 0)
+                    ? $0 : CaseRecord.withheld
+            }
+            kept += try line.encoded()
+        }
+        try kept.write(to: journal)
     }
 
     /// Gives a store that takes no writes little time to be read, since it will hardly answer.
@@ -178,8 +203,8 @@ package final class LedgerClients: Sendable {
         await process.withLock { $0.take() }?.kill()
     }
 
-    /// Reads everything back from every store, and returns the journal with that reading.
-    func readBack() async throws -> LedgerJournal {
+    /// Reads everything back from every store into the journal.
+    func readBack() async throws {
         let written = try LedgerJournal(contentsOf: journal.path).stores.values
             .reduce(0) { $0 + $1.history.writes.count }
         let reader = try await client("read")
@@ -196,7 +221,6 @@ package final class LedgerClients: Sendable {
             await reader.kill()
             throw error
         }
-        return try LedgerJournal(contentsOf: journal.path)
     }
 
     private func client(_ verb: String) async throws -> NamespaceProcess {

@@ -138,12 +138,8 @@ public final class MutationRun: Sendable {
         if let known {
             verdict = known
         } else {
-            try await fixture.prepareControl(for: one.plain)
-            verdict = try await fixture.inFreshLab(for: plan, in: run) { [plan] sandbox, draft in
-                let system = try fixture.environment.profile.system(in: sandbox)
-                return try await CaseRun.run(plan, on: system, draft: draft) {
-                    try await $0.play(alteration.applied(to: system.scenario(of: one.plain)))
-                }
+            verdict = try await fixture.drill(plan, in: run) {
+                try await $0.play(alteration.applied(to: $0.system.scenario(of: one.plain)))
             }.verdict
         }
         announce("\(plan.title): \(verdict.result.rawValue)", wasDrilled: known == nil)

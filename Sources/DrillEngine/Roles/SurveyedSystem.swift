@@ -17,8 +17,9 @@ package protocol SurveyedSystem: ProbedSystem {
 
 /// A profile whose labs are surveyed.
 package protocol SurveyedProfile: Profile {
+    /// Whether its schema lets a difference fail a case, and has the machines restarted after a recovery.
+    var judgesBySurvey: Bool { get }
+
     /// Adds all that decides, besides the checkpoint, what changes by itself in its lab.
-    func addSurveyInputs(to key: inout CacheKey) throws
-    /// What the backup of a case runs, in words; empty if it has none.
-    func backupName(of one: DrillCase) -> String
+    func addSurveyInputs(to key: inout CacheKey, withBackupOf one: DrillCase?) throws
 }

@@ -106,7 +106,7 @@ public actor CurrentRun {
         let system = try profile.system(in: sandbox)
         let inspection = Inspection(profile: profile, system: system)
         var draft = VerdictDraft(run, of: fixture.subject.checkout) { try profile.secrets(in: $0) }
-        draft.controls = try Controls(of: fixture)
+        draft.quietRuns = fixture.quietRuns
         do {
             try Self.mayGoOn(run.record)
             try await inspection.proveIsolation { try Self.keep($0, in: run) }

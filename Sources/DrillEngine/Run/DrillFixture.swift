@@ -26,6 +26,7 @@ public struct DrillFixture: Sendable {
     var subject: DrillEnvironment
     /// A sandbox that may have been restored before a case asks for one.
     package var spare: SpareLab?
+    let plainQuietRuns = QuietRuns.Shared()
 
     package init(environment: DrillEnvironment, builder: CheckpointBuilder, checkpoint: Checkpoint) {
         self.environment = environment
@@ -52,69 +53,10 @@ public struct DrillFixture: Sendable {
         var plan = try await environment.judgedPlan(drill: one.drill, case: one.plain.name)
         (plan.caseName, plan.variant) = (one.name, one.variant)
         adjust(&plan)
-        try await prepareControl(for: one.plain)
-        let (verdict, evidence) = try await inFreshLab(for: plan, in: run) { [plan] sandbox, draft in
-            let system = try environment.profile.system(in: sandbox)
-            return try await CaseRun.run(plan, on: system, draft: draft) {
-                try await body($0, system.scenario(of: one.plain))
-            }
+        let (verdict, evidence) = try await drill(plan, in: run) {
+            try await body($0, $0.system.scenario(of: one.plain))
         }
         return .ran(verdict, evidence)
-    }
-
-    /// What is done in a restored lab, up to the verdict.
-    package typealias Work = (Sandbox, VerdictDraft) async throws -> (
-        verdict: Verdict, evidence: EvidenceCase
-    )
-
-    package func inFreshLab(for plan: DrillPlan, in run: CurrentRun, _ work: Work) async throws -> (
-        verdict: Verdict, evidence: EvidenceCase
-    ) {
-        try await inFreshLab(plan.label, in: run, work)
-    }
-
-    /// Restores a lab for some work, reports its result, and holds a failed lab if KEEP asks for it.
-    func inFreshLab(_ label: CaseLabel, in run: CurrentRun, _ work: Work) async throws -> (
-        verdict: Verdict, evidence: EvidenceCase
-    ) {
-        func report(_ result: Verdict.Result) {
-            // After Ctrl-C, every case that waited ends at once.
-            if !OpenSandboxes.areClosing, !Task.isCancelled { Reporter.shared.endCase(as: result) }
-        }
-        return try await Reporter.shared.showingCase(label.title) {
-            // Unless it has its result by then.
-            defer { report(.unproven) }
-            return try await withLabs(for: label, in: run) { sandbox, draft in
-                let ended = try await work(sandbox, draft)
-                report(ended.verdict.result)
-                // A lab that has seen real backups is always deleted.
-                if environment.settings.holdsFailedLabs, run.shelf == .verdicts,
-                    ended.verdict.result != .passed,
-                    ended.verdict.backups == nil
-                {
-                    await Hold.keep(
-                        try environment.profile.system(in: sandbox), because: ended.verdict.reason)
-                }
-                return ended
-            }
-        }
-    }
-
-    /// Does some work in a restored lab, and in another one for as long as it searches for a break.
-    private func withLabs(for label: CaseLabel, in run: CurrentRun, _ work: Work)
-        async throws -> (verdict: Verdict, evidence: EvidenceCase)
-    {
-        var search: BreakSearch?
-        while true {
-            let ended: (Verdict, EvidenceCase)? = try await run.withLab(labelled: label, of: self) {
-                sandbox, draft in
-                var draft = draft
-                draft.search = search
-                do { return try await work(sandbox, draft) } catch let next as BreakSearch { search = next }
-                return nil
-            }
-            if let ended { return ended }
-        }
     }
 
     /// What takes the checkpoint's secrets out of a text.

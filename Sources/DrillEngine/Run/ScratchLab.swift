@@ -15,13 +15,15 @@ package struct ScratchLab: Sendable {
     /// Restores one for some work, and deletes it afterwards.
     package static func with(_ fixture: DrillFixture, _ work: (ScratchLab) async throws -> Void) async throws
     {
-        let (builder, profile, purpose) = (
-            fixture.builder, fixture.environment.profile, "a trial of the runbook's sections"
-        )
-        let sandbox =
-            try await builder.hasRoomForGuest(of: fixture.checkpoint)
-            ? builder.restoreAsGuest(fixture.checkpoint, purpose: purpose)
-            : builder.restore(fixture.checkpoint, purpose: purpose)
+        let sandbox = try await fixture.builder.restore(
+            fixture.checkpoint, purpose: "a trial of the runbook's sections")
+        try await with(sandbox, of: fixture.environment.profile, work)
+    }
+
+    /// Uses a restored sandbox for some work, and deletes it afterwards.
+    static func with(_ sandbox: Sandbox, of profile: any Profile, _ work: (ScratchLab) async throws -> Void)
+        async throws
+    {
         try await sandbox.closing { sandbox in
             guard let system = try profile.system(in: sandbox) as? any SurveyedSystem else {
                 throw NotYet("the lab cannot be surveyed")

@@ -14,10 +14,11 @@ public struct VerdictDraft: Sendable {
     var hasDrift = false
     /// The parts of the lab that must not change, as they were before anything happened; nil if they could not be read.
     var baseline: (any Baseline)?
-    /// What shows which parts of the lab change by themselves.
-    var controls: (any ControlSource)?
-    /// What has asked for this sandbox, if the case has begun in another one.
-    var search: BreakSearch?
+    /// What shows a case which parts of its lab change by themselves.
+    var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
+    /// Whether the sandbox must still be there after the verdict; otherwise a quiet run may take its place.
+    package var keepsLab = true
+    private let began = ContinuousClock.now
     /// The run that it belongs to.
     let run: EvidenceRun
     /// The checkout that the drills run from; people may edit it meanwhile.
@@ -35,4 +36,7 @@ public struct VerdictDraft: Sendable {
         verdict.dirty = record.dirty ?? true
         verdict.sandbox = Verdict.Sandbox(of: record)
     }
+
+    /// For how many seconds the case has had its sandbox.
+    var age: Double { began.duration(to: .now).seconds }
 }

@@ -1,39 +1,66 @@
 import Evidence
+import Judges
 
 /// Looks for one break that is enough to fail a case which has failed after many.
 ///
-/// A try that is not the last throws the search, and the case begins again in a fresh sandbox. So the case has one
-/// verdict, and its evidence is that of the last try.
-struct BreakSearch: Error {
-    let evidence: EvidenceCase
-    let started: Timestamp
-    /// Why the case has failed after all its breaks.
-    private let reason: String
-    /// The steps to break after, the one of the present try first.
-    private(set) var untried: ArraySlice<Int>
+/// Each try needs a fresh sandbox. The case has one verdict, and the evidence of the attempt that has given it.
+struct BreakSearch {
+    /// The attempt that has failed after many breaks; nil until there is one.
+    private(set) var first: Attempt?
+    private var untried: ArraySlice<Int> = []
 
-    /// Nil unless a case has failed after several breaks.
-    init?(after verdict: Verdict, breaks: [Int], among steps: Int, in evidence: EvidenceCase) {
-        guard verdict.result == .failed, breaks.count > 1, let last = breaks.last else { return nil }
-        (self.evidence, started) = (evidence, verdict.started)
-        reason = evidence.journal.redact(verdict.reason).brief
+    /// The only step to break after in the next attempt; nil for the first attempt.
+    var step: Int? { untried.first }
+
+    /// The attempt that gives the case its verdict; nil if another one is needed.
+    mutating func conclusion(after attempt: Attempt) throws -> Attempt? {
+        guard let first else { return try begin(with: attempt) ? nil : attempt }
+        untried.removeFirst()
+        let result = attempt.verdict.result
+        guard result != .passed || untried.isEmpty else { return nil }
+        defer { self.first = nil }
+        // A loss may depend on the moment of a write, so it counts even if it does not come again.
+        if result != .failed, first.hasLostSomething {
+            var failure = try giveUp()
+            failure?.verdict.note("No single break was seen to repeat this loss.")
+            return failure
+        }
+        try first.evidence.discardSetAside()
+        guard result != .failed else { return attempt }
+        // Many breaks in a row can exhaust what no person would, such as systemd's limit on starts.
+        var last = attempt
+        let finding = result == .passed ? "No single break fails this case, but it" : "This case"
+        let reason = first.evidence.journal.redact(first.verdict.reason).brief
+        last.verdict.note("\(finding) failed with many breaks in a row: \(reason)")
+        return last
+    }
+
+    /// The first attempt, with its evidence in its place again; nil if there is no search.
+    func giveUp() throws -> Attempt? {
+        try first?.evidence.putBack()
+        return first
+    }
+
+    private mutating func begin(with attempt: Attempt) throws -> Bool {
+        let section = attempt.record.section
+        guard attempt.verdict.result == .failed, section.breaks.count > 1, let last = section.breaks.last
+        else {
+            return false
+        }
+        attempt.say("failed: \(attempt.verdict.reason)")
+        attempt.say("looking for the step after which starting over fails, in a fresh sandbox")
+        try attempt.evidence.setAside()
         // The break right before the failure is the likeliest.
-        untried = ArraySlice((1...last).reversed()) + (1...steps).dropFirst(last)
+        (first, untried) = (
+            attempt, ArraySlice((1...last).reversed()) + (1...section.lines.count).dropFirst(last)
+        )
+        return true
     }
+}
 
-    /// What is left to try after a verdict; nil if that one stands.
-    func next(after verdict: Verdict) -> BreakSearch? {
-        var rest = self
-        rest.untried.removeFirst()
-        return verdict.result == .passed && !rest.untried.isEmpty ? rest : nil
-    }
-
-    /// The verdict of the last try, with the first failure if that try has not explained it.
-    func concluding(_ verdict: Verdict) -> Verdict {
-        guard verdict.result != .failed else { return verdict }
-        var verdict = verdict
-        let finding = verdict.result == .passed ? "No single break fails this case, but it" : "This case"
-        verdict.note("\(finding) failed with many breaks in a row: \(reason)")
-        return verdict
+extension Attempt {
+    fileprivate var hasLostSomething: Bool {
+        verdict.cause == .ledger || verdict.survey?.differences.isEmpty == false
+            || LedgerCheck.all(in: record).contains(where: \.showsLoss)
     }
 }

@@ -7,24 +7,24 @@ actor StepWatch {
     /// A break that repeats fewer seconds of work is cheaper than the surveys that might save it.
     private static let slowPass = 20.0
 
-    private let read: @Sendable () async -> LabSurvey?
-    private let slowdown: Int
+    /// Until it has learned the usual changes, it reads nothing, and so each step may have changed the lab.
+    private var read: @Sendable () async -> LabSurvey? = { nil }
     /// What changes while clients write, without any step; they may go on writing to what they have added.
-    private let usual: Set<String>
-    private let unread: [LabSurvey.Unread]
+    private var usual: Set<String> = []
+    private var unread: [LabSurvey.Unread] = []
     private var last: LabSurvey?
 
     /// Reads a healthy lab whose clients have written since its first survey.
-    init(since first: LabSurvey, slowdown: Int, read: @escaping @Sendable () async -> LabSurvey?) async {
+    func learn(since first: LabSurvey, read: @escaping @Sendable () async -> LabSurvey?) async {
         let second = await read() ?? first
         let added = Set(Self.byName(second).keys).subtracting(Self.byName(first).keys)
         usual = Self.changes(from: first, to: second).union(added)
-        (self.read, self.slowdown, unread) = (read, slowdown, first.unread)
+        (self.read, unread) = (read, first.unread)
     }
 
     /// Reads the lab before a step, if a break after it would repeat so many seconds of work that it is worth saving.
     func begin(ifWorth seconds: Double) async {
-        last = seconds > Self.slowPass * Double(slowdown) ? await read() : nil
+        last = seconds > Self.slowPass ? await read() : nil
     }
 
     /// Whether the lab is as it was last read; what could not be read may have changed.

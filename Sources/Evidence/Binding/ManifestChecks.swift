@@ -52,6 +52,13 @@ package struct ManifestChecks: Sendable {
         return SourceDigest.of(digests)
     }
 
+    /// SHA-256 of some values of the manifest, and the files that they name.
+    package func digest(of nodes: [YAMLNode]) -> String {
+        var digests = files.digests(namedBy: nodes)
+        digests["/"] = SourceDigest.of(content: Data(nodes.map(\.canonicalText).joined(separator: "\n").utf8))
+        return SourceDigest.of(digests)
+    }
+
     /// Whether a case says that the lab recovers without the section.
     package func healsItself(drill: String, case name: String) -> Bool {
         (try? node(drill: drill, case: name)?.anyMapping()["healsItself"]) != nil

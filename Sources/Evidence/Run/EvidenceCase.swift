@@ -27,13 +27,30 @@ public final class EvidenceCase: Sendable {
 
     /// The same case with an empty journal and ledger, for another sandbox; this one must not be finished.
     package func beginningAgain(_ draft: Verdict, redactor: Redactor) throws -> EvidenceCase {
-        try EvidenceCase(folder: folder, draft: draft, redactor: redactor, book: book, begun: begun)
+        for file in journals { try? FileManager.default.removeItem(at: file.usual) }
+        return try EvidenceCase(folder: folder, draft: draft, redactor: redactor, book: book, begun: begun)
     }
 
-    /// Removes journal and ledger, which have not been searched for secrets, so that the case can begin again.
-    package func discard() throws {
-        for name in [CaseFiles.journal, CaseFiles.ledger] {
-            try FileManager.default.removeItem(at: folder.appending(path: name))
+    /// Keeps journal and ledger under other names while the case begins again.
+    package func setAside() throws {
+        for file in journals { try FileManager.default.moveItem(at: file.usual, to: file.aside) }
+    }
+
+    /// Puts them back in the place of later ones, so that this one can be finished after all.
+    package func putBack() throws {
+        for file in journals where rename(file.aside.path, file.usual.path) != 0 {
+            throw EvidenceError.system("put back", file.aside.path, errno: errno)
+        }
+    }
+
+    /// Removes them, since they have not been searched for secrets.
+    package func discardSetAside() throws {
+        for file in journals { try FileManager.default.removeItem(at: file.aside) }
+    }
+
+    private var journals: [(usual: URL, aside: URL)] {
+        [CaseFiles.journal, CaseFiles.ledger].map {
+            (folder.appending(path: $0), folder.appending(path: "first-\($0)"))
         }
     }
 

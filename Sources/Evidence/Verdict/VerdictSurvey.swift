@@ -37,6 +37,8 @@ extension Verdict {
         package private(set) var hit: [Hit]?
         /// What was hit, and is neither shown to be back nor shown to be different, one sentence each.
         package private(set) var notSeen: [String]?
+        /// The quiet runs that have shown ``changesByItself``, each by its name in the cache and what was done in it.
+        package var quietRuns: [String]?
 
         /// Keeps the first hundred entries of each list.
         package init(

@@ -84,16 +84,6 @@ struct Admission: Sendable {
         }
     }
 
-    /// Whether each sandbox that the cores admit could have a second one beside it.
-    ///
-    /// Emulated machines keep a core busy even while their lab is idle, so a guest might never become healthy.
-    func hasRoomForGuest(_ demand: Demand, under accelerator: Accelerator?) -> Bool {
-        guard accelerator != .emulation else { return false }
-        let host = host()
-        let admitted = max(1, Int(Double(host.cores) / max(demand.cores, 0.5)))
-        return rule.most == nil && 2 * admitted * demand.memoryMB <= host.sandboxesMB
-    }
-
     /// How many sandboxes wait for a slot; one that asked now would come after them all.
     func waiting() async throws -> Int {
         try await queue.locked(before: .max) { others in others.count { !$0.admitted } }

@@ -80,7 +80,7 @@ extension Cache {
         return removed
     }
 
-    private func listing(kind: String, name: String) throws -> CacheListing? {
+    func listing(kind: String, name: String) throws -> CacheListing? {
         let stem = String(name.prefix { $0 != "." })
         // Skips folders that the cache did not name: `Scripts/setup.sh`, for one, keeps its tools here.
         guard stem.count == CachePlace.nameLength, stem.allSatisfy(\.isHexDigit) else { return nil }

@@ -14,17 +14,25 @@ extension CheckpointBuilder {
         try await bringUp(checkpoint, purpose: purpose, use: use, as: strength, clockOffset: clockOffset)
     }
 
-    /// Whether this host has room for a guest beside each sandbox that its cores admit.
-    package func hasRoomForGuest(of checkpoint: Checkpoint) throws -> Bool {
-        try Admission(runs: runs).hasRoomForGuest(
-            demand(of: checkpoint.runtime, use: .drill), under: checkpoint.runtime.acceleration?.accelerator)
+    /// Ends a sandbox, and restores a lab in its slot; the slot is given back when that first sandbox is closed.
+    package func restore(_ checkpoint: Checkpoint, purpose: String, insteadOf sandbox: Sandbox) async throws
+        -> Sandbox
+    {
+        await sandbox.vacate()
+        return try await bringUp(checkpoint, purpose: purpose, use: nil, as: nil, clockOffset: .zero)
     }
 
     /// Restores a lab on the cores of the caller's own, which is idle meanwhile.
     ///
     /// A wait for a slot might never end.
     package func restoreAsGuest(_ checkpoint: Checkpoint, purpose: String) async throws -> Sandbox {
-        try await bringUp(checkpoint, purpose: purpose, use: nil, as: nil, clockOffset: .zero)
+        let demand = demand(of: checkpoint.runtime, use: .visit)
+        if let obstacle = AdmissionRule().obstacle(to: demand, beside: [], on: .current()) {
+            throw MachineError(
+                "there is no memory for a second sandbox beside the one that is kept", lastSeen: obstacle,
+                next: "run the case without KEEP=1")
+        }
+        return try await bringUp(checkpoint, purpose: purpose, use: nil, as: nil, clockOffset: .zero)
     }
 
     private func bringUp(

@@ -1,5 +1,6 @@
 public import Boundary
 import Foundation
+import Synchronization
 
 /// A lab of machines behind its wall: the namespace, the machines, their safe, and the claim on them.
 public final class Sandbox: Sendable {
@@ -26,6 +27,7 @@ public final class Sandbox: Sendable {
     package let diskWatch: DiskWatch
     private let watching: Task<Void, Never>
     private let claim: Claim
+    private let isVacated = Atomic(false)
     /// All that it was made from, so that no cache entry among that is pruned while it exists.
     private let request: SiteRequest
 
@@ -95,8 +97,19 @@ public final class Sandbox: Sendable {
     ///
     /// It runs in its own task, so that it also works for a test that exceeded its time, whose task is cancelled.
     public func close() async {
+        if isVacated.load(ordering: .relaxed) { claim.slot?.release() } else { await end(claim) }
+    }
+
+    /// Ends the sandbox, but keeps its slot on the host until it is closed.
+    func vacate() async {
+        guard !isVacated.load(ordering: .relaxed) else { return }
+        await end(Claim(lease: claim.lease, slot: nil))
+        isVacated.store(true, ordering: .relaxed)
+    }
+
+    private func end(_ claim: Claim) async {
         watching.cancel()
-        await Task { [namespace, claim, service] in
+        await Task { [namespace, service] in
             await service?.stop()
             await claim.end(namespace)
         }.value

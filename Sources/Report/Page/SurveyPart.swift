@@ -48,6 +48,7 @@ struct SurveyPart {
             List(
                 listTitle: "Compared only in part, since it changes by itself",
                 entries: survey.changesByItself, isOpen: false),
+            List(listTitle: "Quiet runs that were used", entries: survey.quietRuns ?? [], isOpen: false),
         ].filter { !$0.entries.isEmpty }
     }
 }

@@ -79,8 +79,8 @@ private struct Broken: Sendable {
         plan.settling = .seconds(8 * 3600)
         if isBlind { plan.say = { _ in } }
         let fixture = try await environment.prepare()
-        try await fixture.prepareControl(for: one.plain)
         tell("restoring a lab")
+        try await fixture.awaitPlainQuietRuns(of: plan)
         let sandbox = try await fixture.builder.restore(
             fixture.checkpoint, purpose: "drillctl break \(one.drill)", use: .visit)
         return try await sandbox.closing { try await score(plan, on: $0, of: fixture) }
@@ -88,7 +88,8 @@ private struct Broken: Sendable {
 
     private func score(_ plan: DrillPlan, on sandbox: Sandbox, of fixture: DrillFixture) async throws -> Score
     {
-        let draft = try await CurrentRun.on(.byHand).draft(of: fixture, proving: sandbox)
+        var draft = try await CurrentRun.on(.byHand).draft(of: fixture, proving: sandbox)
+        draft.keepsLab = false
         let system = try environment.profile.system(in: sandbox)
         try WayIn.leave(to: system)
         let (scenario, isBlind) = (try system.scenario(of: one), isBlind)

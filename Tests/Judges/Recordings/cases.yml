@@ -1,10 +1,15 @@
 # The cases that ReplayTests.swift judges again. `make recordings` runs each in a lab, and saves it beside this file.
 #
-#   lab      a folder of Tests/verdicts
-#   drill    its first case runs, unless `case` names another
-#   runbook  followed in place of the lab's own
-#   edits    changes of the manifest, as old text and new text
-#   result   the verdict that is right, and in `says` the words that its reason must have
+#   lab        a folder of Tests/verdicts
+#   drill      its first case runs, unless `case` names another
+#   runbook    followed in place of the lab's own
+#   edits      changes of the manifest, as old text and new text
+#   after      a drill that runs first, and leaves its quiet runs in the cache
+#   variables  set for the run
+#   result     the verdict that is right, and in `says` the words that its reason must have
+#
+# A recording whose `draft.commit` is `unknown` is converted from the format of 1.4.0. Its surveys and its ledger are as they
+# were read, but it has no steps, and its quiet runs are merged into one.
 
 sequence-behind:
   {lab: club, drill: DatabaseGone, runbook: docs/wrong/01-sequences.md, result: failed,
@@ -91,3 +96,43 @@ right-postfix: {lab: home, drill: RestorePostfix, result: passed}
 right-postgresql: {lab: home, drill: RestorePostgreSQL, result: passed}
 right-radicale: {lab: home, drill: RestoreRadicale, result: passed}
 right-samba: {lab: home, drill: RestoreSamba, result: passed}
+
+file-left-out: {lab: one-verdict, drill: Partial, result: failed, says: ["box: file /srv/docs/old is gone"]}
+file-left-out-after-archive:
+  {lab: one-verdict, drill: Partial, after: Archive, result: failed, says: ["box: file /srv/docs/old is gone"]}
+account-without-password:
+  {lab: one-verdict, drill: Account, result: failed, says: ["no longer has ann in group adm"]}
+junk-in-a-packages-file:
+  {lab: one-verdict, drill: Conffile, result: failed, says: ["box: file /etc/logrotate.conf has different content"]}
+certificate-left-out:
+  {lab: one-verdict, drill: Certificate, result: failed, says: ["box: file /etc/ssl/certs/shop.pem is gone"]}
+no-names:
+  {lab: one-verdict, drill: NoNames, result: failed, says: ["has other values of name in 500 of its 500 rows"]}
+no-balances:
+  {lab: one-verdict, drill: NoBalances, result: failed, says: ["has other values of balance in 499 of its 500 rows"]}
+no-balances-among-random-rows:
+  lab: one-verdict
+  drill: NoBalances
+  edits: &random-row {"where id = 1": "where id = (select 1 + abs(random() % 500))"}
+  result: failed
+  says: [has other values of balance]
+no-devices:
+  {lab: one-verdict, drill: NoDevices, result: failed,
+   says: ["state.json has lost or changed 100 of its 102 keys and values"]}
+request-not-repeated:
+  {lab: one-verdict, drill: Post, result: failed, says: ["the likely cause is the request at RECOVERY.md:"]}
+
+right-request: {lab: one-verdict, drill: Get, result: passed}
+right-archive: {lab: one-verdict, drill: Archive, result: passed}
+right-slow: {lab: one-verdict, drill: Slow, edits: {"enable --now till": "enable --now tick"}, result: passed}
+right-slow-in-one-sandbox:
+  lab: one-verdict
+  drill: Slow
+  # With another text, it shares no quiet run with the case above.
+  edits: {"enable --now till": "enable --now tick.service"}
+  variables: {DRILL_SANDBOXES: "1"}
+  result: passed
+right-system: {lab: one-verdict, drill: System, result: passed}
+right-till: {lab: one-verdict, drill: Till, result: passed}
+right-random-rows: {lab: one-verdict, drill: Till, edits: *random-row, result: passed}
+right-meter: {lab: one-verdict, drill: Meter, result: passed}

@@ -189,13 +189,6 @@ import Testing
                 == "3 cores would be busy, and this host has 2")
     }
 
-    @Test func aGuestNeedsMemoryAndALabThatIsReallyIdle() throws {
-        let (pool, small) = (try pool(), Demand(memoryMB: 1000, cores: 1))
-        #expect(pool.hasRoomForGuest(small, under: nil) && pool.hasRoomForGuest(small, under: .kvm))
-        #expect(!pool.hasRoomForGuest(small, under: .emulation))
-        #expect(!pool.hasRoomForGuest(Demand(memoryMB: 3000, cores: 1), under: nil))
-    }
-
     @Test func theHostsMemoryIsReadFromTheKernel() {
         let meminfo = "MemTotal:       24689728 kB\nMemFree:         999 kB\nMemAvailable:   20480000 kB\n"
         #expect(HostCapacity.field("MemAvailable", of: meminfo) == 20000)

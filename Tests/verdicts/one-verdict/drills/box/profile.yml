@@ -26,7 +26,14 @@ provision:
       END
       cat >till <<'END'
       #!/usr/bin/python3
-      import json, sqlite3, time
+      import json, socket, sqlite3, threading, time
+      def serve(server):
+          while client := server.accept()[0]:
+              client.recv(4096)
+              sqlite3.connect("/srv/till/till.db").executescript("update account set name = name || '!' where id = 7")
+              client.sendall(b"HTTP/1.0 204 Counted\r\n\r\n")
+              client.close()
+      threading.Thread(target=serve, args=[socket.create_server(("", 80))], daemon=True).start()
       while True:
           database = sqlite3.connect("/srv/till/till.db")
           database.executescript("update account set balance = balance + 1 where id = 1")
@@ -129,4 +136,14 @@ drills:
       - name: no devices
         backup: *save-meter
         inject: *delete-meter
+        confirm: *broken
+  Get:
+    cases:
+      - name: get
+        inject: {on: box, run: "touch /run/broken"}
+        confirm: *broken
+  Post:
+    cases:
+      - name: post
+        inject: {on: box, run: "touch /run/broken"}
         confirm: *broken

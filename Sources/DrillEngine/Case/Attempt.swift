@@ -1,0 +1,107 @@
+public import Evidence
+import Foundation
+import Judges
+import Machines
+import Runbooks
+
+/// One pass through the phases in one sandbox, with a verdict that is not written yet.
+struct Attempt: Sendable {
+    private let lab: CaseLab
+    private(set) var record: CaseRecord
+    var verdict: Verdict
+    /// The logs that may explain a verdict other than a pass.
+    private var logs: [JournalEntry.Logged] = []
+
+    var evidence: EvidenceCase { lab.evidence }
+
+    /// Runs the phases, completes their record whatever happens on the way, and has it judged.
+    ///
+    /// If the lab's draft was refused, no phase runs.
+    init(in lab: CaseLab, phases: () async throws -> Void, record filled: () async -> CaseRecord) async throws
+    {
+        var ending = lab.draft.refusal
+        if ending == nil { do { try await phases() } catch { ending = error } }
+        (self.lab, record) = (lab, await filled())
+        try await WindUp(error: ending).run(in: lab, &record)
+        verdict = Ruling.verdict(on: record)
+        guard record.cutOff == nil else { return }
+        if verdict.result != .passed, lab.draft.refusal == nil, !record.withholdsOutput {
+            logs = await lab.system.lastLogs()
+        }
+        // A pass without a warning has nothing to explain.
+        guard verdict.result != .passed || verdict.warnings != nil, QuietRunNeed(of: record) != nil else {
+            return
+        }
+        do { try await AskQuietRuns().run(in: lab, &record) } catch {
+            record.ending = Objection(OpenSandboxes.areClosing ? CancellationError() : error, cause: .survey)
+        }
+        verdict = Ruling.verdict(on: record)
+    }
+
+    /// Runs the body of a drill.
+    init(
+        _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft, after earlier: Attempt? = nil,
+        _ body: @Sendable (CaseRun) async throws -> Void
+    ) async throws {
+        var lab = try CaseLab(
+            plan.label, on: system, draft: draft, round: plan.variant?.kind == .struckTwice ? .second : .only,
+            after: earlier)
+        lab.quietRuns = draft.quietRuns(plan)
+        let drill = CaseRun(plan, in: lab)
+        try await self.init(in: lab, phases: { try await body(drill) }, record: { await drill.record })
+        if let survey = verdict.survey {
+            say("compared with the lab before the fault: \(survey.scope)")
+            if let tally = survey.tally { say("what was hit: \(tally)") }
+        }
+        guard let folder = plan.recordings, verdict.backups == nil else { return }
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        let name = "\(plan.drill), \(plan.caseName)".replacing("/", with: "-")
+        try evidence.journal.redactor.redact(json: JSONEncoder().encode(record))
+            .write(to: URL(filePath: "\(folder)/\(name).json"))
+    }
+
+    func say(_ line: String) { lab.say(line) }
+
+    /// Writes the verdict, and the logs if it is no pass.
+    func finish() async throws -> (verdict: Verdict, evidence: EvidenceCase) {
+        var verdict = verdict
+        if verdict.result != .passed, lab.draft.refusal == nil, !record.withholdsOutput { explain(&verdict) }
+        // Plays and scripts are read from the checkout while the drill runs, so an edit since the run began may have
+        // been part of what was tested.
+        let commit = await Commit(of: lab.draft.checkout)
+        if commit.dirty || commit.id != verdict.commit { verdict.dirty = true }
+        return (try evidence.finish(verdict), evidence)
+    }
+
+    /// Keeps the logs, and shortens the reason; the verdict is written even if the journal takes none of this.
+    ///
+    /// Texts are redacted before they are cut, since half a secret would not be recognised.
+    private func explain(_ verdict: inout Verdict) {
+        let journal = evidence.journal
+        for var log in logs {
+            let lines = journal.redact(log.text).split(separator: "\n").suffix(300)
+            log.text = lines.map { $0.prefix(600) }.joined(separator: "\n")
+            _ = try? journal.record(.logged(log))
+        }
+        let reason = journal.redact(verdict.reason)
+        guard lab.system is any ProbedSystem, reason.brief != reason else { return }
+        var log = JournalEntry.Logged(machine: "the drill", text: reason)
+        log.of = "The reason in full"
+        _ = try? journal.record(.logged(log))
+        verdict.reason = reason.brief
+    }
+}
+
+extension CaseRun {
+    /// Runs one case of a drill and writes its verdict, whatever happens on the way.
+    ///
+    /// `body` calls the drill's methods in their order. An unproven verdict is written before that, so that a case
+    /// which is cut off has one too; the final verdict replaces it. If the draft was refused, `body` is not called and
+    /// the case is unproven. If it does not pass, its journal gets the logs that may explain why.
+    public static func run(
+        _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft,
+        _ body: @Sendable (CaseRun) async throws -> Void
+    ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
+        try await Attempt(plan, on: system, draft: draft, body).finish()
+    }
+}

@@ -1,0 +1,30 @@
+import Evidence
+import Judges
+import Synchronization
+
+/// Asks a lab's probes now and then, from the fault until the lab is healthy.
+final class Probing: Sendable {
+    private let task = Mutex<Task<[ProbeFailure], Never>?>(nil)
+
+    func start(in lab: CaseLab) {
+        guard let system = lab.system as? any ProbedSystem else { return }
+        let slowdown = Double(lab.slowdown)
+        let monitor = ProbeMonitor(probes: system.probes, now: { lab.now }, pauses: slowdown...20 * slowdown)
+        task.withLock { $0 = $0 ?? Task { await monitor.failures() } }
+    }
+
+    /// Records for how long each probe has failed.
+    func stop(in lab: CaseLab, _ record: inout CaseRecord) async {
+        guard let task = task.withLock({ $0.take() }) else { return }
+        task.cancel()
+        let failures = await task.value.map {
+            ProbeFailure(probe: $0.probe, from: $0.from, to: $0.to, seen: record.shown($0.seen))
+        }
+        for failure in failures { _ = try? lab.mark(failure.entry) }
+        guard !failures.isEmpty else { return }
+        record.draft.probeFailedSeconds = Dictionary(
+            failures.map { ($0.probe, $0.seconds) }, uniquingKeysWith: +
+        )
+        .mapValues { ($0 * 10).rounded() / 10 }
+    }
+}

@@ -1,0 +1,80 @@
+import Evidence
+import Judges
+import Ledger
+import Machines
+
+/// Applies a change while the clients write, in the place of a drill's fault and section.
+struct Apply: Phase {
+    let cause = Verdict.Cause.check
+    let change: any AppliedChange
+    let timings: Timings
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        let (sandbox, before) = (lab.system.sandbox, try await limitlessServices(in: lab))
+        record.ledger.allowedOutage = change.allowedOutage.seconds
+        for client in lab.system.stores.clients {
+            record.ledger.pauses[client.name] =
+                Double(client.interval) / 1000 * (1 - 1 / Double(lab.slowdown))
+        }
+        record.injected = try lab.mark(
+            .inject(
+                .init(
+                    fault: "the change", target: "the lab of \(change.base.prefix(12))",
+                    detail: change.summary)))
+        try await check("applied", in: lab, &record) { _ in
+            try await change.apply(in: sandbox, progress: BringUp(timings: timings) { lab.say($0) })
+            return change.summary
+        }
+        try await check("healthy", in: lab, &record) { _ in
+            let began = lab.now
+            let seen = try await change.becomesHealthy(in: sandbox)
+            try await lab.clients.getThrough(since: lab.now)
+            try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
+            return seen.inOneLine
+        }
+        try await check("stays healthy", in: lab, &record) { record in
+            try await WatchCrashes(watchesNew: true).run(in: lab, &record)
+            let dead = record.crashes.dying + record.crashes.down
+            guard dead.isEmpty else { throw NotYet("these have died: \(dead.joined(separator: ", "))") }
+            guard record.crashes.didWait else { return "nothing has been restarted in the last 30 s" }
+            _ = try await change.becomesHealthy(in: sandbox)
+            return "what was restarted keeps running"
+        }
+        guard record.holds, let before, let after = try await limitlessServices(in: lab) else { return }
+        let limited = MemoryLimits.lowered(from: before, to: after) + change.filesWithLowerMemoryLimits
+        guard !limited.isEmpty else { return }
+        record.doubts.append(
+            .unproven(
+                .memoryLimit,
+                "the change adds or lowers a memory limit, and these machines enforce none: "
+                    + "\(limited.joined(separator: ", ")); next: drillctl apply --provider qemu"))
+    }
+
+    /// The services of a lab whose machines enforce no memory limit; nil for any other lab.
+    private func limitlessServices(in lab: CaseLab) async throws -> [Service]? {
+        let sandbox = lab.system.sandbox
+        guard !sandbox.provider.enforcesLimits(limitsContainers: sandbox.plan.limitsContainers) else {
+            return nil
+        }
+        return try await (lab.system as? any ProbedSystem)?.services(since: 0, in: lab.evidence.journal) ?? []
+    }
+
+    /// Records whether `body` succeeds, with what it returns or throws; the harness's own failures are passed on.
+    ///
+    /// After a check that does not hold, no further one is made.
+    private func check(
+        _ name: String, in lab: CaseLab, _ record: inout CaseRecord,
+        _ body: (inout CaseRecord) async throws -> String
+    ) async throws {
+        guard record.holds else { return }
+        let began = lab.now
+        do {
+            let seen = try await body(&record)
+            lab.enter(.init(name: name, holds: true, seen: seen), &record)
+        } catch let error where !(error is DrillEnding || error is EvidenceError) {
+            try Task.checkCancellation()
+            if error.isExpiredWait { record.expiredCheck = lab.wait(since: began) }
+            lab.enter(.init(name: name, holds: false, seen: "\(error)"), &record)
+        }
+    }
+}

@@ -1,0 +1,22 @@
+import Evidence
+import Judges
+
+/// Checks that the recovered lab can be backed up.
+struct BackUpAgain: Phase {
+    let cause = Verdict.Cause.backup
+    let backup: Scenario.Backup?
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard let backup, record.rules?.areEnforced == true || lab.round == .first else { return }
+        lab.say("taking the backup again")
+        let (began, name) = (lab.now, "backup after the recovery")
+        do { try await backup.take() } catch {
+            try Task.checkCancellation()
+            record.draft.add(.init(name: name, holds: false, seen: record.shown("\(error)")))
+            throw Objection.failed(
+                cause, "the backup no longer works: \(error)",
+                after: error.isExpiredWait ? lab.wait(since: began) : nil)
+        }
+        record.draft.add(.init(name: name, holds: true, seen: "it succeeded"))
+    }
+}

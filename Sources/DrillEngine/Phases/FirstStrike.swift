@@ -1,0 +1,38 @@
+import Evidence
+import Judges
+
+/// In a case that is struck twice, breaks and recovers the lab once before the strike that is judged.
+///
+/// The plain case judges the same recovery, so this one is only waited for. The lab is later compared with its state
+/// before this fault, since a section may replace what it has left itself.
+struct FirstStrike: Phase {
+    let cause = Verdict.Cause.fault
+    let scenario: Scenario
+    let plan: DrillPlan
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard lab.round == .second else { return }
+        let (lab, fault) = (try lab.forFirstRound(), scenario.fault)
+        var first = record
+        let phases: [any Phase] = [
+            StartClients(), Steady(scenario: scenario), Inject(fault: fault, backup: scenario.backup),
+            Confirm(fault: fault), FollowSection(scenario: scenario, fault: fault, plan: plan),
+            Settle(fault: fault, expectation: scenario.expect, plan: plan), StopClients(),
+            BackUpAgain(backup: scenario.backup),
+        ]
+        try? await lab.run(phases, filling: &first)
+        await lab.probing.stop(in: lab, &first)
+        await lab.clients.abandon()
+        (record.survey, record.draft.steps) = (first.survey, first.draft.steps)
+        guard var ending = first.ending else { return lab.say("the same fault comes again") }
+        try Task.checkCancellation()
+        if ending.result == .failed { ending.reason = "after the first fault, \(ending)" }
+        throw ending
+    }
+
+    private struct StopClients: Phase {
+        let cause = Verdict.Cause.ledger
+
+        func run(in lab: CaseLab, _ record: inout CaseRecord) async throws { try await lab.clients.end() }
+    }
+}

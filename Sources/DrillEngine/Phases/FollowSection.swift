@@ -1,0 +1,110 @@
+import Boundary
+import Evidence
+import Foundation
+import Judges
+import Operator
+import Runbooks
+
+/// Follows the section of the runbook to the letter.
+///
+/// In a case with a relapse, the section is first followed up to a certain step. Then the relapse strikes, and the section
+/// is followed again from its beginning.
+struct FollowSection: Phase {
+    let cause = Verdict.Cause.section
+    let scenario: Scenario
+    let fault: (any FaultInjector)?
+    let plan: DrillPlan
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        let confirmed = record.confirmed ?? 0
+        try await Self.keepWorking(fault?.bystanders ?? [], since: confirmed, in: lab)
+        var player = lab.player(human: plan.human, stepDeadline: plan.stepDeadline)
+        (player.bindings, player.slips, player.withholdsOutput) = (
+            plan.bindings, plan.slips, record.withholdsOutput
+        )
+        // Redundant services must keep working without the broken part.
+        player.beforeTouchingMachines = { [fault] in
+            try await Self.keepWorking(fault?.survivors ?? [], since: confirmed, in: lab)
+        }
+        if let relapse = scenario.relapse {
+            guard let beginning = plan.section.ending(after: relapse.after) else {
+                throw Objection.unproven(
+                    cause,
+                    "no item of the section says \"\(relapse.after)\", after which this case injects the fault again"
+                )
+            }
+            try await player.follow(beginning, filling: &record)
+            try await Inject(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
+            try await Confirm(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
+        }
+        let said =
+            if plan.variant?.kind == .startedOver {
+                try await StartingOver(scenario: scenario, plan: plan, player: player).follow(
+                    in: lab, &record)
+            } else {
+                try await player.follow(plan.section, filling: &record)
+            }
+        try lab.mark(.followed(.init(steps: record.draft.steps.count)))
+        if let notice = scenario.lossNotice { find(notice, in: said, of: lab, &record) }
+        record.section.healsItself = scenario.healsItself
+        record.endSection(of: scenario, at: lab.now)
+    }
+
+    /// If writes are lost that nobody can bring back, a step must say so.
+    private func find(
+        _ notice: Scenario.LossNotice, in said: [String], of lab: CaseLab, _ record: inout CaseRecord
+    ) {
+        if !said.contains(where: { $0.contains(notice.words) }) {
+            record.section.silence =
+                (record.backedUp == nil && lab.system is any ProbedSystem ? "" : "writes are lost, but ")
+                + "no step of the section printed \"\(notice.words)\""
+        } else if let time = notice.lastSurvivor?(said) {
+            record.ledger.reportedLoss = record.injectedAt?.timeIntervalSince(time)
+        } else if notice.lastSurvivor != nil {
+            record.section.silence =
+                "writes are lost, but no step of the section printed the time of the last surviving "
+                + "commit; see docs/runbooks.md"
+        }
+    }
+
+    /// Waits until each of these stores has acknowledged a write that was sent after the fault was confirmed.
+    private static func keepWorking(_ stores: Set<String>, since confirmed: Double, in lab: CaseLab)
+        async throws
+    {
+        guard !stores.isEmpty else { return }
+        do { try await lab.clients.getThrough(since: confirmed, to: stores) } catch let error as WaitError {
+            throw Objection.failed(
+                .health, "stores that should survive this fault accept no writes; last seen: \(error)",
+                after: lab.wait(since: lab.now - error.waited.seconds))
+        }
+    }
+}
+
+extension CaseRecord {
+    /// Notes that the section has reached its end, or that the recovery is left to a person.
+    mutating func endSection(of scenario: Scenario, at moment: Double) {
+        ledger.mayExceedBudget = scenario.lossNotice?.mayExceedBudget == true
+        section.isFollowed = true
+        if !section.isByHand { followed = moment }
+    }
+}
+
+extension SectionPlayer {
+    /// Follows a section, records its steps, and returns what each of them printed.
+    @discardableResult
+    func follow(_ section: Section, filling record: inout CaseRecord) async throws -> [String] {
+        record.section.hasBegun = true
+        let (outcome, ending) = try await follow(section)
+        record.draft.steps += outcome.steps.map(Verdict.Step.init)
+        for failed in outcome.steps.flatMap(\.failedCommands) {
+            record.note(
+                quoting:
+                    "\(outcome.file):\(failed.line): `\(failed.command)` failed with exit status \(failed.status)"
+            )
+        }
+        if outcome.steps.contains(where: \.succeeded) { record.section.hasSucceededStep = true }
+        record.section.humanSeconds += outcome.humanMinutes * 60
+        if let ending { throw ending }
+        return outcome.steps.map(\.stdout)
+    }
+}

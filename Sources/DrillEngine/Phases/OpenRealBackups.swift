@@ -1,0 +1,40 @@
+package import Evidence
+import Judges
+
+/// The files of production that a case restores.
+package struct RealBackups: Sendable {
+    /// The setting of git with which the operator asks for output.
+    package static let outputSetting = CaseRecord.outputSetting
+
+    let files: [Verdict.Backup]
+    /// Whether the evidence may have what commands print, and the machines' logs.
+    let keepsOutput: Bool
+
+    /// Describes them; see the properties.
+    package init(files: [Verdict.Backup], keepsOutput: Bool) {
+        (self.files, self.keepsOutput) = (files, keepsOutput)
+    }
+}
+
+/// Finds the case's real backups, and names them in the verdict.
+struct OpenRealBackups: Phase {
+    let cause = Verdict.Cause.start
+    let scenario: Scenario
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard let open = scenario.realBackups else { return }
+        guard !record.section.isByHand else {
+            throw Objection.unproven(
+                cause,
+                "a case that reads real backups cannot be recovered by hand, since its lab must be deleted; next: drillctl run"
+            )
+        }
+        let backups = try await open()
+        (record.draft.backups, record.withholdsOutput) = (backups.files, !backups.keepsOutput)
+        for one in backups.files {
+            let words = "\(one.file), \(one.ageSeconds.asTime) old, \(one.bytes) bytes, SHA-256 \(one.sha256)"
+            record.draft.note("The real backup is \(words).")
+            lab.say("the real backup is \(words)")
+        }
+    }
+}

@@ -1,0 +1,49 @@
+import Boundary
+import Evidence
+import Judges
+
+/// Restarts the machines, and checks everything again, unless only data has changed.
+struct Reboot: Phase {
+    let cause = Verdict.Cause.restart
+    /// What the lab had to show after the recovery.
+    let settling: Settle
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard let rules = record.rules, rules.areEnforced, let system = lab.system as? any SurveyedSystem
+        else { return }
+        let skipped = "The machines were not restarted after the recovery"
+        if let reason = rules.skipRestart { return record.draft.note("\(skipped): \(reason)") }
+        let secrets = lab.secretStore.hasChanged() ? "the files in /safe have changed" : nil
+        guard let reason = record.survey?.reasonToRestart ?? secrets else {
+            return record.draft.note(
+                "\(skipped), since only the data of their servers and volumes has changed.")
+        }
+        lab.say(
+            "restarting the machines, to check that the recovery survives a boot, since \(record.shown(reason))"
+        )
+        do {
+            try await demanding(of: lab) {
+                record.rebooted = try await system.restart()
+                _ = try await settling.expectation?()
+            }
+            try await settling.awaitEndOfFault(in: lab, &record)
+            try await lab.run([ReadBack(occasion: .booted)], filling: &record)
+            try await demanding(of: lab) { try await LedgerClients.write(to: system) }
+            try await Survey(plan: settling.plan).run(in: lab, &record)
+        } catch let error where !Task.isCancelled && (error as? Objection)?.cause != cause {
+            throw Objection(error, cause: .health).afterBoot
+        }
+    }
+
+    /// Does what the lab must be able to do; unlike a reading that goes wrong, an error in it fails the case.
+    private func demanding(of lab: CaseLab, _ body: () async throws -> Void) async throws {
+        let began = lab.now
+        do { try await body() } catch let error
+            where
+            !(Task.isCancelled || error is DrillEnding || error is BoundaryError || error is EvidenceError)
+        {
+            throw Objection.failed(
+                .health, "\(error)", after: error.isExpiredWait ? lab.wait(since: began) : nil)
+        }
+    }
+}

@@ -1,0 +1,163 @@
+import Boundary
+import DrillManifest
+import Evidence
+import Judges
+import Machines
+import Surveys
+
+/// Waits until the lab is healthy again, redundancy included, the fault is gone, and every store acknowledges again.
+struct Settle: Phase {
+    let cause = Verdict.Cause.health
+    let fault: (any FaultInjector)?
+    /// What must hold after the recovery, besides the lab's health.
+    let expectation: Scenario.Check?
+    let plan: DrillPlan
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        if !plan.isByHand { lab.say("waiting until the lab is healthy") }
+        var served = try await recover(in: lab, &record)
+        if fault is any RecheckedFault, !plan.isByHand { lab.say("checking that the fault is gone") }
+        if try await awaitEndOfFault(in: lab, &record) == .goneLate {
+            served = try await recover(in: lab, &record)
+        }
+        record.followed = record.followed ?? served
+        // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
+        try await awaitWrites(since: served, in: lab) { [record] in await lostData(in: lab, record) }
+    }
+
+    /// Waits only until the lab is healthy, and serves its clients.
+    func awaitService(in lab: CaseLab) async throws {
+        try await awaitWrites(since: health(of: lab).at, in: lab) { "" }
+    }
+
+    /// Waits until the fault is gone, and records it if that is not known.
+    @discardableResult
+    func awaitEndOfFault(in lab: CaseLab, _ record: inout CaseRecord) async throws -> FaultEnd {
+        let began = lab.now
+        let end: FaultEnd
+        do {
+            end =
+                if let fault = fault as? any RecheckedFault {
+                    try await fault.awaitEnd(
+                        within: plan.isByHand && record.followed == nil ? plan.settling : nil)
+                } else {
+                    try await fault?.askUntilGone(within: plan.settling) ?? .gone
+                }
+        } catch let error as FaultRemains {
+            let wait = lab.wait(since: began)
+            let remains = FaultRemains(await lostData(in: lab, record) + error.sign)
+            throw Objection.failed(.faultRemains, "\(remains)", after: wait)
+        } catch let error as WaitError {
+            throw Objection.failed(.faultRemains, "\(complaint): \(error)", after: lab.wait(since: began))
+        } catch let ending as DrillEnding {
+            throw Objection(ending, cause: .faultRemains)
+        }
+        if case .unproven(let reason) = end { record.doubts.append(.unproven(.faultRemains, reason)) }
+        if case .noted(let note) = end { record.note(quoting: note) }
+        return end
+    }
+
+    private var complaint: String {
+        "not healthy after \(plan.isByHand ? "the recovery by hand" : "the section was followed")"
+    }
+
+    /// Waits until the lab is healthy, and takes that as the end of the recovery; returns when the probes held.
+    private func recover(in lab: CaseLab, _ record: inout CaseRecord) async throws -> Double {
+        let began = lab.now
+        var (seen, served) = try await health(of: lab)
+        // What was healthy before a wait may have broken meanwhile, above all while a person works on the lab.
+        while try await returnsToBaseline(lab) { (seen, served) = try await health(of: lab) }
+        // A lab that is still broken is the truer reason, so this one has waited until now.
+        if let silence = record.section.silence {
+            throw Objection.failed(.section, silence, withoutOutput: silence)
+        }
+        seen = seen.mapValues(record.shown)
+        let healthy = try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
+        lab.say("healthy again: \(seen.inOneLine)")
+        record.healthy = healthy
+        record.draft.recoverySeconds =
+            healthy - (record.injected ?? 0) - (record.draft.waitedSeconds ?? 0) + record.section.humanSeconds
+        await lab.probing.stop(in: lab, &record)
+        return served
+    }
+
+    /// Waits until the lab is healthy and as the case expects; returns what was seen, and when.
+    private func health(of lab: CaseLab) async throws -> (seen: [String: String], at: Double) {
+        let began = lab.now
+        do {
+            let seen = try await lab.system.becomesHealthy(within: plan.settling)
+            let served = lab.now
+            return (seen.merging(try await expectation?() ?? [:]) { $1 }, served)
+        } catch let error where error is WaitError || error is Unhealthy {
+            throw Objection.failed(
+                cause, "\(complaint): \(error)",
+                withoutOutput: (error as? Unhealthy).map {
+                    "\(complaint): \($0.names.joined(separator: ", "))"
+                },
+                after: lab.wait(since: (error as? WaitError).map { lab.now - $0.waited.seconds } ?? began))
+        }
+    }
+
+    private func awaitWrites(since moment: Double, in lab: CaseLab, hint: () async -> String) async throws {
+        let began = lab.now
+        do { try await lab.clients.getThrough(since: moment) } catch let error as WaitError {
+            let wait = lab.wait(since: began)
+            throw Objection.failed(
+                cause, "\(complaint): \(await hint())\(error)",
+                withoutOutput: "a store accepts no writes after the recovery", after: wait)
+        }
+    }
+
+    /// The data that has become less, as the beginning of a reason; empty if there is none.
+    private func lostData(in lab: CaseLab, _ record: CaseRecord) async -> String {
+        guard let rules = record.rules, rules.areEnforced, record.surveysData, let survey = record.survey,
+            let after = try? await (lab.system as? any SurveyedSystem)?.survey(
+                withData: true, after: survey.before)
+        else { return "" }
+        let losses = survey.compare(after, by: rules).differences.filter(\.hasShrunk)
+        return losses.isEmpty ? "" : "\(losses.summary); "
+    }
+
+    /// Waits until everything that the baseline covers is as it was before the fault; returns whether it had to wait.
+    private func returnsToBaseline(_ lab: CaseLab) async throws -> Bool {
+        guard let baseline = lab.draft.baseline else {
+            throw Objection.unproven(
+                cause, "the lab's state was not recorded before the fault, so it cannot be compared")
+        }
+        // A person who repairs the lab by hand has the whole settling time. One check takes seconds, and on a busy host
+        // it may take longer than the time there is. So there are at least three checks, and the last one is never cut
+        // off, since each of its commands has its own deadline: otherwise a slow host would look like a loss.
+        let until = ContinuousClock.now + (plan.isByHand ? plan.settling : .seconds(30))
+        var checks = 0
+        func mayCheckAgain() -> Bool { checks < 3 || .now < until }
+        while true {
+            checks += 1
+            let change: String?
+            do {
+                change = try await baseline.change(in: lab.system.sandbox)
+            } catch let error where error is DrillError || error is NotYet {
+                change = "\(error)"
+            } catch let error where (error is ControlError || error is MachineError) && mayCheckAgain() {
+                // A machine answers late, or the person who recovers the lab has just switched it off.
+                change = "\(error)"
+            }
+            guard let change else { return checks > 1 }
+            guard mayCheckAgain() else { throw Objection.failed(cause, "\(complaint): \(change)") }
+            try await Task.sleep(for: .seconds(1))
+        }
+    }
+}
+
+extension FaultInjector {
+    /// Waits until a fault that is written in Swift says that it is gone.
+    fileprivate func askUntilGone(within timeout: Duration) async throws -> FaultEnd {
+        switch try await isGone() {
+        case nil: return .noted("It was not checked whether the fault is gone, only that the lab is healthy.")
+        case true?: return .gone
+        case false?:
+            return try await eventually("the fault is gone", within: timeout, every: .milliseconds(300)) {
+                try await isGone() == true ? FaultEnd.goneLate : nil
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+import Boundary
+import Evidence
+import Judges
+import Runbooks
+import Surveys
+
+/// Damage from before the fault must not be blamed on the section.
+private let unhealthy = "the lab was not healthy at the start"
+
+/// Surveys the lab before the clients start, so that their writes are additions, which only the ledger judges.
+struct FirstSurvey: Phase {
+    let cause = Verdict.Cause.start
+    let scenario: Scenario
+    let plan: DrillPlan
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        record.rules = scenario.rules
+        try await provingNothing(cause, unhealthy) { try await scenario.arrange?() }
+        guard let rules = scenario.rules, let system = lab.system as? any SurveyedSystem else { return }
+        let plainRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
+        let (began, withData, requests) = (lab.now, record.surveysData, plan.section.requests)
+        do {
+            let before = try await provingNothing(cause, unhealthy) {
+                try await system.settledSurvey(withData: withData)
+            }
+            var survey = SurveyRecord(before: before, plainRuns: plainRuns)
+            survey.seconds = lab.now - began
+            survey.plainRequests = requests.filter { $0.alone != nil }.map(\.place)
+            survey.otherRequests = requests.filter { $0.alone == nil }.map(\.place)
+            record.survey = survey
+        } catch let error as Objection where !rules.areEnforced {
+            record.draft.note("The lab could not be surveyed: \(error).")
+        }
+    }
+}
+
+/// Waits until each store has taken a write, and notes what keeps dying even now.
+struct StartClients: Phase {
+    let cause = Verdict.Cause.start
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        async let services = try? (lab.system as? any ProbedSystem)?.services(since: [Service].memory)
+        try await provingNothing(
+            cause, record.isDrill ? unhealthy : "the base's lab was not healthy at the start"
+        ) {
+            try await lab.clients.begin()
+        }
+        record.crashes.restless = await services?.restless ?? []
+    }
+}
+
+/// Checks that the lab is healthy, and takes the case's backup while the clients write.
+struct Steady: Phase {
+    let cause = Verdict.Cause.start
+    let scenario: Scenario
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        let began = lab.now
+        try await provingNothing(cause, unhealthy) {
+            if scenario.history > .zero {
+                lab.say("clients write for \(scenario.history.inWords) before anything happens")
+                try await Task.sleep(for: scenario.history)
+                // Without a recent acknowledged write, a store would have nothing to lose.
+                try await lab.clients.getThrough(since: began)
+            }
+            let seen = try await scenario.steady()
+            if let backup = scenario.backup {
+                lab.say("taking a backup while clients write")
+                (record.backedUp, record.ledger.backupInterval) = (
+                    lab.now, backup.productionInterval?.seconds
+                )
+                try await backup.take()
+                await lab.trace(\.afterBackup, &record)
+                try await lab.clients.getThrough(since: lab.now)
+            }
+            try lab.mark(.steady(.init(seen: seen, seconds: lab.now)))
+        }
+    }
+}

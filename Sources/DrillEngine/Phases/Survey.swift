@@ -1,0 +1,70 @@
+import Evidence
+import Judges
+import Machines
+import Surveys
+
+/// Reads the whole lab again, once its services have had time to start.
+struct Survey: Phase {
+    let cause = Verdict.Cause.survey
+    let plan: DrillPlan
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard let rules = record.rules, var survey = record.survey,
+            let system = lab.system as? any SurveyedSystem
+        else {
+            return
+        }
+        let (began, length) = (lab.now, lab.draft.age)
+        // A warning is not worth a long wait, and a person has said that he is done.
+        let timeout = min(plan.settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)
+        let (after, found): (LabSurvey, SurveyComparison)
+        do {
+            (after, found) = try await system.survey(
+                untilLike: survey.before, withData: record.surveysData, within: timeout
+            ) {
+                rules.counted(of: survey.compare($0, by: rules))
+            }
+        } catch  where !rules.areEnforced && !Task.isCancelled {
+            return record.note(quoting: "The lab could not be surveyed: \(error).")
+        }
+        if survey.readings.isEmpty { survey.seconds += lab.now - began }
+        if record.surveysData { survey.reasonToRestart = found.reasonToRestart }
+        // No quiet run repeats the wait for a service that never came.
+        survey.readings.append(
+            .init(after, length: found.mayPass ? length : lab.draft.age, wait: lab.wait(since: began)))
+        record.survey = survey
+        guard lab.draft.keepsLab, !found.differences.isEmpty else { return }
+        // Whoever keeps the lab wants to see it as it has failed, and not after a boot.
+        try await AskQuietRuns().run(in: lab, &record)
+        var unused = record.draft
+        if let failure = SurveyCheck.objections(to: record, filling: &unused).first(where: {
+            $0.result == .failed
+        }) {
+            throw failure
+        }
+    }
+}
+
+/// Adds the quiet runs that may explain what differs; a new one takes the place of the case's own sandbox.
+struct AskQuietRuns: Phase {
+    let cause = Verdict.Cause.survey
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        try await lab.quietRuns?.explain(
+            &record, in: lab.draft.keepsLab ? .beside : .instead(of: lab.system.sandbox), say: lab.say)
+    }
+}
+
+extension CaseLab {
+    /// Records the traces of the lab's files as they are now, if anything will be made of them.
+    func trace(_ moment: WritableKeyPath<CaseHistory, LabSurvey>, _ record: inout CaseRecord) async {
+        guard round != .second, record.rules?.areEnforced == true, record.surveysData,
+            var survey = record.survey,
+            let system = system as? any SurveyedSystem
+        else { return }
+        let began = now
+        survey.history[keyPath: moment] = await system.traces(after: survey.before)
+        survey.seconds += now - began
+        record.survey = survey
+    }
+}

@@ -1,0 +1,118 @@
+import Foundation
+import Judges
+import Machines
+
+/// What makes the quiet runs of one case.
+protocol QuietLab: Sendable {
+    /// All that goes into such a run; cases with the same key share it.
+    func key(of plan: QuietRun.Plan) throws -> CacheKey
+    /// Goes through the stages of a plan in a new sandbox, for as long as `goesOn` wants another one.
+    func run(_ plan: QuietRun.Plan, in place: QuietRuns.Place, goesOn: (QuietRun) async throws -> Bool)
+        async throws
+}
+
+/// Gets the quiet runs that one case asks for: from the cache, or else from a new sandbox (docs/survey.md).
+struct QuietRuns: Sendable {
+    /// Where a new sandbox gets its room on the host.
+    enum Place {
+        /// The case has no sandbox yet.
+        case queue
+        /// The case is done with its sandbox.
+        case instead(of: Sandbox)
+        /// Somebody wants to keep the case's sandbox.
+        case beside
+    }
+
+    /// The plain runs of one lab, which many cases ask for at the same time.
+    actor Shared {
+        private var known: [QuietRun.Plan: [QuietRun]] = [:]
+        private var isBusy = false
+
+        /// The caller who comes first makes them; if he is cancelled, the next one does.
+        func runs(of plan: QuietRun.Plan, make: @Sendable () async throws -> [QuietRun]) async throws
+            -> [QuietRun]
+        {
+            while isBusy { try await Task.sleep(for: .milliseconds(50)) }
+            if let runs = known[plan] { return runs }
+            isBusy = true
+            defer { isBusy = false }
+            let runs = try await make()
+            known[plan] = runs
+            return runs
+        }
+    }
+
+    private static let kind = "quiet-run"
+
+    let lab: any QuietLab
+    let cache: Cache
+    let shared: Shared
+    /// Whether the case may restart its machines after the recovery.
+    let mayReboot: Bool
+
+    /// The runs with which the case begins.
+    ///
+    /// Only these decide what is done in its sandbox, such as whether it is restarted. So that is the same with any cache.
+    func plain(in place: Place, say: @Sendable (String) -> Void) async throws -> [QuietRun] {
+        let plan = QuietRun.Plan.plain(restarts: mayReboot)
+        return try await shared.runs(of: plan) {
+            var runs: [QuietRun] = []
+            for stage in plan.stages { if let run = await cached(stage) { runs.append(run) } }
+            guard runs.count < plan.stages.count else { return runs }
+            say("quiet run: running the lab without a fault, to see what changes by itself")
+            runs = []
+            try await make(plan, in: place) {
+                runs.append($0)
+                return true
+            }
+            return runs
+        }
+    }
+
+    /// Adds runs to a record until they explain all that differs in it, or it may use no other.
+    func explain(_ record: inout CaseRecord, in place: Place, say: (String) -> Void) async throws {
+        var open = QuietRunNeed(of: record)
+        while let need = open {
+            func add(_ run: QuietRun) {
+                record.survey?.readings[need.reading].quietRuns.append(run)
+                open = QuietRunNeed(of: record)
+            }
+            if let next = need.next, let run = await cached(next) {
+                add(run)
+                continue
+            }
+            say(
+                "quiet run of \(need.goal.words), to see whether this changes by itself: \(record.shown(need.unexplained))"
+            )
+            try await make(need.goal, in: place) { run in
+                add(run)
+                return open?.reading == need.reading && open?.goal == need.goal
+            }
+        }
+    }
+
+    private func cached(_ plan: QuietRun.Plan) async -> QuietRun? {
+        try? await cache.data(kind: Self.kind, key: lab.key(of: plan)).map {
+            try JSONDecoder().decode(QuietRun.self, from: $0)
+        }
+    }
+
+    /// A run that has gone wrong is the last one, and is not cached.
+    private func make(_ plan: QuietRun.Plan, in place: Place, goesOn: (QuietRun) -> Bool) async throws {
+        var left = plan.stages[...]
+        do {
+            try await lab.run(plan, in: place) { made in
+                let key = try lab.key(of: made.plan)
+                var run = made
+                run.id = String(key.digest.prefix(16))
+                if run.doubt == nil {
+                    try? await cache.store(JSONEncoder().encode(run), kind: Self.kind, key: key)
+                }
+                left.removeFirst()
+                return goesOn(run) && run.doubt == nil
+            }
+        } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
+            _ = goesOn(QuietRun(left.first ?? plan, failure: "\(error)"))
+        }
+    }
+}

@@ -1,0 +1,58 @@
+import Evidence
+import Ledger
+
+/// Judges a fidelity gate or an applied change: it has a list of checks, and all of them must hold.
+enum ListCheck {
+    static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
+        let ledger = LedgerCheck.all(in: record).last
+        ledger?.fill(&verdict)
+        let accounts = ledger?.accounts ?? []
+        let isHarmed = accounts.contains { $0.judgement.isSound == false }
+        var ending = record.ending
+        if ledger?.reading.occasion == .recovered, verdict.hasNoStore != true {
+            let complaints = accounts.compactMap(\.complaint).joined(separator: "; ")
+            guard isHarmed || (accounts.count == record.ledger.stores.count && complaints.isEmpty) else {
+                return [.unproven(.check, "it is not known whether writes were lost: \(complaints)")]
+            }
+            let (outage, count) = (outage(in: accounts, record.ledger), verdict.ledger.acknowledged)
+            verdict.add(outage)
+            verdict.add(
+                .init(
+                    name: "ledger", holds: !isHarmed,
+                    seen: isHarmed ? complaints : "all \(count) acknowledged writes are there"))
+            if record.host.isEmulating, !outage.holds, !isHarmed, accounts.allSatisfy({ $0.outage != nil }) {
+                let words = "on emulated machines, which are slower than prod's, a long outage proves nothing"
+                return [.unproven(.check, "\(words); outage: \(outage.seen)")]
+            }
+        }
+        let checks = verdict.checks ?? []
+        let problems = checks.filter { !$0.holds }.map { "\($0.name): \($0.seen.prefix { !$0.isNewline })" }
+        let reason = ([ending?.reason].compactMap(\.self) + problems).joined(separator: "; ")
+        ending?.reason = reason
+        ending?.cause = .check
+        return [
+            ending,
+            problems.isEmpty
+                ? nil : .failed(.check, reason, after: isHarmed ? nil : record.expiredCheck ?? ending?.wait),
+            checks.isEmpty ? .unproven(.check, "nothing was checked") : nil,
+        ].compactMap(\.self) + record.doubts
+    }
+
+    static func success(of verdict: Verdict) -> String {
+        verdict.checks?.count == 1 ? "its check holds" : "all \(verdict.checks?.count ?? 0) checks hold"
+    }
+
+    /// The longest time between two acknowledgements, because a change may break nothing until its last step.
+    private static func outage(in accounts: [LedgerAccount], _ terms: LedgerRecord) -> Verdict.Check {
+        let gaps = accounts.map { account in
+            let gap = account.outage == nil ? .infinity : account.longestGap ?? .infinity
+            return (store: account.store, seconds: max(0, gap - terms.pauses[account.store, default: 0]))
+        }
+        let longest = gaps.max { $0.seconds < $1.seconds } ?? (store: "no store", seconds: .infinity)
+        return .init(
+            name: "outage", holds: longest.seconds <= terms.allowedOutage,
+            seen: longest.seconds.isFinite
+                ? "\(longest.store) acknowledged no write for \(longest.seconds.asTime); \(terms.allowedOutage.asTime) is allowed"
+                : "\(longest.store) no longer accepts writes")
+    }
+}

@@ -1,0 +1,127 @@
+package import Evidence
+package import Surveys
+
+/// Decides whether a lab has all that it had before the fault, whether or not its author has thought of it.
+package struct SurveyCheck {
+    private let record: CaseRecord
+    private let survey: SurveyRecord
+    private let rules: RecoveryRules
+    private let reading: SurveyRecord.Reading
+    private let quietRuns: [QuietRun]
+    /// The comparison as the newest schema has it, and the part of it that counts under the case's own.
+    private let all: SurveyComparison, found: SurveyComparison
+
+    /// Judges the survey after the recovery and, unless something differs there already, the one after the boot.
+    package static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
+        guard let survey = record.survey, let rules = record.rules, !survey.readings.isEmpty else {
+            return []
+        }
+        var (objections, used) = ([Objection](), Set<String>())
+        for (index, reading) in survey.readings.enumerated() {
+            let all = survey.compare(reading.after, at: index, by: rules)
+            let check = SurveyCheck(
+                record: record, survey: survey, rules: rules, reading: reading,
+                quietRuns: survey.quietRuns(for: reading.after, at: index), all: all,
+                found: rules.counted(of: all))
+            check.fill(&verdict, isFirst: index == 0)
+            guard rules.areEnforced else { return [] }
+            objections += check.objections.map { index == 0 || $0.cause == .notSeen ? $0 : $0.afterBoot }
+            guard check.found.differences.isEmpty else { return objections }
+            used.formUnion(all.usedDeclarations)
+        }
+        guard record.ending == nil, record.surveysData, verdict.badNight == nil else { return objections }
+        // An entry that allows nothing today could hide a loss tomorrow.
+        for entry in rules.mayDiffer where !used.contains(entry) {
+            verdict.noteOnce(
+                "The entry `\(entry)` of `mayDiffer` matched nothing in this run. If that stays so, remove it."
+            )
+        }
+        return objections
+    }
+
+    private var objections: [Objection] {
+        let traces = [survey.history.afterBackup, survey.history.beforeFault, survey.history.afterFault]
+        guard found.differences.isEmpty else {
+            // Without the traces, what the backup or the fault has changed would be blamed on the section.
+            return [
+                timeout(in: traces, besides: "; these differ: \(found.differences.summary)") ?? difference
+            ]
+        }
+        let unread =
+            "what was read before the fault cannot be read now: \(found.unread.joined(separator: "; "))"
+        return [
+            found.isIncomplete ? .unproven(.survey, unread) : nil,
+            rules.accountsForDamage ? timeout(in: [survey.before, reading.after] + traces) : nil,
+            found.unseen.isEmpty ? nil : .unproven(.notSeen, "not seen: \(found.unseen.summary)"),
+        ].compactMap(\.self)
+    }
+
+    private var difference: Objection {
+        let words = found.differences.summary
+        // A lab with `skipRestart` may be known not to survive a boot, and must still be able to fail.
+        if let last = reading.quietRuns.last, let doubt = last.doubt,
+            rules.skipRestart == nil || !last.plan.restarts
+        {
+            return .unproven(
+                .survey,
+                "\(words); this may also change without a fault, but the quiet run that would show it has failed: \(doubt)"
+            )
+        }
+        let requests =
+            survey.otherRequests + (quietRuns.contains(where: \.lacksRequest) ? survey.plainRequests : [])
+        let hint = requests.last.map {
+            "; the likely cause is the request at \($0), which a quiet run cannot repeat"
+        }
+        return .failed(
+            .survey, words + (found.hasOnlyOtherValues ? hint ?? "" : ""), withoutOutput: words,
+            after: found.mayAllPass ? reading.wait : nil)
+    }
+
+    private func timeout(in surveys: [LabSurvey], besides more: String = "") -> Objection? {
+        surveys.flatMap(\.unread).first { $0.reason == LabSurvey.Unread.timedOut }.map {
+            .unproven(
+                .survey,
+                "a reading ran out of time: \($0.place): \($0.what)\(more); next: run the case again on an idle host"
+            )
+        }
+    }
+
+    private func fill(_ verdict: inout Verdict, isFirst: Bool) {
+        let unread =
+            found.unread.map(record.shown)
+            + (record.surveysData ? [] : ["all data, since a real backup replaces it"])
+        var part = Verdict.Survey(
+            compared: found.compared, differences: found.differences.map(\.words),
+            declared: found.declared.map(\.words), changesByItself: found.churning,
+            onlyCounted: found.onlyCounted, notRead: unread, seconds: survey.seconds)
+        if rules.areEnforced {
+            part.account(for: all.accounts.map(Verdict.Survey.Hit.init), notSeen: all.unseen.map(\.words))
+        }
+        var named: Set<QuietRun.Plan> = []
+        part.quietRuns = quietRuns.filter { named.insert($0.plan).inserted }.map {
+            "\($0.id): \($0.plan.words)"
+        }
+        verdict.survey = part
+        let words = SurveyWords(caseName: verdict.case, rules: rules, all: all, found: found)
+        if isFirst, !words.warnings.isEmpty { verdict.warnings = (verdict.warnings ?? []) + words.warnings }
+        for note in words.notes(unread: unread, isFirst: isFirst) { verdict.noteOnce(note) }
+    }
+}
+
+extension LabSurvey.Unread {
+    /// The reason that the readers give if their time is over.
+    package static let timedOut = "it gave no answer in time"
+}
+
+extension Verdict.Survey.Hit {
+    fileprivate init(_ account: SurveyComparison.Account) {
+        let state: State =
+            switch account.state {
+            case .back: .back
+            case .different: .different
+            case .declared: .declared
+            case .notSeen: .notSeen
+            }
+        self.init(what: account.subject, state: state, detail: account.detail)
+    }
+}

@@ -1,0 +1,61 @@
+import Basics
+import Surveys
+
+/// What a verdict says of a comparison besides its result.
+struct SurveyWords {
+    let caseName: String
+    let rules: RecoveryRules
+    /// The comparison as the newest schema has it, and the part of it that counts under the case's own.
+    let all: SurveyComparison, found: SurveyComparison
+
+    /// What was not compared in full, and what the user can do about each finding.
+    func notes(unread: [String], isFirst: Bool) -> [String] {
+        let limits =
+            sentence("The survey did not read", unread)
+            + sentence("These are so large that only counts or sizes were compared", found.onlyCounted)
+        guard rules.areEnforced else { return limits }
+        let empty = sentence(
+            "The fault hit only data that was empty before the case", all.emptyData,
+            then: "To drill with old data, add a step that writes some to `provision`.")
+        return limits + (isFirst ? empty : []) + all.allowances + found.advice
+    }
+
+    /// What only a newer schema would count, and the losses that do not fail the case.
+    var warnings: [String] {
+        guard rules.areEnforced else {
+            return found.differences.isEmpty ? [] : [warning(of: found, underSchema: 3)]
+        }
+        var warnings = all.outdatedDeclarations.sorted { $0.key < $1.key }.map { server, entries in
+            "In case `\(caseName)`, remove `\(entries.joined(separator: "` and `"))` from `mayDiffer`. "
+                + "The survey can now read `\(server)`, and such an entry can hide the loss of its data."
+        }
+        if found.differences.isEmpty,
+            !all.differences.isEmpty || (found.unseen.isEmpty && !all.unseen.isEmpty)
+        {
+            warnings.append(warning(of: all, underSchema: 4))
+        }
+        warnings += sentence(
+            "In case `\(caseName)`, logs, caches or backups are gone", all.tolerated.map(\.words),
+            then: "If you need them, restore them, and name their folder under `data`.")
+        warnings += sentence(
+            "In case `\(caseName)`, these were destroyed and did not come back", all.excused.map(\.words),
+            then: "That does not fail the case, since they also come and go without a fault.")
+        warnings += sentence(
+            "In case `\(caseName)`, files came back with new modification times", all.foldersWithNewTimes,
+            then: "If a program reads those times, as a mail server does, restore them too.")
+        return warnings
+    }
+
+    /// A sentence that ends in a list; none if the list is empty.
+    private func sentence(_ words: String, _ list: [String], then more: String? = nil) -> [String] {
+        list.isEmpty
+            ? [] : ["\(words): \(list.joined(separator: "; ").brief)." + (more.map { " \($0)" } ?? "")]
+    }
+
+    private func warning(of found: SurveyComparison, underSchema schema: Int) -> String {
+        let (result, findings) =
+            found.differences.isEmpty ? ("be unproven", found.unseen) : ("fail", found.differences)
+        return
+            "With `schema: \(schema)`, case `\(caseName)` would \(result): \(findings.summary). \(found.advice[0])"
+    }
+}

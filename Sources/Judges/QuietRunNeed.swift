@@ -1,0 +1,42 @@
+import Surveys
+
+/// The next quiet run that may explain what differs in a case.
+///
+/// It follows from the case's record alone. So the cache, other cases and the host decide only how long it takes to get.
+package struct QuietRunNeed: Sendable {
+    /// The number of the reading in which something differs, and what that is.
+    package let reading: Int, unexplained: String
+    /// The plainest one that the case has not used; nil if it has used them all, and needs a fresh one.
+    package let next: QuietRun.Plan?
+    /// How far a new sandbox may have to go.
+    package let goal: QuietRun.Plan
+
+    /// Nil if all is explained, or nothing is left to ask.
+    package init?(of record: CaseRecord) {
+        guard let survey = record.survey, let rules = record.rules else { return nil }
+        var isUnproven = false
+        for (index, reading) in survey.readings.enumerated() {
+            let all = survey.compare(reading.after, at: index, by: rules)
+            guard isUnproven ? !all.differences.isEmpty : all.hasFindings else { continue }
+            let failing = rules.counted(of: all)
+            let own = QuietRun.Plan(
+                takesBackup: record.backedUp != nil, repeatsRequests: !survey.plainRequests.isEmpty,
+                restarts: survey.before.hasRestarted(by: reading.after),
+                seconds: QuietRun.Plan.length(covering: reading.length))
+            let plain = QuietRun.Plan.plain(restarts: own.restarts)
+            let used = survey.quietRuns(for: reading.after, at: index)
+            let next = (plain.stages + own.stages).first { plan in !used.contains { $0.plan == plan } }
+            // One run may have missed a job that runs by the clock, or be older than rows that have expired. The second is
+            // asked even if the first was not cached, or else a full cache would give a case more chances.
+            let wantsFresh = rules.areEnforced && failing.mayBeChance && used.count { $0.plan == own } < 2
+            if reading.quietRuns.last?.doubt == nil, next != nil || wantsFresh {
+                (self.reading, unexplained) = (index, (all.differences + all.unseen).summary)
+                (self.next, goal) = (next, next.map(own.stages.contains) == false ? plain : own)
+                return
+            }
+            guard failing.differences.isEmpty else { return nil }
+            isUnproven = true
+        }
+        return nil
+    }
+}

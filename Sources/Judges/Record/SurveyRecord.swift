@@ -1,0 +1,65 @@
+package import Surveys
+
+/// The surveys of a case, and the quiet runs that it has used.
+package struct SurveyRecord: Codable, Sendable {
+    /// A survey after the recovery, or after the boot that follows it.
+    package struct Reading: Codable, Sendable {
+        let after: LabSurvey
+        /// For how many seconds the case has had its sandbox by then.
+        let length: Double
+        /// The time in which missing services could have started.
+        let wait: Objection.Wait
+        /// The quiet runs that were asked because something differs in it.
+        package var quietRuns: [QuietRun] = []
+
+        package init(_ after: LabSurvey, length: Double, wait: Objection.Wait) {
+            (self.after, self.length, self.wait) = (after, length, wait)
+        }
+    }
+
+    /// The lab before the clients started.
+    package let before: LabSurvey
+    /// The quiet runs that the case has had from its start.
+    let plainRuns: [QuietRun]
+    /// What shows which files the fault has hit.
+    package var history = CaseHistory()
+    package var readings: [Reading] = []
+    /// The file and line of each HTTP request in the section: those that a quiet run repeats, and the others.
+    package var plainRequests: [String] = [], otherRequests: [String] = []
+    /// How long all reading has taken, up to the survey after the recovery.
+    package var seconds = 0.0
+    /// Why the recovery may not survive a boot; nil once a survey has shown that nothing on a machine has changed.
+    package var reasonToRestart: String? = "the machines' files were not read"
+
+    package init(before: LabSurvey, plainRuns: [QuietRun]) {
+        (self.before, self.plainRuns) = (before, plainRuns)
+    }
+
+    /// The quiet runs that count for a survey, which is or will be the reading of this number.
+    func quietRuns(for after: LabSurvey, at index: Int) -> [QuietRun] {
+        let restarts = before.hasRestarted(by: after)
+        return plainRuns.filter { restarts || !$0.plan.restarts }
+            + readings.prefix(index + 1).flatMap(\.quietRuns)
+    }
+
+    /// Compares a new survey with the first, as the newest schema does.
+    package func compare(_ after: LabSurvey, by rules: RecoveryRules) -> SurveyComparison {
+        compare(after, at: readings.count, by: rules)
+    }
+
+    func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules) -> SurveyComparison {
+        var history = history
+        (history.destroyed, history.isBackedUpAgain) = (rules.destroyed, index > 0)
+        return SurveyComparison(
+            from: before, to: after,
+            churn: quietRuns(for: after, at: index).reduce(into: Churn()) { $0.add($1.churn) },
+            allowing: rules.mayDiffer, baselines: rules.baselines, history: history)
+    }
+}
+
+extension RecoveryRules {
+    /// The part of a comparison that counts under the case's schema.
+    package func counted(of all: SurveyComparison) -> SurveyComparison {
+        accountsForDamage ? all : all.withoutExtras
+    }
+}
