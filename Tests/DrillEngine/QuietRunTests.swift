@@ -78,8 +78,7 @@ struct QuietRunTests {
         )
             async throws -> Verdict
         {
-            let lab = ImaginedLab(backup: one.backup, queue: queue, onRun: { self.made.withLock { $0 += 1 } })
-            { plan in
+            var lab = ImaginedLab(backup: one.backup, queue: queue) { plan in
                 let goes = [
                     "lease": true, "old": plan.takesBackup && one.backup == "archive",
                     "socket": plan.restarts,
@@ -87,6 +86,7 @@ struct QuietRunTests {
                 ]
                 return Churn(from: survey(), to: survey(without: expired.union(goes.filter(\.value).keys)))
             }
+            lab.onRun = { self.made.withLock { $0 += 1 } }
             let runs = QuietRuns(lab: lab, cache: cache, shared: shared, mayReboot: true)
             var surveys = SurveyRecord(before: survey(), plainRuns: try await runs.plain(in: .queue) { _ in })
             let slot = try await queue.acquire(memoryMB: 1)
