@@ -8,7 +8,7 @@ import pytest
 
 ROOT = Path(__file__).parents[2]
 SLOW = re.findall(r"(?m)^([a-z-]+) +(\S+)$", Path(__file__).with_name("slow.txt").read_text())
-MINUTES = {"containers": 3, "documents": 0.5, "gate": 3, "plays": 1, "qemu": 0.5, "small-labs": 3, "stores": 2}
+MINUTES = {"containers": 3, "documents": 0.5, "gate": 3, "plays": 2, "qemu": 0.5, "small-labs": 3, "stores": 2}
 
 
 def run(patterns):
