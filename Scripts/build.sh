@@ -5,6 +5,11 @@ set -euo pipefail
 
 cd "$(dirname "$0")/.."
 build=(swift build --build-system native)
+# Swift may not compile a file again that sees a changed type only through another module, and that file's code then crashes.
+if built=$(.build/debug/drillctl --version 2>/dev/null) && ! grep -qF "\"$built\"" Sources/Evidence/PackageVersion.swift; then
+    echo "build: removing the build of version $built" >&2
+    swift package --build-system native clean
+fi
 mkdir -p .build
 # The marks have the times at which the last build began and ended, so what is edited during a build counts as newer than
 # the program (BuildAge.swift). Each build has its own first mark, since another one may be waiting for it.
