@@ -95,7 +95,7 @@ let package = Package(
                     "start", "survey", "place", "processes", "configuration", "rows", "system", "firewall",
                     "kubernetes", "vault", "postgres", "mariadb", "sqlite", "redis", "etcd", "roots",
                     "lasting", "dumps", "manifests", "folders", "files", "repositories", "rewritten",
-                    "texts", "accounts", "packages",
+                    "texts", "accounts", "packages", "resident", "layers", "memory",
                 ]
             ]),
         module("Evidence", ["Basics", "Ledger", "StrictYAML", "CCrypto"]),

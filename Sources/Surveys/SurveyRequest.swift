@@ -49,10 +49,12 @@ package struct SurveyRequest: Encodable, Sendable {
     /// - Parameter first: The lab's first survey, so that a later one reads the same things in the same way.
     package init(_ readers: [Reader], in place: String, seconds: Int, after first: LabSurvey? = nil) {
         (self.readers, self.place, self.seconds) = (readers, place, seconds)
+        let readsFiles = !Set(readers).isDisjoint(with: [.folders, .claims, .sqlite, .files, .traces])
+        let others = Set(first?.items(.machine).map(\.place) ?? []).subtracting([place])
         earlier = first?.items.filter { item in
             item.trace == nil
                 ? [.server, .claim, .firewall].contains(item.kind) || item.kind == .secret && !item.isExtra
-                : !item.about.isEmpty
+                : readsFiles && !item.about.isEmpty && !others.contains(item.place)
         }.map(Known.init)
     }
 
@@ -77,13 +79,23 @@ package struct SurveyRequest: Encodable, Sendable {
         "dumps": PackageResources.dumps_py, "programs.toml": PackageResources.programs_toml,
         "manifests": PackageResources.manifests_py, "texts": PackageResources.texts_py,
         "accounts": PackageResources.accounts_py, "packages": PackageResources.packages_py,
+        "resident": PackageResources.resident_py, "layers": PackageResources.layers_py,
+        "memory": PackageResources.memory_py,
     ].mapValues(text)
 
     /// The standard input of ``command``.
     package func input() throws -> String {
-        struct Input: Encodable { let modules: [String: String], request: SurveyRequest }
-        return String(
-            decoding: try JSONEncoder().encode(Input(modules: Self.modules, request: self)), as: UTF8.self)
+        try Self.line(of: self) + Self.sources.get()
+    }
+
+    private static let sources = Result { try line(of: modules, formatting: .sortedKeys) }
+
+    private static func line(of value: some Encodable, formatting: JSONEncoder.OutputFormatting = []) throws
+        -> String
+    {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = formatting
+        return String(decoding: try encoder.encode(value), as: UTF8.self) + "\n"
     }
 
     private static func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }

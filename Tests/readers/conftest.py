@@ -14,22 +14,6 @@ import pytest
 from namespaces import PIPES, Namespaces
 
 READERS = Path(__file__).parents[2] / "Sources/Python/survey"
-# Compiling the readers takes longer than most readings. This does it once, and forks for each request.
-RESIDENT = """
-import concurrent.futures.thread, importlib, json, os, pathlib, sys, tempfile
-sys.path.insert(0, tempfile.mkdtemp(dir="/dev/shm"))
-modules = json.loads(input())
-for name, source in modules.items():
-    pathlib.Path(sys.path[0], name if "." in name else name + ".py").write_text(source)
-for name in sorted(name for name in modules if "." not in name and name != "start"):
-    importlib.import_module(name)
-for request in sys.stdin:
-    if not os.fork():
-        sys.modules["survey"].main(json.loads(request))
-        sys.stdout.flush()
-        os._exit(0)
-    assert os.wait()[1] == 0
-"""
 
 
 class Reading(dict):
@@ -63,7 +47,7 @@ def sources():
 
 
 class Machine(Namespaces):
-    first = resident = None
+    first, root = None, "/"
 
     def serve(self, command, until):
         """Starts a server, and waits until another command succeeds."""
@@ -85,15 +69,8 @@ class Machine(Namespaces):
         return reading
 
     def survey(self, request):
-        if self.resident:
-            print(json.dumps(request), file=self.resident.stdin)
-            return self.resident.stdout.readline()
-        given = {"modules": sources(), "request": request}
-        return self.run(f"python3 -IS -c {shlex.quote(given['modules']['start'])}", json.dumps(given))
-
-    def keep_readers_loaded(self):
-        self.resident = self.open(f"exec python3 -IS -c {shlex.quote(RESIDENT)}")
-        print(json.dumps(sources()), file=self.resident.stdin)
+        given = f"{json.dumps(request)}\n{json.dumps(sources(), sort_keys=True)}\n"
+        return self.run(f"chroot {self.root} python3 -IS -c {shlex.quote(sources()['start'])}", given)
 
     def losses(self, damage, *readers, **more):
         """Reads it, runs a script, reads it again, and returns what is lost."""
@@ -118,7 +95,6 @@ def generate(machine, pytestconfig, record_property):
 
     def play(subject):
         first, rounds = pytestconfig.option.seed, pytestconfig.option.rounds or 1
-        machine.keep_readers_loaded()
         counts, errors = generator.play(subject(machine), range(first, first + rounds))
         record_property("generated", (subject.__name__, dict(counts)))
         if errors:

@@ -24,7 +24,6 @@ class Notes(generator.Subject):
 
 
 def test_it_names_a_missed_damage_and_a_restore_that_differs_with_their_seed(machine):
-    machine.keep_readers_loaded()
     counts, (differed, missed) = generator.play(Notes(machine), [7])
     assert counts == {"damages": 2, "missed": 1, "without effect": 1, "right restores": 1, "differed": 1}
     assert differed == "--seed=7: a right restore differs in {'file /srv/read/note': ['mode']}"

@@ -167,7 +167,6 @@ class Kubernetes(generator.Subject):
 @pytest.fixture
 def cluster(machine):
     cluster = Kubernetes(machine)
-    machine.keep_readers_loaded()
     cluster.start()
     cluster.fill(Random(0))
     return cluster

@@ -17,6 +17,8 @@ from place import Json, Place, Unreadable, label
 from processes import Process, inode
 from rows import packed
 
+with open(f"{os.path.dirname(__file__)}/programs.toml", "rb") as table:
+    KNOWN = tomllib.load(table)
 # The kernel keeps only so much of a program's name.
 NAME_LENGTH = 15
 # A program's variables that would disturb the machine's own commands, and text that is no variable.
@@ -139,9 +141,7 @@ def running(place: Place, name: str, entry: Json) -> Iterator[Program]:
 
 
 def read(place: Place) -> None:
-    with open(f"{os.path.dirname(__file__)}/programs.toml", "rb") as file:
-        entries = tomllib.load(file)
-    entries |= {entry["name"]: of_manifest(entry) for entry in place.request.get("programs", [])}
+    entries = KNOWN | {entry["name"]: of_manifest(entry) for entry in place.request.get("programs", [])}
     programs = [program for name, entry in entries.items() for program in running(place, name, entry)]
     threads = [threading.Thread(target=program.dump) for program in programs]
     for thread in threads:

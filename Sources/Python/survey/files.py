@@ -21,14 +21,19 @@ OF_THE_SYSTEM = ("security.selinux", "trusted.overlay.", "user.overlay.")
 statx = ctypes.CDLL(None).statx
 
 
-def birth(path: str, status: os.stat_result) -> int:
-    """A number that is new if the file was deleted and made again. Inode numbers are used again at once."""
+def time_of_birth(path: str) -> int | None:
+    """In nanoseconds, if the file system keeps it."""
     answer = ctypes.create_string_buffer(256)
     if statx(AT_FDCWD, os.fsencode(path), AT_SYMLINK_NOFOLLOW, STATX_BTIME, answer) == 0:
         known, seconds, nanoseconds = struct.unpack_from("=I76xqI", answer)
         if known & STATX_BTIME:
             return int(seconds * 10**9 + nanoseconds)
-    return status.st_ino
+    return None
+
+
+def birth(path: str, status: os.stat_result) -> int:
+    """A number that is new if the file was deleted and made again. Inode numbers are used again at once."""
+    return time_of_birth(path) or status.st_ino
 
 
 def trace(place: Place, path: str, status: os.stat_result) -> Json:
@@ -90,7 +95,13 @@ def content(place: Place, path: str, status: os.stat_result) -> str | None:
         return None
     with open(path, "rb") as file:
         # file_digest begins with a large buffer, which takes longer than a small file does.
-        return digest(file.read()) if status.st_size < 1 << 18 else hashlib.file_digest(file, "sha256").hexdigest()[:16]
+        if status.st_size < 1 << 18:
+            return digest(file.read())
+        found: str = place.memory.recall("content", status)
+        if not found:
+            found = hashlib.file_digest(file, "sha256").hexdigest()[:16]
+            place.remember("content", status, found)
+        return found
 
 
 def beginning(place: Place, path: str, size: int) -> dict[str, str]:

@@ -18,6 +18,7 @@ import repositories
 import rewritten
 import sqlite
 import texts
+from packages import text_of
 from place import Json, Place, label
 from processes import inode
 from rows import digest, packed
@@ -106,8 +107,10 @@ class Folder:
         statuses = {}
         for one in self.listing(folder):
             if not self.leaves_out(one.path, one.is_dir(follow_symlinks=False)):
-                with contextlib.suppress(FileNotFoundError):
+                try:
                     statuses[one.name] = one.stat(follow_symlinks=False)
+                except FileNotFoundError:
+                    continue
         names = set(statuses)
         server = self.servers.get(inode(status))
         of_server: Json = {"server": server["about"].get("reader", label(server))} if server else {}
@@ -123,7 +126,7 @@ class Folder:
         elif folder != self.root:
             yield Entry("folder", folder, status)
         for name, status in sorted(statuses.items()):
-            path, is_folder = os.path.join(folder, name), stat.S_ISDIR(status.st_mode)
+            path, is_folder = f"{folder.rstrip('/')}/{name}", stat.S_ISDIR(status.st_mode)
             if name not in names:
                 continue
             if self.dumped and not is_folder and inode(status) in self.dumped:
@@ -232,20 +235,35 @@ class Folder:
 
     def sum_up(self, entries: Iterator[Entry]) -> None:
         """Keeps four bytes for each file, as for the rows of a table. A difference is then counted, and not named."""
-        rows, count, written = array("I"), 0, 0
+        place, rows, count, written = self.place, array("I"), 0, 0
+        # A row has the names of a file's owner and group.
+        accounts = hash((text_of("/etc/passwd"), text_of("/etc/group"), self.root))
         for entry in entries:
-            with contextlib.suppress(FileNotFoundError):
-                if self.read_special(entry):
+            is_plain = entry.kind == "file" and entry.whole is None and not entry.looks_like
+            row = place.memory.recall((entry.path, accounts), entry.status) if is_plain else None
+            try:
+                if row is None and self.read_special(entry):
                     continue
-                name = os.fsencode(entry.path[len(self.root) + 1 :])
                 count, written = count + 1, max(written, entry.status.st_ctime_ns)
-                if self.has_content and self.place.take("rows", 1):
-                    keys = self.describe(entry)
-                    rows.append(zlib.crc32(name + json.dumps([keys["facts"], keys.get("parts")]).encode()))
-                    if "doubt" in keys:
-                        self.item["doubt"] = "it is so large that some of its files were compared only by their size"
+                if self.has_content and place.take("rows", 1):
+                    if row is None or not place.take("bytes", entry.status.st_size):
+                        row = self.row_of(entry, accounts)
+                    rows.append(row)
+            except FileNotFoundError:
+                continue
         self.item["trace"] |= {"written": written}
         self.item |= {"count": count} | ({"rows": packed(rows)} if len(rows) == count else {})
+
+    def row_of(self, entry: Entry, accounts: int) -> int:
+        room, keys = self.place.room["bytes"], self.describe(entry)
+        name = os.fsencode(entry.path[len(self.root) + 1 :])
+        row = zlib.crc32(name + json.dumps([keys["facts"], keys.get("parts")]).encode())
+        if "doubt" in keys:
+            self.item["doubt"] = "it is so large that some of its files were compared only by their size"
+        elif room - self.place.room["bytes"] == entry.status.st_size:
+            # A row from memory must take the same room, so that the room ends at the same file.
+            self.place.remember((entry.path, accounts), entry.status, row)
+        return row
 
 
 def names_in(path: str) -> Iterator[str]:

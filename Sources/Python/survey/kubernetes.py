@@ -35,18 +35,24 @@ class Api:
 
     def __init__(self, path: str) -> None:
         self.path = path
+        self.connection = http.client.HTTPConnection("localhost")
 
     def get(self, url: str) -> Json:
-        with contextlib.closing(http.client.HTTPConnection("localhost")) as connection:
-            connection.sock = socket.socket(socket.AF_UNIX)
-            connection.sock.settimeout(20)
-            connection.sock.connect(self.path)
+        connection = self.connection
+        try:
+            if connection.sock is None:
+                connection.sock = socket.socket(socket.AF_UNIX)
+                connection.sock.settimeout(20)
+                connection.sock.connect(self.path)
             connection.request("GET", url, headers={"Accept": "application/json"})
             response = connection.getresponse()
             if response.status != 200:
                 raise Unreadable(f"kubectl gets no answer for {url}: status {response.status}")
             answer: Json = json.load(response)
             return answer
+        except Exception:
+            connection.close()
+            raise
 
     def kinds(self, place: Place) -> Iterator[tuple[str, str]]:
         """The name and the URL of each kind that is stored. A group lists its preferred version first."""

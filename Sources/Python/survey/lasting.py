@@ -1,7 +1,6 @@
 """Reads the lasting files of a machine outside its data folders: configuration, and data that nobody has named."""
 
 import contextlib
-import functools
 import os
 import re
 import stat
@@ -9,6 +8,7 @@ from collections.abc import Iterator
 
 import accounts
 import files
+import layers
 from folders import OF_CONTAINERS, PASSING, Entry, Folder
 from packages import PackageFiles, defaults, md5, packaged
 from place import Json, Place
@@ -37,13 +37,11 @@ IDENTITY = re.compile(r"/etc/(machine-id|ssh/ssh_host_|ssl/\w+/ssl-cert-snakeoil
 FOREIGN = re.compile(r"tmpfs|ramfs|overlay|nsfs|squashfs|autofs|nfs\d?|cifs|smb3|ceph|9p|virtiofs|fuse\..*")
 
 
-@functools.cache
 def foreign_mounts() -> set[str]:
     with open("/proc/self/mounts") as file:
         return {words[1] for words in map(str.split, file) if FOREIGN.fullmatch(words[2])}
 
 
-@functools.cache
 def read_elsewhere(place: Place) -> set[str]:
     """The folders that are reported by themselves, and those that are not this machine's own."""
     items = [*place.survey["items"], *place.earlier.values()]
@@ -59,10 +57,11 @@ def read_elsewhere(place: Place) -> set[str]:
 class LastingFolder(Folder):
     """A folder without the unchanged files of packages, and without what is read as another folder."""
 
-    def __init__(self, place: Place, root: str, shipped: PackageFiles) -> None:
+    def __init__(self, place: Place, root: str, shipped: PackageFiles, elsewhere: set[str]) -> None:
         super().__init__(place, "folder", root, root, place.name, is_extra=True)
-        self.elsewhere = read_elsewhere(place)
-        self.shipped = shipped
+        self.shipped, self.elsewhere = shipped, elsewhere
+        # The folders that have something to report.
+        self.reported: set[str] = set()
 
     def listing(self, folder: str) -> list[os.DirEntry[str]]:
         found = super().listing(folder)
@@ -107,6 +106,11 @@ class LastingFolder(Folder):
         return "cache" if has_only_caches(path) else None
 
     def counts(self, entry: Entry) -> bool:
+        if is_own := self.is_own(entry):
+            self.reported.add(os.path.dirname(entry.path) if entry.kind == "file" else entry.path)
+        return is_own
+
+    def is_own(self, entry: Entry) -> bool:
         if entry.path in defaults() and entry.kind == "file":
             self.shipped.statuses[entry.path] = entry.status
             if is_edited := not stat.S_ISREG(entry.status.st_mode) or self.is_edited(entry.path):
@@ -168,23 +172,26 @@ def roots(folder: str, elsewhere: set[str]) -> Iterator[str]:
 def read(place: Place) -> None:
     # These files have room of their own, and so take none from the data folders.
     place.room["files"] = place.most_files
-    shipped = PackageFiles(place)
-    folders = [LastingFolder(place, root, shipped) for root in roots("/", read_elsewhere(place))]
+    first = place.earlier.get((f"{place.name}: folder /", ""), {}).get("about", {})
+    untouched = layers.still_untouched(first.get("untouched", "{}"))
+    shipped, elsewhere = PackageFiles(place), read_elsewhere(place) | set(untouched)
+    folders = [LastingFolder(place, root, shipped, elsewhere) for root in roots("/", elsewhere)]
+    reported = set(elsewhere)
     # The small ones come first, so that the room ends in as few as possible.
     for folder in sorted(folders, key=lambda one: len(one.entries[0])):
         if folder.entries[0] or folder.root not in packaged() or folder.earlier("folder", folder.root):
             folder.read()
+            reported |= {folder.root, *folder.reported}
     top = folders[0]
+    times = {path: status.st_ctime_ns for path, status in shipped.statuses.items() if path not in defaults()}
     if place.is_first:
-        top.item["about"] |= shipped.summary()
-    elif "packages" in (first := top.earlier("folder", "/").get("about", {})):
+        top.item["about"] |= shipped.summary() | {"untouched": layers.find_untouched(shipped.folders, reported, times)}
+    elif "packages" in first:
         top.item["packageFiles"] = list(shipped.changes(first, is_cache))
     if top.has_content:
         # These two show changes that no item has, and that a boot may bring to light.
-        times = [status.st_ctime_ns for path, status in shipped.statuses.items() if path not in defaults()]
+        count = len(times) + sum(one.files for one in untouched.values())
+        newest = max([0, *times.values(), *(one.written for one in untouched.values())])
         opened = {name for process in place.processes.values() for name in process.descriptors.values()}
         deleted = [name for name in opened if re.match(r"/(?!memfd:|(dev|run|tmp|var/tmp)/).* \(deleted\)$", name)]
-        top.item["about"] |= {
-            "shipped": f"{len(times)} {max(times, default=0)}",
-            "deleted": str(len(deleted)),
-        }
+        top.item["about"] |= {"shipped": f"{count} {newest}", "deleted": str(len(deleted))}

@@ -56,6 +56,20 @@ def defaults() -> dict[str, str]:
     return dict(re.findall(r"\n (/\S+) ([0-9a-f]{32})\b", text_of(f"{DPKG}/status")))
 
 
+def load(unless: object) -> object:
+    """Reads dpkg's lists ahead of a request, unless they are as when this has returned that value."""
+    state = None
+    with contextlib.suppress(OSError):
+        lists = [one for one in os.scandir(f"{DPKG}/info") if one.name.endswith(".list")]
+        state = [os.stat(f"{DPKG}/status").st_ctime_ns, *((one.name, one.stat().st_ctime_ns) for one in lists)]
+    if state is None or state != unless:
+        for known in (packaged, defaults):
+            known.cache_clear()
+            with contextlib.suppress(OSError):
+                known()
+    return state
+
+
 @functools.cache
 def digests(package: str) -> dict[str, str]:
     """The MD5 of a package's other files, without those that dpkg was told to put elsewhere or to leave out."""

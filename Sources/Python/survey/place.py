@@ -14,6 +14,7 @@ import time
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
+from memory import Memory
 from processes import Process, inode, running
 
 Json = dict[str, Any]
@@ -62,6 +63,7 @@ class Place:
         self.name: str = request["place"]
         self.deadline: float = time.monotonic() + request["seconds"]
         self.survey: Json = {"items": [], "unread": [], "starting": []}
+        self.memory = Memory()
         # The inodes of the SQLite databases that have been read.
         self.databases: set[str] = set()
         # What the first survey of the lab has found. A later one must read the same things in the same way.
@@ -172,6 +174,11 @@ class Place:
 
     def is_written(self, status: os.stat_result) -> bool:
         return "traces" not in self.request["readers"] and inode(status) in self.written_files
+
+    def remember(self, what: object, status: os.stat_result, value: object) -> None:
+        """A program may write to an open file through a mapping, which does not always give it a new ctime."""
+        if not self.is_written(status):
+            self.memory.learn(what, status, value)
 
     def servers(self, *programs: str) -> list[Process]:
         """The processes of these programs, without the workers that they have started."""

@@ -5,6 +5,7 @@ import json
 import os
 import re
 from collections.abc import Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
 
 from configuration import Configuration
 from place import Json, Place, Unreadable, label
@@ -286,10 +287,8 @@ class Server:
     def text(self, database: str, script: str, *command: str) -> str:
         return b"".join(self.lines(database, script, *command)).decode(errors="replace")
 
-    def read_database(self, name: str, database: Json, leases: set[str]) -> None:
+    def read_database(self, name: str, database: Json, leases: set[str], dump: Future[str]) -> None:
         place, most = self.place, self.place.room["rows"]
-        # All is read before any item is added, since a table without its parts would seem to have lost them.
-        schema, dump = Schema(place, database, leases), self.text(name, "", *DUMP)
         output = self.lines(name, f"\\set most {most}\n{RELATIONS}")
         found = []
         for line in output:
@@ -303,13 +302,15 @@ class Server:
                 keys["position"] = position((last if one["step"] > 0 else -last) - 1 + is_used)
                 keys["extras"] = ["position"] * (one["step"] < 0)
             found.append((one, keys))
+        # All is read before any item is added, since a table without its parts would seem to have lost them.
+        schema, definitions = Schema(place, database, leases), dump.result()
         for one, keys in found:
             item = place.add_within(database, one["kind"], one["name"], one.get("states", []), parts={}, **keys)
             add_extras(item, one.get("extras", []))
             if "qualified" in one:
                 add_access(item, one["owner"], one["grants"])
                 schema.relations[one["qualified"]] = item, one["bare"]
-        schema.read(dump)
+        schema.read(definitions)
 
 
 def read_server(place: Place, process: Process) -> None:
@@ -317,7 +318,7 @@ def read_server(place: Place, process: Process) -> None:
     on_port = "" if port == "5432" else f" on port {port}"
     item = place.add_server(process, "PostgreSQL{where}" + on_port, isExtra=True)
     home, where = item["place"], item["name"].removeprefix("PostgreSQL")
-    with place.reading(item, *DATABASE_KINDS):
+    with place.reading(item, *DATABASE_KINDS), ThreadPoolExecutor(1) as beside:
         server = Server(place, process, port, socket)
         found = server.log_in()
         item["isExtra"] = False
@@ -326,6 +327,8 @@ def read_server(place: Place, process: Process) -> None:
         item["about"] |= about
         if found["isConnecting"]:
             place.survey["starting"].append(f"the standby on {place.name} does not follow its primary")
+        names = [one["name"] for one in found["databases"] if one["isOpen"]]
+        dumps = {name: beside.submit(server.text, name, "", *DUMP) for name in names}
         dump, leases = server.text("", "", *GLOBALS, f"--database={found['entrance']}"), set(found["leases"])
         own: Json = {"place": home, "server": label(item)}
         roles = {one["name"]: place.add("role", one["name"] + where, one["states"], **own) for one in found["roles"]}
@@ -342,7 +345,7 @@ def read_server(place: Place, process: Process) -> None:
                 database["doubt"] = "it allows no connections"
                 continue
             with place.reading(database, "table", "view", "sequence", "definition"):
-                server.read_database(one["name"], database, leases)
+                server.read_database(one["name"], database, leases, dumps[one["name"]])
 
 
 def read(place: Place) -> None:

@@ -92,7 +92,7 @@ class Process:
                         raise OSError("its network cannot be entered")
             return socket.create_connection(address, timeout)
 
-        # Only this thread moves into the other network. Importing the pool takes longer than most readers do.
+        # Only this thread moves into the other network. The operator's side never needs the pool, and loads faster.
         from concurrent.futures import ThreadPoolExecutor
 
         with ThreadPoolExecutor(1) as thread:

@@ -1,4 +1,4 @@
-"""Runs the readers that a request asks for, and prints what they have found as JSON."""
+"""Runs the readers that a request asks for, and gives what they have found as JSON."""
 
 import importlib
 import json
@@ -40,8 +40,9 @@ def read(place: Place, name: str) -> None:
         getattr(importlib.import_module(module), function)(place)
 
 
-def main(request: Json) -> None:
+def answer(line: bytes) -> bytes:
     os.chdir("/")
+    request: Json = json.loads(line)
     place = Place(request)
     threads = [threading.Thread(target=read, args=(place, name)) for name in request["readers"] if name in INDEPENDENT]
     for thread in threads:
@@ -51,4 +52,5 @@ def main(request: Json) -> None:
             read(place, name)
     for thread in threads:
         thread.join()
-    print(json.dumps(place.survey, separators=(",", ":")))
+    place.memory.save()
+    return json.dumps(place.survey, separators=(",", ":")).encode() + b"\n"
