@@ -1,10 +1,13 @@
 import CCrypto
 
+private let hexOfBytes = (0..<256).map { String(String(256 + $0, radix: 16).dropFirst()) }
+
 extension Sequence<UInt8> {
     /// The bytes as lower-case hexadecimal digits.
     package var hex: String {
-        let digits = Array("0123456789abcdef".utf8)
-        return String(decoding: flatMap { [digits[Int($0 >> 4)], digits[Int($0 & 15)]] }, as: UTF8.self)
+        var text = ""
+        for byte in self { text += hexOfBytes[Int(byte)] }
+        return text
     }
 
     /// Their SHA-256, as 64 such digits.

@@ -32,7 +32,7 @@ public enum SourceDigest {
 
     /// The same digest for files that were already read, from the digest of each file by its path.
     public static func of(_ digests: [String: String]) -> String {
-        let lines = digests.sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
+        let lines = digests.sorted { strcmp($0.key, $1.key) < 0 }
             .map { path, digest in "\(digest)  \(path)\n" }
         return of(content: Data(lines.joined().utf8))
     }

@@ -10,15 +10,18 @@ import Machines
 struct IsolatedAnsible {
     private let namespace: Namespace
     private let root: OperatorRoot
+    /// Where its answers are kept, and all that they depend on besides the command.
+    private let answers: (cache: Cache, key: CacheKey)?
     /// The one that a sandbox's Ansible runs with.
     private static let python = "/usr/bin/python3"
 
     /// Runs `body` with such an Ansible; `copy` fills the folder that it is given with the repository's files.
     ///
     /// `collections` are the repository's own, unless `mounts` has an installation, which holds them already.
+    /// With a `cache`, a command that has succeeded with the same files and the same Ansible is not run again.
     static func with<Value>(
         mounts: [Mount] = [], collections: [OwnCollection] = [], environment: [String: String],
-        copy: (String) throws -> Void,
+        cache: Cache? = nil, copy: (String) throws -> Void,
         _ body: (IsolatedAnsible) async throws -> Value
     ) async throws -> Value {
         let folder = FileManager.default.temporaryDirectory.appending(path: "drillctl-\(UUID().uuidString)")
@@ -26,6 +29,7 @@ struct IsolatedAnsible {
         try HostFiles.makePrivateFolder("\(folder)/home")
         defer { try? FileManager.default.removeItem(atPath: folder) }
         try copy("\(folder)/files")
+        let answers = try? cache.map { ($0, try key(of: "\(folder)/files", mounts, environment)) }
         var mounts = mounts + [Mount(source: "\(folder)/files", target: AnsibleSetup.lab, writable: true)]
         if !collections.isEmpty, !mounts.contains(where: { $0.target == AnsibleSetup.inside }) {
             for own in collections { try own.link(into: "\(folder)/ansible", lab: AnsibleSetup.lab) }
@@ -38,7 +42,7 @@ struct IsolatedAnsible {
             home: "\(folder)/home", mounts: mounts,
             environment: environment.merging(["ANSIBLE_INVENTORY_UNPARSED_FAILED": "yes"]) { $1 })
         do {
-            let value = try await body(IsolatedAnsible(namespace: namespace, root: root))
+            let value = try await body(IsolatedAnsible(namespace: namespace, root: root, answers: answers))
             await namespace.close()
             return value
         } catch {
@@ -47,10 +51,36 @@ struct IsolatedAnsible {
         }
     }
 
+    private static func key(of files: String, _ mounts: [Mount], _ environment: [String: String]) throws
+        -> CacheKey
+    {
+        var key = CacheKey()
+        try key.add("files", folder: files)
+        try key.add("the host's packages", file: "/var/lib/dpkg/status")
+        key.add("reader", string: PackageResources.read_plays_py.sha256)
+        // An installation is a cache entry, which is named after what is in it.
+        for mount in mounts { key.add("mount \(mount.target)", string: mount.source) }
+        for (name, value) in environment { key.add("variable \(name)", string: value) }
+        return key
+    }
+
     /// What a command prints in the repository's top folder.
     ///
     /// - Throws: `DrillError` with `failure` and Ansible's own words if it fails.
     func output(of command: [String], or failure: String) async throws -> String {
+        guard let cache = answers?.cache, var key = answers?.key else {
+            return try await run(command, or: failure)
+        }
+        key.add("command", string: command.joined(separator: "\0"))
+        if let known = try? await cache.data(kind: "plays", key: key) {
+            return String(decoding: known, as: UTF8.self)
+        }
+        let printed = try await run(command, or: failure)
+        try? await cache.store(Data(printed.utf8), kind: "plays", key: key)
+        return printed
+    }
+
+    private func run(_ command: [String], or failure: String) async throws -> String {
         let result = try await HostCommand.run(
             namespace.operatorCommand(
                 root, ["sh", "-c", #"cd "$0" && exec "$@""#, AnsibleSetup.lab] + command),

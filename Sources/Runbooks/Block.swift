@@ -1,3 +1,5 @@
+import Basics
+
 /// A shell block of a runbook.
 public struct Block: Sendable, Hashable {
     /// The file's name for messages.
@@ -43,6 +45,16 @@ public struct Block: Sendable, Hashable {
 
     /// The placeholders of other styles that have no value.
     func standIns(wording: Wording) -> [(text: String, line: Int, likelihood: Likelihood)] {
+        let found = wording.standIns(script) { Self.standIns(in: $0, wording: wording) }
+        guard !found.isEmpty else { return [] }
+        let (parsed, isOpen) = (ShellScript(script), openness())
+        // A machine may well be called `your-server`.
+        return found.filter { isOpen($0.0) && wording.machines[parsed.text($0.0)] == nil }.map {
+            (parsed.text($0.0), firstLine + parsed.line(at: $0.0.lowerBound), $0.1)
+        }
+    }
+
+    private static func standIns(in script: String, wording: Wording) -> [(Range<Int>, Likelihood)] {
         let parsed = ShellScript(script)
         let bracketed = PlaceholderScan(script).found
         var found: [(Range<Int>, Likelihood)] = bracketed.filter { !$0.isWellFormed }.map {
@@ -56,13 +68,8 @@ public struct Block: Sendable, Hashable {
         found += StandIn.doubtful(in: parsed, beginnings: wording.languages.flatMap(\.placeholders))
             .filter { taken.isDisjoint(with: $0) }.map { ($0, .possible) }
         taken.formUnion(found.flatMap(\.0))
-        found += StandIn.capitals(in: parsed).filter { taken.isDisjoint(with: $0) }.map { ($0, .slight) }
-        guard !found.isEmpty else { return [] }
-        let isOpen = openness()
-        // A machine may well be called `your-server`.
-        return found.filter { isOpen($0.0) && wording.machines[parsed.text($0.0)] == nil }.map {
-            (parsed.text($0.0), firstLine + parsed.line(at: $0.0.lowerBound), $0.1)
-        }
+        return found
+            + StandIn.capitals(in: parsed).filter { taken.isDisjoint(with: $0) }.map { ($0, .slight) }
     }
 
     /// A test of whether a place in the script is neither in a comment nor settled.

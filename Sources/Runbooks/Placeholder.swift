@@ -53,10 +53,9 @@ struct PlaceholderScan {
 
     init(_ script: String) {
         let bytes = Array(script.utf8)
-        var lineOffset = 0
-        for start in bytes.indices {
-            if bytes[start] == UInt8(ascii: "\n") { lineOffset += 1 }
-            guard bytes[start] == UInt8(ascii: "<") else { continue }
+        let lineEnds = bytes.places(of: UInt8(ascii: "\n"))
+        for start in bytes.places(of: UInt8(ascii: "<")) {
+            let lineOffset = lineEnds.partitionPoint { $0 > start }
             let name = bytes[(start + 1)...].prefix { Self.isWord($0) || $0 == UInt8(ascii: "-") }
             guard let first = name.first, Self.isLetter(first) else { continue }
             guard name.endIndex < bytes.endIndex, bytes[name.endIndex] == UInt8(ascii: ">") else { continue }

@@ -40,6 +40,7 @@ enum StandIn {
 
     /// The places of those that are a shell's own syntax too: `{date}`, `[name]`, and words that begin in a telling way.
     static func doubtful(in script: ShellScript, beginnings: [String]) -> [Range<Int>] {
+        let beginnings = beginnings.filter(script.text(script.bytes.indices).lowercased().has)
         let words = script.commands.flatMap { command in
             let isText = ["echo", "printf"].contains(command.words.first?.text)
             return (command.assignments + command.words).map { (range: $0.range, isText: isText) }
@@ -121,14 +122,15 @@ enum StandIn {
     }
 
     private static func word(_ range: Range<Int>, in bytes: [UInt8]) -> Range<Int>? {
-        guard range.count >= 6, !Replacement.isVariable(range, in: bytes) else { return nil }
+        guard range.count >= 6 else { return nil }
         let word = String(decoding: bytes[range], as: UTF8.self)
+        let isWhole = isOne(word[...])
+        guard isWhole || word.has("YYYY"), !Replacement.isVariable(range, in: bytes) else { return nil }
         let isOption = range.lowerBound > 0 && bytes[range.lowerBound - 1].isOne(of: "-")
         let isQuoted = range.lowerBound > 0 && bytes[range.lowerBound - 1].isOne(of: "'")
         // 'YYYY-MM-DD' is a format, as SQL's to_char takes it.
         if isOption || isQuoted && word.hasPrefix("YYYY") { return nil }
-        if isOne(word[...]) { return range }
-        guard word.has("YYYY") else { return nil }
+        if isWhole { return range }
         return dates.lazy.compactMap { bytes[range].firstRange(of: Array($0.utf8)) }.first
     }
 }

@@ -7,6 +7,10 @@ import Foundation
 public struct ProdAddresses: Sendable {
     /// The networks that are prod's.
     let networks: [IPNetwork]
+    /// The address in each word so far; most words of a runbook come many times.
+    private let known: Memo<String?>
+
+    init(networks: [IPNetwork]) { (self.networks, known) = (networks, Memo()) }
 
     /// The lab's three nodes, 192.168.1.201–203.
     public static let lab = ProdAddresses(networks: [IPNetwork(0xC0A8_01C9, 0xC0A8_01CB)])
@@ -51,8 +55,10 @@ public struct ProdAddresses: Sendable {
     }
 
     /// The prod address that a word names in any spelling, in its plain form; nil if it names none.
-    func address(in word: Substring) -> String? {
-        for reading in Spelling.readings(of: word) {
+    func address(in word: Substring) -> String? { known(String(word), findAddress) }
+
+    private func findAddress(in word: String) -> String? {
+        for reading in Spelling.readings(of: word[...]) {
             for plain in RangeNotation.expand(reading) {
                 if let hit = address(inPlain: plain) { return IPNetwork.plain(hit) }
             }

@@ -17,8 +17,13 @@ enum RangeNotation {
     }
 
     private static func expandFirst(_ word: String) -> [String]? {
-        // Each form has a digit or a brace. Most words with a dash are options, and the patterns below are slow.
-        guard word.contains(where: { $0.isNumber || $0 == "{" }) else { return nil }
+        // Each form has one of these pairs. Few words do, and the patterns below are slow.
+        let mayBeRange = zip(word, word.dropFirst()).contains { first, next in
+            first == "{"
+                ? next.isHexDigit || "x.:,".contains(next)
+                : (first == "." || first == "[") && (next.isNumber || next == "*")
+        }
+        guard mayBeRange else { return nil }
         let brackets = word.matches(of: /\[([0-9]{1,3})[:\-]([0-9]{1,3})(?::[0-9]+)?\]/).lazy
         // Brackets that count down are not a range; skip them and look at the next ones.
         if let words = brackets.compactMap({ counted(word, $0.range, $0.1, $0.2) }).first { return words }

@@ -15,6 +15,9 @@ struct NamedFiles: Sendable {
     /// the copy that a play has installed.
     private static let scriptEndings = [".sh", ".bash", ".py", ".rb", ".pl", ".js"]
 
+    /// The parts of each word, by the text.
+    private static let known = Memo<[[Substring]]>()
+
     private var files: [String: File] = [:]
     /// The files that each value names directly, by its text.
     private var named: [String: Set<String>] = [:]
@@ -27,7 +30,7 @@ struct NamedFiles: Sendable {
         }
         func mentions(in text: String) -> Set<String> {
             var found: Set<String> = []
-            for parts in Self.words(of: text).map(Self.parts) {
+            for parts in Self.known(text, { Self.words(of: $0).map(Self.parts) }) {
                 found.formUnion(parts.last.flatMap { scripts[$0] } ?? [])
                 // The profile's files are in another place in a sandbox, so any end of a path may be meant.
                 for path in parts.indices.map({ parts[$0...].joined(separator: "/") }) {

@@ -46,8 +46,7 @@ public struct Redactor: Sendable {
     }
 
     private mutating func insert(_ pattern: SecretPattern) {
-        for bytes in pattern.beginnings {
-            let beginning = bytes.reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
+        for beginning in pattern.beginnings {
             candidates[beginning, default: []].append(patterns.count)
             pairs[Int(beginning >> 16)] = true
         }

@@ -13,12 +13,23 @@ struct SecretPattern: Sendable {
     }
 
     /// The first four bytes of every possible occurrence; no secret is shorter than that.
-    var beginnings: Set<[UInt8]> {
-        var begun: Set<[UInt8]> = [[]]
-        for ways in spellings.prefix(4) {
-            begun = Set(begun.flatMap { start in start.count < 4 ? ways.map { start + $0 } : [start] })
+    var beginnings: Set<UInt32> {
+        var found: Set<UInt32> = []
+        func extend(_ begun: UInt32, of length: Int, from index: Int) {
+            for way in spellings[index] {
+                var (value, taken) = (begun, 0)
+                while taken < way.count, length + taken < 4 {
+                    (value, taken) = (value << 8 | UInt32(way[taken]), taken + 1)
+                }
+                if length + taken < 4, index + 1 < spellings.count {
+                    extend(value, of: length + taken, from: index + 1)
+                } else {
+                    found.insert(value)
+                }
+            }
         }
-        return Set(begun.map { Array($0.prefix(4)) })
+        extend(0, of: 0, from: 0)
+        return found
     }
 
     /// Where the longest occurrence that starts at `start` ends; nil when none starts there.
@@ -69,8 +80,8 @@ struct SecretPattern: Sendable {
         "\"": "\"", "\\": "\\", "/": "/", "\n": "n", "\r": "r", "\t": "t", "\u{8}": "b", "\u{c}": "f",
     ]
 
-    private static func hexLower(_ byte: UInt8) -> String { String(format: "%02x", Int(byte)) }
-    private static func hexUpper(_ byte: UInt8) -> String { String(format: "%02X", Int(byte)) }
+    private static func hexLower(_ byte: UInt8) -> String { [byte].hex }
+    private static func hexUpper(_ byte: UInt8) -> String { [byte].hex.uppercased() }
 }
 
 extension SecretPattern {
@@ -92,15 +103,15 @@ extension SecretPattern {
         var texts: Set<String> = [secret]
         for whole in [secret] + lines(of: secret) {
             texts.insert(whole)
-            texts.insert(whole.utf8.map(hexLower).joined())
-            texts.insert(whole.utf8.map(hexUpper).joined())
+            texts.insert(whole.utf8.hex)
+            texts.insert(whole.utf8.hex.uppercased())
             let encoded = base64(of: Array(whole.utf8))
             texts.formUnion(encoded)
             texts.formUnion(encoded.map { $0.replacing("+", with: "-").replacing("/", with: "_") })
         }
         if let decoded = Data(base64Encoded: secret), decoded.count >= 16 {
-            texts.insert(decoded.map(hexLower).joined())
-            texts.insert(decoded.map(hexUpper).joined())
+            texts.insert(decoded.hex)
+            texts.insert(decoded.hex.uppercased())
         }
         return texts
     }

@@ -35,7 +35,7 @@ package struct PlayCheck {
         checkRelease()
         guard !profile.inventories.isEmpty else { return }
         try await IsolatedAnsible.with(
-            mounts: ansible.mounts, collections: collections, environment: ansible.environment
+            mounts: ansible.mounts, collections: collections, environment: ansible.environment, cache: cache
         ) { [files = manifest.files] target in
             try files.tree?.copy(to: target)
                 ?? FileManager.default.copyItem(atPath: files.folder, toPath: target)

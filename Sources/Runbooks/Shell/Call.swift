@@ -143,7 +143,7 @@ extension String {
     }
 
     /// A path's last name.
-    var lastName: String { split(separator: "/").last.map(String.init) ?? "" }
+    var lastName: String { has("/") ? split(separator: "/").last.map(String.init) ?? "" : self }
 
     /// The host of `user@host`.
     var withoutUser: String { split(separator: "@").last.map(String.init) ?? self }

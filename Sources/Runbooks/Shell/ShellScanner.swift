@@ -42,7 +42,8 @@ struct ShellScanner {
     }
 
     private func next(is text: StaticString) -> Bool {
-        text.withUTF8Buffer {
+        guard index < bytes.count, bytes[index] == text.utf8Start.pointee else { return false }
+        return text.withUTF8Buffer {
             index + $0.count <= bytes.count && bytes[index..<index + $0.count].elementsEqual($0)
         }
     }
@@ -158,7 +159,7 @@ struct ShellScanner {
             return
         }
         // The `2` of `2>&1`
-        if word.text.utf8.allSatisfy(\.isDigit), next(is: ">") || next(is: "<") { return }
+        if next(is: ">") || next(is: "<"), word.text.utf8.allSatisfy(\.isDigit) { return }
         let isQuoted = word.range.count != word.text.utf8.count
         if list.start == nil, !isQuoted, takeKeyword(word.text, &list) {
             statementIsCompound = statementIsCompound || nesting == 0
@@ -166,15 +167,17 @@ struct ShellScanner {
         }
         list.start = list.start ?? word.range.lowerBound
         list.command.range = (list.start ?? index)..<index
-        let name = bytes[word.range].prefix(while: \.isWord)
-        let isAssignment =
-            !name.isEmpty && bytes[name.endIndex..<word.range.upperBound].first?.isOne(of: "=+[") == true
-            && word.text.has("=")
-        if list.command.words.isEmpty, isAssignment {
+        if list.command.words.isEmpty, isAssignment(word) {
             list.command.assignments.append(word)
         } else {
             list.command.words.append(word)
         }
+    }
+
+    private func isAssignment(_ word: ShellScript.Word) -> Bool {
+        guard word.text.has("=") else { return false }
+        let name = bytes[word.range].prefix { $0.isWord }
+        return !name.isEmpty && bytes[name.endIndex..<word.range.upperBound].first?.isOne(of: "=+[") == true
     }
 
     private mutating func takeKeyword(_ word: String, _ list: inout List) -> Bool {

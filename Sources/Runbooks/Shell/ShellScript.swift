@@ -1,3 +1,5 @@
+import Basics
+
 /// The commands of a script, as far as they can be told without running it.
 ///
 /// This is no judge of syntax, which is left to bash. It finds where a word is a command, where a statement ends and
@@ -58,7 +60,12 @@ struct ShellScript {
     let writesFile: Bool
     private let lineStarts: [Int]
 
-    init(_ script: String) {
+    /// Each check of each case asks about the same blocks.
+    private static let scanned = Memo<ShellScript>()
+
+    init(_ script: String) { self = Self.scanned(script, ShellScript.init(scanning:)) }
+
+    private init(scanning script: String) {
         let bytes = Array(script.utf8)
         var masked = bytes
         for range in PlaceholderScan(script).found.map(\.range) + StandIn.ranges(in: bytes) {
@@ -66,7 +73,7 @@ struct ShellScript {
         }
         var scanner = ShellScanner(masked)
         scanner.scan()
-        let starts = [0] + bytes.indices.filter { bytes[$0] == 0x0A }.map { $0 + 1 }
+        let starts = [0] + bytes.places(of: 0x0A).map { $0 + 1 }
         self.bytes = bytes
         lineStarts = starts
         commands = scanner.commands

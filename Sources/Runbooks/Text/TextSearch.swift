@@ -22,13 +22,28 @@ extension String {
         withCString { whole in texts.contains { strstr(whole, $0) != nil } }
     }
 
-    package func has(_ text: String) -> Bool { has(anyOf: [text]) }
+    package func has(_ text: String) -> Bool { strstr(self, text) != nil }
 
     func begins(withAnyOf texts: [String]) -> Bool { texts.contains { hasPrefix($0) } }
 
     /// Its letters and digits in lower case, with one space around each word, to search for phrases.
     var words: String {
         " " + lowercased().split { !$0.isLetter && !$0.isNumber }.joined(separator: " ") + " "
+    }
+}
+
+extension [UInt8] {
+    /// The indices of a byte; in a debug build, a loop over all of them takes a hundred times as long.
+    func places(of byte: UInt8) -> [Int] {
+        withUnsafeBytes { bytes in
+            guard let start = bytes.baseAddress else { return [] }
+            var (found, next) = ([Int](), 0)
+            while let place = memchr(start + next, Int32(byte), count - next) {
+                next = start.distance(to: place) + 1
+                found.append(next - 1)
+            }
+            return found
+        }
     }
 }
 

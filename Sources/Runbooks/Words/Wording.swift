@@ -1,3 +1,5 @@
+import Basics
+
 /// Finds the phrases of some languages in prose.
 ///
 /// They only make the check ask. Where a step is typed is never decided by them.
@@ -41,6 +43,9 @@ struct Wording: Sendable {
     let machines: [String: String]
     /// These spell the names of the lab's machines and groups like a host that every language knows.
     private let asHosts: (machines: Replacement, groups: Replacement)
+    /// What was found in each text and each script with these languages.
+    private let known = Memo<Cues>()
+    let standIns = Memo<[(Range<Int>, Block.Likelihood)]>()
 
     /// The built-in languages, and those of the settings.
     init(adding more: [Language] = [], lab: KnownLab = KnownLab()) {
@@ -51,8 +56,9 @@ struct Wording: Sendable {
         )
     }
 
-    func cues(in whole: String) -> Cues {
-        let text = String(whole.prefix(Self.longest))
+    func cues(in whole: String) -> Cues { known(String(whole.prefix(Self.longest)), findCues) }
+
+    private func findCues(in text: String) -> Cues {
         var cues = cuesOfPhrases(in: text)
         let bytes = Array(text.utf8)
         let named = Set(
@@ -111,35 +117,43 @@ struct Wording: Sendable {
     }
 
     private static func phrases(of language: Language, in sentence: [Token]) -> [Language.Phrase] {
-        sentence.indices.flatMap { start in
-            (language.phrases[sentence[start].text] ?? []).filter {
-                matches($0.parts.dropFirst(), sentence[(start + 1)...], language)
-            }
+        var (found, next) = ([Language.Phrase](), 0)
+        for token in sentence {
+            next += 1
+            guard let begun = language.phrases[token.text] else { continue }
+            found += begun.filter { matches($0.parts, from: 1, sentence, from: next, language) }
         }
+        return found
     }
 
     private static func matches(
-        _ parts: ArraySlice<Set<String>>, _ tokens: ArraySlice<Token>, _ language: Language
+        _ parts: [Set<String>], from index: Int, _ tokens: [Token], from start: Int, _ language: Language
     ) -> Bool {
-        guard let part = parts.first else { return true }
-        guard let token = tokens.first else { return false }
+        guard index < parts.count else { return true }
+        guard start < tokens.count else { return false }
+        let (part, token) = (parts[index], tokens[start])
         if part.contains("?") || part.contains("*") {
-            let gap = tokens.prefix(part.contains("?") ? 1 : widestGap).prefix(while: \.isWord).count
-            return (0...gap).contains { matches(parts.dropFirst(), tokens.dropFirst($0), language) }
+            let end = min(tokens.count, start + (part.contains("?") ? 1 : widestGap))
+            var next = start
+            while !matches(parts, from: index + 1, tokens, from: next, language) {
+                guard next < end, tokens[next].isWord else { return false }
+                next += 1
+            }
+            return true
         }
         let fits =
             part.contains(token.text) || part.contains("WORD") && token.isWord
             || part.contains("MACHINE") && (language.machines.contains(token.text) || token.isHost)
             || part.contains("NAME") && token.isCapitalised
-        return fits && matches(parts.dropFirst(), tokens.dropFirst(), language)
+        return fits && matches(parts, from: index + 1, tokens, from: start + 1, language)
     }
 
     /// The sentence without the numbers and fillers with which it, or a clause of it, begins.
     private static func withoutFillers(_ sentence: [Token], of language: Language) -> [Token] {
         sentence.reduce(into: []) { kept, token in
             let opens = kept.last?.text == "^" || kept.last?.text == ","
-            let isFiller = token.isNumber || token.text == "," || language.fillers.contains(token.text)
-            if !opens || !isFiller { kept.append(token) }
+            if opens, token.isNumber || token.text == "," || language.fillers.contains(token.text) { return }
+            kept.append(token)
         }
     }
 
@@ -158,7 +172,8 @@ struct Wording: Sendable {
                     Token(text: word.lowercased(), isCapitalised: word.first?.isUppercase == true))
                 word = ""
             }
-            if ".!?:;—".contains(character), next == " " || next == "." {
+            guard character != " " else { continue }
+            if next == " " || next == ".", ".!?:;—".contains(character) {
                 if sentence.contains(where: { !$0.isNumber }) {
                     sentences.append([Token(text: "^")] + sentence + [Token(text: "$")])
                 }

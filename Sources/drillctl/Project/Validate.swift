@@ -40,6 +40,7 @@ struct Validate: AsyncParsableCommand {
         let names = profile.map { [$0] } ?? checkout.profileNames
         var (problems, gaps): ([String], [String]) = ([], [])
         var unread = 0
+        async let ofMap = MapCommand.check().problems().map(\.description)
         for name in names {
             let found = try await Interrupt.guarding("the check of the plays") {
                 try await Self.check(name, in: checkout)
@@ -50,7 +51,7 @@ struct Validate: AsyncParsableCommand {
         }
         do {
             problems +=
-                try MapCommand.check().problems().map(\.description) + TestPackage(of: checkout).problems()
+                try await ofMap + TestPackage(of: checkout).problems()
         } catch {
             problems.append("\(error)")
         }
