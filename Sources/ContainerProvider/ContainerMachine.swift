@@ -104,7 +104,9 @@ actor ContainerMachine: DisklessMachine {
         }
         do {
             try await Stages.measure(.agent) {
-                try await eventually("\(name) has reached \(unit)", within: deadline) {
+                try await eventually(
+                    "\(name) has reached \(unit)", within: deadline, every: .milliseconds(150)
+                ) {
                     try await self.check(unit)
                 }
             }

@@ -79,7 +79,9 @@ package struct Runner: Sendable {
     )
         async throws -> Bool
     {
-        let (lab, run) = (try await prepare(environment), run)
+        var prepared = try await prepare(environment)
+        prepared.observesAgain = !chosen.gates.isEmpty
+        let (lab, run) = (prepared, run)
         let isClean = await withTaskGroup(of: Verdict.Result?.self) { group in
             func add(_ name: String, _ body: @escaping @Sendable () async throws -> Verdict.Result) {
                 group.addTask {

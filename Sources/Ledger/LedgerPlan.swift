@@ -22,6 +22,8 @@ public struct LedgerPlan: Sendable, Codable, Equatable {
     public var lastTries: Int
     /// While this file exists, the next write follows an acknowledged one at once; nil if there is no such file.
     public var burst: String?
+    /// A file that may have a moment, in seconds since the epoch; a store whose last write is older gets the next at once.
+    package var prompt: String?
     /// The stores to write to and read back.
     public var stores: [StorePlan]
     /// More stores, each with a name and settings of its own; `credentials` is read only for those of ``stores``.

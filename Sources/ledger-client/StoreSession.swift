@@ -22,10 +22,12 @@ struct StoreSession: Sendable {
         }
         var number = plan.first
         var isAcknowledged: Bool
+        var sent: Double
         repeat {
+            sent = (Double(Monotonic.nanoseconds) - Double(plan.epoch)) / 1e9
             isAcknowledged = write(number, through: client)
             number += 1
-        } while !ends(by: stop, mayBurst: isAcknowledged)
+        } while !ends(by: stop, lastSent: sent, mayBurst: isAcknowledged)
         let end = Deadline(milliseconds: plan.lastTries)
         // The store's usual interval is kept here too.
         while !isAcknowledged, end.left > store.interval {
@@ -37,14 +39,22 @@ struct StoreSession: Sendable {
 
     /// Waits until the next write is due; returns true if the signal comes first.
     ///
-    /// It is due after the store's interval, or as soon as there is a burst if `mayBurst`.
-    private func ends(by stop: StopSignal, mayBurst: Bool) -> Bool {
+    /// It is due after the store's interval, when the drill asks for it, or as soon as there is a burst if `mayBurst`.
+    private func ends(by stop: StopSignal, lastSent: Double, mayBurst: Bool) -> Bool {
         let due = Deadline(milliseconds: store.interval)
         repeat {
-            if mayBurst, isBurst { return stop.comes(within: 1) }
-            if stop.comes(within: min(200, due.left)) { return true }
+            if mayBurst && isBurst || isPrompted(after: lastSent) { return stop.comes(within: 1) }
+            if stop.comes(within: min(100, due.left)) { return true }
         } while due.left > 0
         return false
+    }
+
+    private func isPrompted(after sent: Double) -> Bool {
+        guard let path = plan.prompt, access(path, F_OK) == 0,
+            let text = FileManager.default.contents(atPath: path),
+            let moment = Double(String(decoding: text, as: UTF8.self))
+        else { return false }
+        return sent < moment
     }
 
     private var isBurst: Bool { plan.burst.map { access($0, F_OK) == 0 } ?? false }

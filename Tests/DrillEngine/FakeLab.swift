@@ -161,7 +161,8 @@ struct FakeLab: SurveyedSystem, Baseline {
     var mustBeginCalm: Bool { true }
     var manualSteps: ManualSteps { ManualSteps(in: sandbox) { _ in } }
     func operatorRoot(isDrilled: Bool) -> OperatorRoot { OperatorRoot(home: sandbox.shared) }
-    func services(since seconds: Double) -> [Service] { [] }
+    func services(since seconds: Double, onlyDeaths: Bool) -> [Service] { [] }
+    func isStillHealthy() async -> Bool { (try? await becomesHealthy(within: .zero)) != nil }
     func status() -> String { "" }
     func baseline() -> any Baseline { self }
     func change(in sandbox: Sandbox) -> String? { nil }

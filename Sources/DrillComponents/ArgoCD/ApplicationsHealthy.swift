@@ -6,7 +6,7 @@ import StrictYAML
 ///
 /// A dead controller leaves its last status standing, so the probe asks for a refresh and waits until that is done. A
 /// refresh only has Argo CD compare now what it would compare within minutes.
-struct ApplicationsHealthy: Probe, Component {
+struct ApplicationsHealthy: RepeatableProbe, Component {
     static let keys = ["namespace", "applications", "except"]
 
     struct Application: Decodable, Sendable {
@@ -53,6 +53,7 @@ struct ApplicationsHealthy: Probe, Component {
     private let namespace: String
     private let expected: [String]
     private let excepted: [String]
+    private var needsRefresh = true
 
     init(_ keys: YAMLMapping, _ components: Components) throws {
         namespace = try keys["namespace"]?.string() ?? "argocd"
@@ -63,12 +64,30 @@ struct ApplicationsHealthy: Probe, Component {
     var summary: String { "Argo CD's Applications" }
     var interval: Duration { .milliseconds(700) }
 
-    func check(in testbed: Testbed) async throws -> String {
+    var repeated: Self {
+        var probe = self
+        probe.needsRefresh = false
+        return probe
+    }
+
+    private var path: String { "/apis/argoproj.io/v1alpha1/namespaces/\(namespace)/applications" }
+
+    private func askForRefresh(in testbed: Testbed) async throws {
         // Argo CD can miss a request, and the same value again would not wake it. All values but `hard` mean `normal`.
-        try await testbed.kubectl(
-            "annotate", "applications.argoproj.io", "--all", "--namespace", namespace, "--overwrite",
-            "\(Self.refresh)=normal-\(UInt32.random(in: 0...UInt32.max))")
-        let path = "/apis/argoproj.io/v1alpha1/namespaces/\(namespace)/applications"
+        let value = "normal-\(UInt32.random(in: 0...UInt32.max))"
+        for name in try await testbed.list(Application.self, at: path).map(\.metadata.name) {
+            try await testbed.askAPI(
+                "\(path)/\(name)?fieldManager=kubectl-annotate",
+                patch: #"{"metadata": {"annotations": {"\#(Self.refresh)": "\#(value)"}}}"#,
+                or: [
+                    "annotate", "applications.argoproj.io", name, "--namespace", namespace, "--overwrite",
+                    "\(Self.refresh)=\(value)",
+                ])
+        }
+    }
+
+    func check(in testbed: Testbed) async throws -> String {
+        if needsRefresh { try await askForRefresh(in: testbed) }
         let applications = try await eventually(
             "Argo CD has refreshed them", within: .seconds(10) * testbed.slowdown,
             every: .milliseconds(200) * testbed.slowdown

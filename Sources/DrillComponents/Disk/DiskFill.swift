@@ -7,7 +7,7 @@ import StrictYAML
 /// `disk.fill`: one file takes all the room that is left on the file system of a folder.
 ///
 /// A container's file system is the host's, so there the folder first moves to a small disk of its own.
-struct DiskFill: Action, Component {
+struct DiskFill: ArrangingAction, Component {
     static let keys = MachineFolder.keys + ["file"]
 
     /// The room on a small disk before the fault, and so after the file is deleted.

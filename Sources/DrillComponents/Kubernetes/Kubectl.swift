@@ -27,7 +27,9 @@ extension [Condition]? {
 extension Testbed {
     /// Runs the operator's `kubectl`, with his kubeconfig, and returns what it printed.
     @discardableResult
-    func kubectl(_ arguments: String...) async throws -> String {
+    func kubectl(_ arguments: String...) async throws -> String { try await runKubectl(arguments) }
+
+    private func runKubectl(_ arguments: [String]) async throws -> String {
         do {
             return try await output(of: kubectl(arguments))
         } catch var error as NotYet {
@@ -41,10 +43,21 @@ extension Testbed {
         ["kubectl", "--request-timeout=\(5 * slowdown)s"] + arguments
     }
 
-    /// The objects at a path of the API, which is read as it is to spare `kubectl` its discovery.
+    /// What is at a path of the API, which is read as it is to spare `kubectl` its discovery.
+    @discardableResult
+    func read(_ path: String) async throws -> Data { try await askAPI(path, or: ["get", "--raw", path]) }
+
+    /// The objects at such a path.
     func list<Item: Decodable>(_ type: Item.Type, at path: String) async throws -> [Item] {
-        try JSONDecoder().decode(ObjectList<Item>.self, from: Data(await kubectl("get", "--raw", path).utf8))
-            .items
+        try JSONDecoder().decode(ObjectList<Item>.self, from: await read(path)).items
+    }
+
+    /// Sends a request over the connection of the health check, or else has `kubectl` do the same.
+    @discardableResult
+    func askAPI(_ path: String, patch: String? = nil, or arguments: [String]) async throws -> Data {
+        let plain: @Sendable () async throws -> Data = { try await Data(runKubectl(arguments).utf8) }
+        guard let connection = KubernetesConnection.current else { return try await plain() }
+        return try await connection.request(path, patch: patch, or: plain)
     }
 }
 

@@ -36,7 +36,7 @@ struct NodesReady: Probe, Component {
             for name in names {
                 group.addTask {
                     do {
-                        try await testbed.kubectl("get", "--raw", "/api/v1/nodes/\(name)/proxy/healthz")
+                        try await testbed.read("/api/v1/nodes/\(name)/proxy/healthz")
                     } catch let error as NotYet {
                         throw NotYet("the kubelet of \(name) does not answer: \(error)")
                     }

@@ -14,8 +14,6 @@ protocol Action: Sendable {
     /// The probes that see it as a fault, so that a case needs none of its own.
     var confirmations: [ConfirmProbe] { get }
 
-    /// Changes the lab before the clients of a case start; returns whether a machine has booted for that.
-    func arrange(in testbed: Testbed) async throws -> Bool
     /// Does what is slow and harms nothing, ahead of ``perform(in:)``.
     func prepare(in testbed: Testbed) async throws
     /// Does it.
@@ -24,11 +22,16 @@ protocol Action: Sendable {
     func traces(in testbed: Testbed) async throws -> String?
 }
 
+/// An action for which the lab must be changed before its first survey.
+protocol ArrangingAction: Action {
+    /// Returns whether a machine has booted for that.
+    func arrange(in testbed: Testbed) async throws -> Bool
+}
+
 extension Action {
     var needs: Set<Capability> { [] }
     var needsLimits: Bool { false }
     var confirmations: [ConfirmProbe] { [] }
-    func arrange(in testbed: Testbed) async throws -> Bool { false }
     func prepare(in testbed: Testbed) async throws {}
     func traces(in testbed: Testbed) async throws -> String? { nil }
 }

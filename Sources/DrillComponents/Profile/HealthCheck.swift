@@ -2,10 +2,20 @@ import Boundary
 import DrillEngine
 import Machines
 
+/// A probe that needs to do less if it has just held, and nothing was done to the lab since.
+protocol RepeatableProbe: Probe {
+    var repeated: Self { get }
+}
+
 /// Waits for several probes, and says what keeps them from holding.
 struct HealthCheck: Sendable {
     /// The probes with their names, in the order in which they are awaited.
     let probes: [(name: String, probe: any Probe)]
+
+    /// The same check for a lab that has just passed it.
+    var repeated: HealthCheck {
+        HealthCheck(probes: probes.map { ($0, ($1 as? any RepeatableProbe)?.repeated ?? $1) })
+    }
 
     /// Waits until all probes hold, and returns what each of them saw.
     ///
@@ -17,7 +27,14 @@ struct HealthCheck: Sendable {
         String]
     {
         guard timeout > .zero else { return try await check(in: testbed) }
-        let deadline = ContinuousClock.now + timeout
+        return try await KubernetesConnection.shared(in: testbed) {
+            try await poll(in: testbed, until: .now + timeout, together: together)
+        }
+    }
+
+    private func poll(in testbed: Testbed, until deadline: ContinuousClock.Instant, together: Bool)
+        async throws -> [String: String]
+    {
         var seen: [String: String] = [:]
         var outdated: Set<String> = []
         repeat {
@@ -48,7 +65,9 @@ struct HealthCheck: Sendable {
     ///
     /// - Throws: `Unhealthy` with every probe that does not hold.
     func check(in testbed: Testbed) async throws -> [String: String] {
-        let results = await Self.results(of: probes, in: testbed)
+        let results = try await KubernetesConnection.shared(in: testbed) {
+            await Self.results(of: probes, in: testbed)
+        }
         try Task.checkCancellation()
         let problems = probes.compactMap { name, _ -> String? in
             if case .failure(let error)? = results[name] { "\(name): \(error)" } else { nil }

@@ -15,12 +15,15 @@ extension ManifestCase {
         rules.baselines = profile.baseline.commands.map(\.name)
         rules.destroyed = Set(inject.flatMap { ($0 as? DestroyAction)?.machines ?? [] })
         scenario.rules = rules
-        scenario.arrange = {
-            var hasBooted = false
-            for action in prepare + inject where try await action.arrange(in: testbed) { hasBooted = true }
-            guard hasBooted else { return }
-            try await profile.afterBoot.run(in: testbed)
-            _ = try await system.becomesHealthy(within: profile.manifest.settle * testbed.slowdown)
+        let arranging = (prepare + inject).compactMap { $0 as? any ArrangingAction }
+        if !arranging.isEmpty {
+            scenario.arrange = {
+                var hasBooted = false
+                for action in arranging where try await action.arrange(in: testbed) { hasBooted = true }
+                guard hasBooted else { return }
+                try await profile.afterBoot.run(in: testbed)
+                _ = try await system.becomesHealthy(within: profile.manifest.settle * testbed.slowdown)
+            }
         }
         guard !realBackups.isEmpty else { return }
         scenario.realBackups = {

@@ -176,7 +176,11 @@ struct ManifestLab: ServedLab, SteppedLab {
             ($0.probe as? ShellCommand)?.script.hasPrefix("TODO") != true
         }
         do {
+            // The last probes mostly wait, and leave a processor free.
+            async let readers: Void =
+                sandbox.site.isRestored && testbed.slowdown == 1 ? testbed.loadReaders() : ()
             _ = try await HealthCheck(probes: written).wait(in: testbed, within: timeout, together: false)
+            await readers
         } catch let error as Unhealthy {
             throw DrillError("the lab is not healthy after \(timeout.inWords)", lastSeen: "\(error)")
         }

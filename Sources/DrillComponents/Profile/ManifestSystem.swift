@@ -36,7 +36,7 @@ struct ManifestSystem: SurveyedSystem {
         }
         let (entry, settle) = (found.entry, profile.manifest.settle * testbed.slowdown)
         var scenario = Scenario(fault: ManifestFault(of: found, in: self)) {
-            if let seen = try? await profile.health.check(in: testbed) { return seen }
+            if let seen = try? await profile.health.repeated.check(in: testbed) { return seen }
             return try await becomesHealthy(within: settle)
         }
         if !found.backup.isEmpty {
@@ -57,14 +57,25 @@ struct ManifestSystem: SurveyedSystem {
         try await profile.health.wait(in: testbed, within: timeout)
     }
 
+    func isStillHealthy() async -> Bool { (try? await profile.health.repeated.check(in: testbed)) != nil }
+
     var probes: [(name: String, check: @Sendable () async throws -> Void)] {
-        profile.health.probes.map { name, probe in (name, { _ = try await probe.check(in: testbed) }) }
+        profile.health.probes.map { name, probe in
+            (
+                name,
+                {
+                    _ = try await KubernetesConnection.shared(in: testbed) {
+                        try await probe.check(in: testbed)
+                    }
+                }
+            )
+        }
     }
 
     var mustBeginCalm: Bool { profile.manifest.version.mustBeginCalm }
 
-    func services(since seconds: Double) async throws -> [Service] {
-        try await testbed.services(since: seconds)
+    func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service] {
+        try await testbed.services(since: seconds, onlyDeaths: onlyDeaths)
     }
 
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey {

@@ -66,8 +66,9 @@ struct ProgramList {
         guard let newest = lists.max(by: { $0.1 < $1.1 }), let text = try? SharedPath(newest.0).text() else {
             return nil
         }
+        let lines = text.components(separatedBy: "\n")
         func paths(after mark: String) -> [String] {
-            text.split(separator: "\n").filter { $0.hasPrefix(mark) }.map { String($0.dropFirst(mark.count)) }
+            lines.filter { $0.hasPrefix(mark) }.map { String($0.dropFirst(mark.count)) }
         }
         let byMachine = Dictionary(grouping: paths(after: Self.fileMark)) { String($0.prefix { $0 != " " }) }
             .mapValues { Set($0.map { String($0.drop { $0 != "/" }) }) }

@@ -5,11 +5,13 @@ import Machines
 
 extension Testbed {
     /// The units, containers and pods of the lab, with what has happened to them in the last so many seconds.
-    func services(since seconds: Double) async throws -> [Service] {
+    func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service] {
         var names: Set<String> = []
         // Several places may see the same pods.
-        return try await askEverywhere { try await ask($0, for: Service.self, "states", "\(seconds)") }
-            .filter { names.insert($0.name).inserted }
+        return try await askEverywhere {
+            try await ask($0, for: Service.self, onlyDeaths ? "deaths" : "states", "\(seconds)")
+        }
+        .filter { names.insert($0.name).inserted }
     }
 
     /// The logs of failed units, of Docker's containers and of pods that are not ready or have died, and warning events.

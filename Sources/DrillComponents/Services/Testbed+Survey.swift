@@ -28,24 +28,28 @@ extension Testbed {
             request.programs = profile.baseline.programs(on: machine)
             return request
         }
-        let answers = try await ask(requests + [outside])
-        var survey = LabSurvey(joining: answers + [LabSurvey(running: machines)])
-        guard withData else { return survey }
-        // Files come second. Only the API knows whose a volume is, and only a server knows where its data is.
-        let claims = survey.items(.claim).filter { !$0.about.isEmpty }
-        let ofFiles = zip(machines, answers).map { machine, answer in
+        guard withData else {
+            return LabSurvey(joining: try await ask(requests + [outside]) + [LabSurvey(running: machines)])
+        }
+        let answers = try await ask(requests + [outside]) { machine, own, cluster in
             var request = SurveyRequest(
                 [.folders, .claims, .sqlite, .files], in: machine, seconds: seconds, after: first)
             (request.folders, request.installed) = (
                 manifest.dataFolders[machine] ?? [], manifest.installedFolders
             )
+            let claims = cluster.items(.claim).filter { !$0.about.isEmpty }
             request.claims = Dictionary(uniqueKeysWithValues: claims.map { ($0.name, $0.about) })
-            request.add(answer)
+            request.add(own)
             return request
         }
-        survey = LabSurvey(joining: try await [survey] + ask(ofFiles))
+        var survey = LabSurvey(joining: answers + [LabSurvey(running: machines)])
         survey.nameWhatNoReaderReached()
         return survey
+    }
+
+    /// Starts the readers on each machine, so that its first survey need not wait for that.
+    func loadReaders() async {
+        _ = try? await ask(sandbox.plan.machines.map { SurveyRequest([], in: $0.name, seconds: 60) })
     }
 
     /// The traces of all lasting files, from each machine that answers; a fault may have broken any.
@@ -84,14 +88,30 @@ extension Testbed {
 
     private static let outside = "the operator's side"
 
-    /// The answers, in the order of the requests.
-    private func ask(_ requests: [SurveyRequest]) async throws -> [LabSurvey] {
+    /// The answers in the order of the requests, and after them those about the files of each machine.
+    ///
+    /// Files come second. Only the API knows whose a volume is, and only a server knows where its data is.
+    private func ask(
+        _ requests: [SurveyRequest],
+        thenFiles files: ((_ machine: String, _ own: LabSurvey, _ cluster: LabSurvey) -> SurveyRequest)? = nil
+    ) async throws -> [LabSurvey] {
         try await withThrowingTaskGroup(of: [Int: LabSurvey].self) { group in
             for (index, request) in requests.enumerated() {
                 group.addTask { [index: try await ask(request, within: .seconds(90))] }
             }
-            let answers = try await group.reduce(into: [Int: LabSurvey]()) { $0.merge($1) { $1 } }
-            return requests.indices.compactMap { answers[$0] }
+            var answers: [Int: LabSurvey] = [:]
+            var waiting = Set(requests.indices.filter { requests[$0].place != Self.outside })
+            while let answer = try await group.next() {
+                answers.merge(answer) { $1 }
+                let known = requests.indices.compactMap { answers[$0] }
+                let knowsClaims = answers[requests.count - 1]?.items(.claim).isEmpty == false
+                guard let files, knowsClaims || known.count == requests.count else { continue }
+                for (index, own) in answers where waiting.remove(index) != nil {
+                    let request = files(requests[index].place, own, LabSurvey(joining: known))
+                    group.addTask { [requests.count + index: try await ask(request, within: .seconds(90))] }
+                }
+            }
+            return answers.sorted { $0.key < $1.key }.map(\.value)
         }
     }
 

@@ -21,7 +21,7 @@ public actor CaseRun {
         self.scenario = scenario
         try await run(
             OpenRealBackups(scenario: scenario), FirstSurvey(scenario: scenario, plan: plan),
-            FirstStrike(scenario: scenario, plan: plan), StartClients(), Steady(scenario: scenario))
+            FirstStrike(scenario: scenario, plan: plan), Steady(scenario: scenario))
     }
 
     /// Makes one real thing go wrong.

@@ -34,7 +34,9 @@ extension DrillFixture {
         _ gate: FidelityGate, in run: CurrentRun = .on(.verdicts)
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let label = CaseLabel(.gate, drill: gate.name, name: gate.summary, say: environment.say)
-        return try await inFreshLab(label, in: run) { sandbox, draft in
+        var fixture = self
+        fixture.observesAgain = true
+        return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
             return try await CheckRun.run(

@@ -75,12 +75,14 @@ extension [Service] {
 
 extension ProbedSystem {
     /// The services with what has happened to them since a moment of a case; a busy machine is asked again.
-    func services(since moment: Double, in journal: Journal) async throws -> [Service] {
+    func services(since moment: Double, in journal: Journal, onlyDeaths: Bool = false) async throws
+        -> [Service]
+    {
         do {
             return try await eventually(
                 "their states can be read", within: .seconds(45) * sandbox.provider.slowdown,
                 every: .seconds(1)
-            ) { try await services(since: journal.elapsed.seconds - moment) }
+            ) { try await services(since: journal.elapsed.seconds - moment, onlyDeaths: onlyDeaths) }
         } catch let error as WaitError {
             throw DrillEnding.unproven("it is not known whether units and containers keep running: \(error)")
         }

@@ -5,6 +5,10 @@ package import Machines
 package actor SpareLab {
     private var restoring: Task<Sandbox?, Never>?
     private var givingWay: Task<Void, Never>?
+    private var reading: Task<Void, Never>?
+    private var latest: EarlyReading?
+    /// Whether its restore and its first reading are over, so that it takes little of the host.
+    package private(set) var isReady = false
 
     package init() {}
 
@@ -12,16 +16,28 @@ package actor SpareLab {
     package var isThere: Bool { restoring != nil }
 
     /// Begins to restore one if the host has room, and returns at once.
-    package func prepare(_ checkpoint: Checkpoint, by builder: CheckpointBuilder) async {
+    package func prepare(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder)
+        async
+    {
         guard (try? await builder.obstacle() == nil) == true, restoring == nil else { return }
         restoring = Task {
             try? await builder.restore(checkpoint, purpose: "ready for the next saved section")
         }
+        reading = Task { await keepReading(profile) }
         givingWay = Task {
             while (try? await Task.sleep(for: .seconds(1))) != nil {
                 if (try? await builder.waiting()) != 0, !Task.isCancelled { await discard() }
             }
         }
+    }
+
+    /// An old survey would make a case answer for all that the lab has changed by itself since then.
+    private func keepReading(_ profile: any Profile) async {
+        guard let sandbox = await restoring?.value else { return }
+        repeat {
+            let found = try? await EarlyReading(of: sandbox, profile: profile)
+            if !Task.isCancelled { (latest, isReady) = (found, true) }
+        } while (try? await Task.sleep(for: .seconds(30) * sandbox.provider.slowdown)) != nil
     }
 
     /// Ends it, or its restore.
@@ -32,20 +48,24 @@ package actor SpareLab {
     }
 
     /// The sandbox, which the caller then owns; nil if there is none, or it has stopped.
-    func take() async -> Sandbox? {
+    func take() async -> (sandbox: Sandbox, reading: EarlyReading?)? {
+        let (found, reading) = (latest, reading)
         guard let restoring = handOver() else { return nil }
         let sandbox = await withTaskCancellationHandler {
             await restoring.value
         } onCancel: {
             restoring.cancel()
         }
-        guard sandbox?.namespace.isOpen == false else { return sandbox }
+        await reading?.value
+        if let sandbox, sandbox.namespace.isOpen { return (sandbox, found) }
         await sandbox?.close()
         return nil
     }
 
     private func handOver() -> Task<Sandbox?, Never>? {
         givingWay.take()?.cancel()
+        reading.take()?.cancel()
+        (latest, isReady) = (nil, false)
         return restoring.take()
     }
 }

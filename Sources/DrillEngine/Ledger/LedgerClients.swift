@@ -64,6 +64,7 @@ package final class LedgerClients: Sendable {
             stores: stores.builtIn.stores)
         (plan.clients, plan.first, plan.earlier) = (stores.clients, first, earlier)
         planName = "ledger-plan-\(first).json"
+        plan.prompt = "/sandbox/\(planName).prompt"
         (self.plan, planFile) = (plan, "\(sandbox.shared)/\(planName)")
         try SharedPath(planFile).replace(with: plan.encoded())
     }
@@ -93,6 +94,11 @@ package final class LedgerClients: Sendable {
             await clients.abandon()
             throw error
         }
+    }
+
+    /// Has each store that got no write since this moment get one now, and not only after its interval.
+    func prompt(since moment: Double) throws {
+        try SharedPath("\(planFile).prompt").replace(with: Array("\(moment)".utf8))
     }
 
     /// Waits until each store has taken a write that was sent after the fault was confirmed, or has shown that it cannot.
@@ -128,6 +134,7 @@ package final class LedgerClients: Sendable {
     ///   - moment: Seconds since the start of the case.
     ///   - chosen: The stores to wait for; nil for all.
     func getThrough(since moment: Double, to chosen: Set<String>? = nil) async throws {
+        try prompt(since: moment)
         let asked = chosen.map { chosen in stores.filter(chosen.contains) }
         try await everyStore(asked ?? stores, "acknowledges again", process.withLock(\.self)) { history in
             history.writes.contains { $0.sent >= moment && $0.outcome == .acknowledged }
@@ -239,7 +246,7 @@ package final class LedgerClients: Sendable {
         do {
             try await eventually(
                 "each of \(stores.joined(separator: ", ")) \(what)", within: timeout,
-                every: .milliseconds(250)
+                every: .milliseconds(150)
             ) {
                 let found: LedgerJournal
                 do {

@@ -62,6 +62,7 @@ struct Confirm: Phase {
         let isEnforced = record.rules?.areEnforced == true
         if isEnforced, let injected = record.injected {
             // The clients go on writing while the files are read.
+            try lab.clients.prompt(since: moment)
             await lab.trace(\.afterFault, &record)
             try await lab.clients.tryEveryStore(broken: injected, since: moment) { lab.now }
         }

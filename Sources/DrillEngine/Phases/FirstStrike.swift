@@ -15,7 +15,7 @@ struct FirstStrike: Phase {
         let (lab, fault) = (try lab.forFirstRound(), scenario.fault)
         var first = record
         let phases: [any Phase] = [
-            StartClients(), Steady(scenario: scenario), Inject(fault: fault, backup: scenario.backup),
+            Steady(scenario: scenario), Inject(fault: fault, backup: scenario.backup),
             Confirm(fault: fault), FollowSection(scenario: scenario, fault: fault, plan: plan),
             Settle(fault: fault, expectation: scenario.expect, plan: plan), StopClients(),
             BackUpAgain(backup: scenario.backup),

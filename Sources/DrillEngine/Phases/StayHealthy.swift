@@ -13,7 +13,7 @@ struct WatchCrashes: Phase {
         let (restless, isWithheld) = (record.crashes.restless, record.withholdsOutput)
         let finding = try await CrashWatch(
             services: {
-                try await system.services(since: injected, in: lab.evidence.journal)
+                try await system.services(since: injected, in: lab.evidence.journal, onlyDeaths: !watchesNew)
                     .filter { !watchesNew || !restless.contains($0.name) }
             }, isNew: { watchesNew && ($0.uptime ?? .infinity) < lab.now - injected },
             say: { lab.say(isWithheld ? "watching what was restarted" : $0) }
@@ -30,9 +30,9 @@ struct StayHealthy: Phase {
     let cause = Verdict.Cause.health
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard lab.system is any ProbedSystem, record.injected != nil else { return }
+        guard let system = lab.system as? any ProbedSystem, record.injected != nil else { return }
         // Side by side, so that a calm lab pays for only one of the two.
-        async let holds = (try? await lab.system.becomesHealthy(within: .zero)) != nil
+        async let holds = system.isStillHealthy()
         try await lab.run([WatchCrashes()], filling: &record)
         guard await !holds || record.crashes.didWait else { return }
         let (began, complaint) = (lab.now, "the lab did not stay healthy")

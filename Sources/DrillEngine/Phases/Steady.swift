@@ -21,7 +21,10 @@ struct FirstSurvey: Phase {
         let (began, withData, requests) = (lab.now, record.surveysData, plan.section.requests)
         do {
             let before = try await provingNothing(cause, unhealthy) {
-                try await system.settledSurvey(withData: withData)
+                if let early = lab.draft.earlyReading, withData, scenario.arrange == nil {
+                    return early.survey
+                }
+                return try await system.settledSurvey(withData: withData)
             }
             var survey = SurveyRecord(before: before, plainRuns: plainRuns)
             survey.seconds = lab.now - began
@@ -39,7 +42,8 @@ struct StartClients: Phase {
     let cause = Verdict.Cause.start
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        async let services = try? (lab.system as? any ProbedSystem)?.services(since: [Service].memory)
+        async let services = try? (lab.system as? any ProbedSystem)?.services(
+            since: [Service].memory, onlyDeaths: true)
         try await provingNothing(
             cause, record.isDrill ? unhealthy : "the base's lab was not healthy at the start"
         ) {
@@ -49,13 +53,18 @@ struct StartClients: Phase {
     }
 }
 
-/// Checks that the lab is healthy, and takes the case's backup while the clients write.
+/// Starts the clients, checks that the lab is healthy, and takes the case's backup while they write.
 struct Steady: Phase {
     let cause = Verdict.Cause.start
     let scenario: Scenario
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        // The probes of a manifest have held without any client, and so need not wait for the first writes.
+        async let early = scenario.rules != nil && scenario.history == .zero ? scenario.steady() : nil
+        try await StartClients().run(in: lab, &record)
         let began = lab.now
+        let checked: Result<[String: String]?, any Error>
+        do { checked = .success(try await early) } catch { checked = .failure(error) }
         try await provingNothing(cause, unhealthy) {
             if scenario.history > .zero {
                 lab.say("clients write for \(scenario.history.inWords) before anything happens")
@@ -63,7 +72,7 @@ struct Steady: Phase {
                 // Without a recent acknowledged write, a store would have nothing to lose.
                 try await lab.clients.getThrough(since: began)
             }
-            let seen = try await scenario.steady()
+            let seen = if let seen = try checked.get() { seen } else { try await scenario.steady() }
             if let backup = scenario.backup {
                 lab.say("taking a backup while clients write")
                 (record.backedUp, record.ledger.backupInterval) = (

@@ -18,11 +18,14 @@ struct Survey: Phase {
         // A warning is not worth a long wait, and a person has said that he is done.
         let timeout = min(plan.settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)
         let (after, found): (LabSurvey, SurveyComparison)
+        var all: SurveyComparison?
         do {
             (after, found) = try await system.survey(
                 untilLike: survey.before, withData: record.surveysData, within: timeout
             ) {
-                rules.counted(of: survey.compare($0, by: rules))
+                let comparison = survey.compare($0, by: rules)
+                all = comparison
+                return rules.counted(of: comparison)
             }
         } catch  where !rules.areEnforced && !Task.isCancelled {
             return record.note(quoting: "The lab could not be surveyed: \(error).")
@@ -32,6 +35,7 @@ struct Survey: Phase {
         // No quiet run repeats the wait for a service that never came.
         survey.readings.append(
             .init(after, length: found.mayPass ? length : lab.draft.age, wait: lab.wait(since: began)))
+        survey.readings[survey.readings.count - 1].comparison = all
         record.survey = survey
         guard lab.draft.keepsLab, !found.differences.isEmpty else { return }
         // Whoever keeps the lab wants to see it as it has failed, and not after a boot.

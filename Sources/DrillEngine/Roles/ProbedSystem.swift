@@ -7,8 +7,12 @@ package protocol ProbedSystem: SystemUnderTest {
     /// Whether something that kept dying even before the fault makes a case unproven, and is not only noted.
     var mustBeginCalm: Bool { get }
 
+    /// Asks its probes once more, shortly after they have held.
+    func isStillHealthy() async -> Bool
     /// Its units and containers, with what has happened to them in the last so many seconds.
-    func services(since seconds: Double) async throws -> [Service]
+    ///
+    /// - Parameter onlyDeaths: Whether those may be left out that have not died, which is much faster.
+    func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service]
 }
 
 /// A systemd unit, a container of Docker, or a container of a pod.

@@ -25,6 +25,7 @@ public actor CurrentRun {
     nonisolated let shelf: EvidenceShelf
     private let store: EvidenceStore?
     private let opened = Once<EvidenceRun>()
+    private let digests = Once<Digests>()
     private let observed = Once<Inspection.Parity>()
     private let baseline = Once<any Baseline>()
     private nonisolated let places = Mutex<(evidence: URL, secrets: String)?>(nil)
@@ -38,7 +39,9 @@ public actor CurrentRun {
 
     /// The run's evidence, which is opened by the first call.
     public func evidence(of fixture: DrillFixture) async throws -> EvidenceRun {
-        let run = try await opened.value { [shelf, store] in try await fixture.openRun(on: shelf, in: store) }
+        let run = try await opened.value { [shelf, store, digests] in
+            try await fixture.openRun(on: shelf, in: store, digests: digests.value(fixture.digests))
+        }
         places.withLock { $0 = (run.folder, fixture.checkpoint.safe) }
         return run
     }
@@ -74,17 +77,23 @@ public actor CurrentRun {
         _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
         var hasLab = false
+        // Beside the restore; an error comes again when the evidence is opened.
+        Task { [digests] in _ = try? await digests.value(fixture.digests) }
         do {
+            let spare = await fixture.spare?.take()
             let restored =
-                if let spare = await fixture.spare?.take() {
-                    spare
+                if let spare {
+                    spare.sandbox
                 } else {
                     try await fixture.builder.restore(
                         fixture.checkpoint, purpose: "\(label.drill): \(label.name)")
                 }
             return try await restored.closing { sandbox in
                 label.say("\(label.title): checking the restored lab")
-                let draft = try await draft(of: fixture, proving: sandbox)
+                var draft = try await draft(of: fixture, proving: sandbox)
+                if spare?.reading?.holds(for: fixture.environment.profile) == true {
+                    draft.earlyReading = spare?.reading
+                }
                 try await missed.open(draft.run, blank: draft.verdict)
                 hasLab = true
                 return try await body(sandbox, draft)
@@ -119,7 +128,8 @@ public actor CurrentRun {
             return draft
         }
         let parity = try await observed.value {
-            let parity = try await inspection.observe()
+            let parity =
+                try await fixture.observesAgain ? inspection.observe() : inspection.observe(onceFor: fixture)
             try run.update { record in
                 record.observed = parity.observations
                 record.substitutions = parity.substitutions

@@ -26,6 +26,8 @@ public struct DrillFixture: Sendable {
     var subject: DrillEnvironment
     /// A sandbox that may have been restored before a case asks for one.
     package var spare: SpareLab?
+    /// Whether the guests are asked what runs in them even if an earlier run has seen that, as the gate Parity needs.
+    package var observesAgain = false
     let plainQuietRuns = QuietRuns.Shared()
 
     package init(environment: DrillEnvironment, builder: CheckpointBuilder, checkpoint: Checkpoint) {
@@ -67,7 +69,9 @@ public struct DrillFixture: Sendable {
     /// Opens the evidence of one run: host, provider, commit and digests are written at once.
     ///
     /// Evidence of controls and of recoveries by hand is kept apart from verdicts of the runbook.
-    func openRun(on shelf: EvidenceShelf, in store: EvidenceStore?) async throws -> EvidenceRun {
+    func openRun(on shelf: EvidenceShelf, in store: EvidenceStore?, digests: Digests) async throws
+        -> EvidenceRun
+    {
         var record = RunRecord()
         record.provider = checkpoint.description.provider
         let limits = try checkpoint.limits + [LeftOutTasks(of: checkpoint)?.sentence].compactMap(\.self)
@@ -87,7 +91,7 @@ public struct DrillFixture: Sendable {
         record.commit = commit.id
         record.dirty = try isOutOfDate() || commit.dirty || commit != preparedAt ?? commit
         record.gameDay = subject.settings.gameDay
-        record.digests = try digests()
+        record.digests = digests
         if record.digests.clones?.values.contains(ProfileFiles.Clone.edited) == true { record.dirty = true }
         let usual = subject.evidence
         let store =

@@ -7,7 +7,7 @@ import Machines
 /// The checks of a restored sandbox before anything is broken: whether its isolation holds, and what really runs in it.
 struct Inspection: Sendable {
     /// What was observed in the guests, compared with the parity manifest.
-    struct Parity: Sendable {
+    struct Parity: Codable, Sendable {
         /// Each component with what was expected and what was seen.
         let observations: [ParityObservation]
         /// What is not as in prod.
@@ -39,13 +39,37 @@ struct Inspection: Sendable {
     /// - Parameter keep: Records the checks before they are judged, because a failed proof is evidence too.
     /// - Throws: ``DrillError`` naming each check that did not hold; nothing is injected then.
     func proveIsolation(keep: ([BoundaryCheck]) throws -> Void) async throws {
+        async let ofMachines = sandbox.proveMachines()
         let proof = try await BoundaryProof.prove(
             sandbox.namespace, operator: system.operatorRoot(isDrilled: false), prod: profile.production())
-        let checks = try await (proof.checks + sandbox.proveMachines()).map {
+        let checks = try await (proof.checks + ofMachines).map {
             BoundaryCheck(check: $0.check, ok: $0.ok, seen: $0.seen, seconds: $0.seconds)
         }
         try keep(checks)
         try IsolationPolicy().admit(checks)
+    }
+
+    /// What runs in every restore of a checkpoint; if that is as declared, it is kept in the cache for later runs.
+    func observe(onceFor fixture: DrillFixture) async throws -> Parity {
+        guard let profile = profile as? any SurveyedProfile else { return try await observe() }
+        var key = CacheKey()
+        try key.add("checkpoint", file: fixture.checkpoint.entry.manifest)
+        try key.add("declared", file: "\(profile.folder)/parity.yml")
+        try profile.addSurveyInputs(to: &key, withBackupOf: nil)
+        key.add("engine", string: PackageVersion.number)
+        // Containers run on the host's kernel.
+        key.add("kernel", string: HostFiles.text("/proc/version") ?? "")
+        let cache = fixture.environment.cache
+        if let data = try? await cache.data(kind: "parity", key: key),
+            let known = try? JSONDecoder().decode(Parity.self, from: data)
+        {
+            return known
+        }
+        let parity = try await observe()
+        if parity.drift == nil {
+            try? await cache.store(JSONEncoder().encode(parity), kind: "parity", key: key)
+        }
+        return parity
     }
 
     /// Asks the guests themselves what runs in them, because the plays only say what should.

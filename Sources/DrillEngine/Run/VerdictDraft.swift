@@ -18,6 +18,8 @@ public struct VerdictDraft: Sendable {
     var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
     /// Whether the sandbox must still be there after the verdict; otherwise a quiet run may take its place.
     package var keepsLab = true
+    /// What was read of the sandbox before the case has asked for it.
+    var earlyReading: EarlyReading?
     private let began = ContinuousClock.now
     /// The run that it belongs to.
     let run: EvidenceRun
@@ -37,6 +39,6 @@ public struct VerdictDraft: Sendable {
         verdict.sandbox = Verdict.Sandbox(of: record)
     }
 
-    /// For how many seconds the case has had its sandbox.
-    var age: Double { began.duration(to: .now).seconds }
+    /// For how many seconds the case has had its sandbox, or since that was read.
+    var age: Double { (earlyReading?.taken ?? began).duration(to: .now).seconds }
 }

@@ -11,6 +11,10 @@ package struct SurveyRecord: Codable, Sendable {
         let wait: Objection.Wait
         /// The quiet runs that were asked because something differs in it.
         package var quietRuns: [QuietRun] = []
+        /// What the phase has found with the plain quiet runs; it only saves the time to compare again.
+        package var comparison: SurveyComparison?
+
+        private enum CodingKeys: CodingKey { case after, length, wait, quietRuns }
 
         package init(_ after: LabSurvey, length: Double, wait: Objection.Wait) {
             (self.after, self.length, self.wait) = (after, length, wait)
@@ -48,6 +52,11 @@ package struct SurveyRecord: Codable, Sendable {
     }
 
     func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules) -> SurveyComparison {
+        if index < readings.count, readings.allSatisfy(\.quietRuns.isEmpty),
+            let known = readings[index].comparison
+        {
+            return known
+        }
         var history = history
         (history.destroyed, history.isBackedUpAgain) = (rules.destroyed, index > 0)
         return SurveyComparison(

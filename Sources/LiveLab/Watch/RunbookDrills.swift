@@ -14,6 +14,9 @@ actor RunbookDrills {
     private var settled: Runbook?
     private var work: Task<Void, Never>?
     private let spare = SpareLab()
+    /// The profile for which a spare sandbox is to be restored, once the standing lab leaves the processors to it.
+    private var wanted: (any Profile)?
+    private var labWasBusy = ContinuousClock.now
 
     init(settled: Runbook?, fixture: DrillFixture, report: @escaping @Sendable (WatchEvent) -> Void) {
         (self.settled, self.fixture, self.report) = (settled, fixture, report)
@@ -27,7 +30,7 @@ actor RunbookDrills {
         work = Task { [work] in
             await work?.value
             do {
-                if try await follow(save, in: profile, isQuiet: isQuiet) { await prepareSpare(for: profile) }
+                if try await follow(save, in: profile, isQuiet: isQuiet) { wantSpare(for: profile) }
             } catch {
                 if !Task.isCancelled { report(WatchEvent(save.files, .invalid(of: error), since: save.time)) }
             }
@@ -41,16 +44,27 @@ actor RunbookDrills {
         await spare.discard()
     }
 
-    /// Restores the sandbox for the next saved section, if the host has room.
-    func prepareSpare(for profile: any Profile) async {
-        guard !profile.drills.isEmpty, !Task.isCancelled,
-            let builder = try? await environment(of: profile, say: { _ in }).builder()
-        else { return }
-        await spare.prepare(fixture.checkpoint, by: builder)
+    /// Asks for a sandbox for the next saved section.
+    func wantSpare(for profile: any Profile) { wanted = profile.drills.isEmpty ? nil : profile }
+
+    /// Begins its restore after a quiet moment, if the host has room. A save that is being applied ends that restore.
+    func tendSpare(isLabBusy: Bool) async {
+        if isLabBusy { labWasBusy = .now }
+        if await spare.isReady { wanted = nil }
+        guard let profile = wanted else { return }
+        guard !isLabBusy else { return await spare.discard() }
+        guard await !spare.isThere, labWasBusy.duration(to: .now) > .seconds(3) else { return }
+        if let builder = try? await environment(of: profile, say: { _ in }).builder(), wanted != nil {
+            await spare.prepare(fixture.checkpoint, of: profile, by: builder)
+        }
+        if await !spare.isThere { wanted = nil }
     }
 
     /// Ends that sandbox, since what is deployed in it is out of date.
-    func discardSpare() async { await spare.discard() }
+    func discardSpare() async {
+        wanted = nil
+        await spare.discard()
+    }
 
     private func environment(of profile: any Profile, say: @escaping @Sendable (String) -> Void) throws
         -> DrillEnvironment
@@ -91,6 +105,7 @@ actor RunbookDrills {
         } else if faulty.isEmpty, !isQuiet {
             say(.note("checked; no edited section has a case to drill here"))
         }
+        if !cases.isEmpty { wanted = nil }
         var allPassed = blocked.isEmpty
         for one in cases {
             allPassed = try await drill(one, of: profile, savedAt: save.time) && allPassed

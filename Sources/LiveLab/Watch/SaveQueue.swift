@@ -35,6 +35,8 @@ actor SaveQueue {
     private var unjudged: Set<String> = []
     private var applying: Task<Void, Never>?
     private var judging: Task<Void, Never>?
+    /// Whether somebody waits for the first answer to a save.
+    private(set) var isBusy = false
 
     /// The pause between two checks of a lab that has stayed broken.
     private static let slowCheck = Duration.seconds(5)
@@ -48,7 +50,7 @@ actor SaveQueue {
     func take(_ save: FileWatcher.Save, to target: any ChangeTarget) {
         var save = save
         save.files.formUnion(waiting?.save.files ?? [])
-        waiting = (save, target)
+        (waiting, isBusy) = ((save, target), true)
         judging?.cancel()
         if applying == nil { applying = Task { await applyWaiting() } }
     }
@@ -58,7 +60,7 @@ actor SaveQueue {
         for task in [applying, judging] { task?.cancel() }
         await applying?.value
         await judging?.value
-        (waiting, unapplied, unjudged) = (nil, [], [])
+        (waiting, unapplied, unjudged, isBusy) = (nil, [], [], false)
     }
 
     private func applyWaiting() async {
@@ -93,7 +95,7 @@ actor SaveQueue {
         let files = unjudged
         guard target.hasProbes(for: files) else {
             unjudged = []
-            return report(WatchEvent(files, .note("nothing to apply"), since: time))
+            return answer(WatchEvent(files, .note("nothing to apply"), since: time))
         }
         var failures = 0
         while !Task.isCancelled {
@@ -105,7 +107,7 @@ actor SaveQueue {
                 unjudged = []
                 var event = WatchEvent(files, failures == 0 ? .healthy(applied) : .recovered, since: time)
                 event.remarks = target.remarks
-                return report(event)
+                return answer(event)
             } catch {
                 failures += 1
                 guard failures <= 2, !Task.isCancelled else { continue }
@@ -116,11 +118,16 @@ actor SaveQueue {
         }
     }
 
+    private func answer(_ event: WatchEvent) {
+        isBusy = waiting != nil
+        report(event)
+    }
+
     /// The line comes first, because reading logs from a broken lab may be slow.
     private func report(_ event: WatchEvent, withLogsOf target: any ChangeTarget, for files: Set<String>)
         async
     {
-        report(event)
+        answer(event)
         guard let logs = await target.logs(for: files), !Task.isCancelled else { return }
         report(WatchEvent(files, .logs(logs), since: .now))
     }

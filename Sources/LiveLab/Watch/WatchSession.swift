@@ -49,7 +49,7 @@ package final class WatchSession {
         sandbox = try await Self.open(fixture, purpose: purpose)
         guard let gitOps = profile.gitOps else {
             report(WatchEvent(sandbox.id, .ready(profile: profile.name), since: began))
-            await drills.prepareSpare(for: profile)
+            await drills.wantSpare(for: profile)
             return
         }
         let skipped = gitOps.skipped.isEmpty ? "" : " except \(gitOps.skipped.joined(separator: ", "))"
@@ -70,6 +70,7 @@ package final class WatchSession {
                         next: "run `drillctl watch` again")
                 }
                 if let save = watcher.poll() { await take(save) }
+                await drills.tendSpare(isLabBusy: queue.isBusy)
                 if let request = RestoreRequest.take(from: sandbox.folder) { try await restore(for: request) }
             }
         } catch {

@@ -1,4 +1,5 @@
 import Boundary
+import Foundation
 
 /// Removes the folder of a sandbox whose processes have ended, with what it has noted as its own elsewhere.
 package enum SandboxFolder {
@@ -20,6 +21,12 @@ package enum SandboxFolder {
                     Disk.asOwner + ["find", tree, "-depth", "-type", "d", "-delete"], deadline: .seconds(10))
                 guard said.succeeded else { throw MachineError(said.lastWords) }
                 return ()
+            }
+        }
+        // Side by side, since each machine has thousands of files. What is left is tried again with the rest.
+        await withTaskGroup { group in
+            for name in (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/machines")) ?? [] {
+                group.addTask { try? await Disk.remove("\(folder)/machines/\(name)") }
             }
         }
         try await Disk.remove(folder)

@@ -1,8 +1,8 @@
-"""services.py PLACE TIMEOUT (states SECONDS | logs): prints JSON about the units, containers and pods seen here.
+"""services.py PLACE TIMEOUT (states SECONDS | deaths SECONDS | logs): prints JSON about units, containers and pods.
 
 It runs on each machine and on the operator's side. `states` has what has happened to them in the last SECONDS (see
-Service in ProbedSystem.swift). `logs` has what an operator would look at after a failure. A container's environment
-is never printed, since it holds secrets.
+Service in ProbedSystem.swift). `deaths` may leave out those that have not died. `logs` has what an operator would look
+at after a failure. A container's environment is never printed, since it holds secrets.
 """
 
 import json
@@ -91,7 +91,7 @@ def service(name: str, uptime: float | None, is_restarting: bool, death: Json | 
     return {"name": name, "workload": name, **state}
 
 
-def unit_states(place: Place, since: float) -> Iterator[Json]:
+def unit_states(place: Place, since: float, only_deaths: bool) -> Iterator[Json]:
     if not place.has_systemd:
         return
     started: dict[str, float] = {}
@@ -112,7 +112,7 @@ def unit_states(place: Place, since: float) -> Iterator[Json]:
                 "lived": int(stamp) / 1e6 - started.get(name, since),
                 "count": deaths.get(name, {}).get("count", 0) + 1,
             }
-    for unit in place.units():
+    for unit in place.units() if deaths or not only_deaths else []:
         if unit["Id"].startswith(TRANSIENT) and unit["Id"] not in deaths:
             continue
         uptime = time.monotonic() - int(unit["ExecMainStartTimestampMonotonic"]) / 1e6
@@ -212,8 +212,8 @@ def logs(place: Place) -> Iterator[Json]:
 
 def main(name: str, timeout: str, verb: str, seconds: str = "0") -> None:
     place, since = Place(name, float(timeout)), time.time() - float(seconds)
-    sources = (unit_states, container_states, pod_states)
-    print(json.dumps(list(logs(place)) if verb == "logs" else [one for read in sources for one in read(place, since)]))
+    states = (unit_states(place, since, verb == "deaths"), container_states(place, since), pod_states(place, since))
+    print(json.dumps(list(logs(place)) if verb == "logs" else [one for found in states for one in found]))
 
 
 if __name__ == "__main__":

@@ -9,10 +9,10 @@ SPEC is JSON. All run as the machine's root. They must be started as root of a u
 the user's own and the ids from 1 on are subordinate ones: a machine gets only the latter.
 """
 
+import contextlib
 import ctypes
 import json
 import os
-import platform
 import re
 import signal
 import socket
@@ -204,7 +204,13 @@ def mount_root(files: Files, further: Callable[[], None] = lambda: None) -> None
     for part in ("upper", "work"):
         os.makedirs(f"disk/{part}", exist_ok=True)
     lower = ":".join(f"layer{number}" for number in range(len(files["layers"]))) or "empty"
-    mount("overlay", "root", "overlay", options=f"userxattr,lowerdir={lower},upperdir=disk/upper,workdir=disk/work")
+    # No flush need reach the host's disk, since a power cut keeps the page cache. Such a mount leaves a mark behind.
+    with contextlib.suppress(FileNotFoundError):
+        os.unlink("disk/work/work/incompat/volatile/dirty")
+    with contextlib.suppress(FileNotFoundError):
+        os.rmdir("disk/work/work/incompat/volatile")
+    options = f"volatile,userxattr,lowerdir={lower},upperdir=disk/upper,workdir=disk/work"
+    mount("overlay", "root", "overlay", options=options)
     host, staged = os.open("/", os.O_PATH), os.open(".", os.O_PATH)
     # Links in the machine's files must not lead to the host's, so absolute paths are the machine's from here on.
     # Relative ones still start in the stage.
@@ -283,7 +289,7 @@ def boot(spec: Boot, is_trial: bool = False) -> NoReturn:
         ip("link set dev lo up", f"address add {spec['address']}/24 dev eth0", "link set dev eth0 up")
         mount_root(spec, furnish)
         os.chdir("root")
-        check(libc.syscall(SYS_PIVOT_ROOT[platform.machine()], b".", b"."), "pivot_root")
+        check(libc.syscall(SYS_PIVOT_ROOT[os.uname().machine], b".", b"."), "pivot_root")
         check(libc.umount2(b".", DETACH), "unmount the host's files")
         os.chdir("/")
         for path, text in shown.items():

@@ -14,8 +14,10 @@ package struct DrillPhases: Sendable, Equatable {
     package let settle: Double
     /// Seconds until every write was read back.
     package let ledger: Double
-    /// Seconds until the verdict: the second survey, a control, the next backup and the restart.
+    /// Seconds until the verdict: the second survey, a quiet run, the next backup and the restart.
     package let afterwards: Double
+    /// Seconds of the fault and of the steps themselves, without what the drill reads between the two.
+    package let played: Double
 
     /// All phases together, without the restore before them.
     package var total: Double { steady + confirm + section + settle + ledger + afterwards }
@@ -29,7 +31,9 @@ package struct DrillPhases: Sendable, Equatable {
             // A second recovery, as on a bad night, is part of what comes afterwards.
             if moments[.ledger] != nil, event.entry.kind != .verdict { continue }
             // A fault that strikes again belongs to the recovery from the first one.
-            if [.inject, .confirmed].contains(event.entry.kind), moments[event.entry.kind] != nil {
+            if [.inject, .confirmed, .stepStarted].contains(event.entry.kind),
+                moments[event.entry.kind] != nil
+            {
                 continue
             }
             moments[event.entry.kind] = event.at
@@ -40,6 +44,7 @@ package struct DrillPhases: Sendable, Equatable {
         steady = injected
         confirm = confirmed - injected
         section = stepped - confirmed
+        played = confirm + stepped - moments[.stepStarted, default: confirmed]
         settle = whole - stepped
         ledger = read - whole
         afterwards = moments[.verdict, default: read] - read

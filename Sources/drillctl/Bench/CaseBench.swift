@@ -2,6 +2,7 @@ import DrillKit
 import Evidence
 import Foundation
 import Machines
+import Report
 
 /// Measures what an operator waits for: a restore, a case, and many cases at once.
 struct CaseBench {
@@ -23,12 +24,15 @@ struct CaseBench {
         let run = CurrentRun(.controls, in: store)
         for one in cases { alone.note(try await Self.time([one], on: fixture, in: run)) }
         let phases = try PhaseTable.markdown(store) ?? ""
+        let played = try DrillPhases.newest(in: store).values.flatMap(\.values).reduce(0) { $0 + $1.played }
         let together = try await Self.time(cases, on: fixture, in: run).seconds
 
         let name = fixture.environment.profile.name
         var rows = [restored.cells("restore to verified healthy"), alone.cells("a case, restore included")]
         let serial = alone.seconds.reduce(0, +)
+        let checks = 1 - (played + restored.median * Double(cases.count)) / serial
         var lines = [
+            "\(Int((100 * checks).rounded())) % of a case's time is neither the boot of its restore, nor its fault, nor its section.",
             "\(cases.count) cases take \(serial.asTime) one after the other and \(together.asTime) side by side: "
                 + "\(hundredths(serial / together)) times as fast.",
             "An idle sandbox takes \(hundredths(idle.cores)) cores and \(idle.memoryMB) MiB.",
