@@ -1,5 +1,5 @@
 package import Evidence
-import Report
+package import Report
 
 /// The results of a game day so far, read from the evidence alone, where each run names its game day.
 package struct GameDayBoard: Sendable {
@@ -24,7 +24,7 @@ package struct GameDayBoard: Sendable {
     /// begun.
     ///
     /// A game day does not retry a failed case: to repeat it until it passes would be picking results.
-    func verdict(of one: AskedCase) -> Verdict? {
+    package func verdict(of one: AskedCase) -> Verdict? {
         let attempts = entries(of: one).map(\.verdict)
         return attempts.answer.map { attempts[$0] }
     }

@@ -2,6 +2,7 @@ import Boundary
 import DrillComponents
 package import DrillEngine
 import DrillManifest
+package import Evidence
 import Foundation
 import Runbooks
 import StrictYAML
@@ -16,6 +17,8 @@ package struct NewProject: Sendable {
         package var choices: [String] = []
         /// What the user has to know or do.
         package var notes: [String] = []
+        /// All data of the lab, if that was up.
+        package var data: DataTable?
     }
 
     let tree: WorkingTree

@@ -30,6 +30,8 @@ extension SurveyComparison {
         var doubt: Doubt?
         /// Whether its rows differ only in columns of which other cells change by themselves.
         var isInChangingColumns = false
+        /// That of the item; for a folder that is gone, that of the best file in it.
+        var worth = LabSurvey.Worth.data
 
         /// It in a sentence, such as `db: table payments had 3000 rows, has 0 (database shop)`.
         package var words: String {
@@ -42,6 +44,11 @@ extension SurveyComparison {
 
         /// Whether it has fewer rows, keys, commits or files.
         package var hasShrunk: Bool { if case .fewer = changes.first { true } else { false } }
+
+        /// Whether data is gone, or has become less.
+        package var isLostData: Bool {
+            hasShrunk || changes.first == .gone && item.trace != nil && worth != .none
+        }
 
         /// Whether it is only that a service does not run, which may still be starting.
         var mayPass: Bool { item.kind.starts && changes.count == 1 && changes[0].isNotStarted }
@@ -85,7 +92,16 @@ extension SurveyComparison {
 
 extension [SurveyComparison.Finding] {
     /// Them with each sort once before any comes again, and the gravest first.
+    ///
+    /// A lost or replaced key comes before all else, and what anybody can make again comes last.
     var mostTellingFirst: Self {
+        let isKey = { (one: Element) in one.worth == .key && one.gravity <= .otherContent }
+        let (keys, rest) = (filter(isKey), filter { !isKey($0) })
+        return keys.prefix(1) + (keys.dropFirst() + rest.filter { $0.worth != .none }).inRounds
+            + rest.filter { $0.worth == .none }.inRounds
+    }
+
+    private var inRounds: Self {
         var seen: [SurveyComparison.Sort: Int] = [:]
         let ranked = sorted { $0.gravity < $1.gravity }.map { one in
             seen[one.sort, default: 0] += 1

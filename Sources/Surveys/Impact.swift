@@ -72,6 +72,19 @@ struct Impact {
         return mask
     }
 
+    /// Whether the fault has left nothing of a file, or less than half of a folder that a program rewrites.
+    func wasDestroyed(_ item: LabSurvey.Item, id: String) -> Bool {
+        guard let origin = beforeFault[id]?.trace ?? item.trace, origin != afterFault[id]?.trace,
+            item.looksLike == nil,
+            wasHitByFault(item)
+        else { return false }
+        guard !isDestroyed(item), let now = afterFault[id]?.trace else { return true }
+        if let count = item.count, item.kind != .repository {
+            return 2 * (afterFault[id]?.count ?? 0) < count
+        }
+        return origin.files.map { 2 * origin.replaced(by: now).count > $0.count } ?? true
+    }
+
     /// Whether the fault has done that, before the section began.
     private func wasHitByFault(_ item: LabSurvey.Item) -> Bool {
         guard !isDestroyed(item) else { return true }

@@ -53,6 +53,15 @@ extension LabSurvey {
         case backup
     }
 
+    /// What the loss of a file would mean, as far as its content tells.
+    enum Worth: String, Codable, Sendable {
+        /// It is as each new user gets it.
+        case none
+        case data
+        /// It has a private key.
+        case key
+    }
+
     /// One thing in a lab.
     ///
     /// Each property has one rule of comparison, which is the same for all kinds.
@@ -98,6 +107,7 @@ extension LabSurvey {
         var isWhole = false
         /// What its name says it is, outside `data`; then only the names of its files are compared.
         var looksLike: Name?
+        var worth = Worth.data
         /// Whether only `schema: 4` demands that it stays, such as a file outside the data folders.
         package var isExtra = false
 
@@ -137,7 +147,7 @@ extension LabSurvey {
 extension LabSurvey.Item: Codable {
     private enum CodingKeys: CodingKey {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
-        case trace, server, doubt, isWhole, looksLike, isExtra, extras, lines, isJSON, packageFiles
+        case trace, server, doubt, isWhole, looksLike, isExtra, extras, lines, isJSON, packageFiles, worth
     }
 
     /// The readers leave out what is empty.
@@ -158,6 +168,7 @@ extension LabSurvey.Item: Codable {
         (trace, server, doubt) = try (value(.trace), value(.server), value(.doubt))
         (looksLike, extras) = try (value(.looksLike), value(.extras))
         (lines, isJSON, packageFiles) = try (value(.lines), value(.isJSON), value(.packageFiles))
+        worth = try value(.worth) ?? .data
         isWhole = try value(.isWhole) ?? false
         isExtra = try value(.isExtra) ?? false
     }

@@ -14,6 +14,8 @@ package struct SurveyComparison: Sendable {
     package private(set) var allowances: [String] = []
     /// The ids of the items that differ, and that the case was seen to touch.
     private var touched: Set<String> = []
+    /// The ids of the files and folders that the fault has destroyed.
+    private(set) var destroyed: Set<String> = []
     /// Why the recovery may not survive a boot; nil if only the data of servers and volumes has changed.
     package private(set) var reasonToRestart: String?
     /// What was not seen, and has a `baseline` command.
@@ -110,6 +112,8 @@ package struct SurveyComparison: Sendable {
         findChangedPackageFiles(in: after, history)
         findUnreadFiles(in: before)
         findEmptyData(in: before, impact)
+        weighDifferences(in: before)
+        destroyed = Set(then.filter { impact.wasDestroyed($1, id: $0) }.keys)
         (differences, unseen) = (differences.mostTellingFirst, unseen.mostTellingFirst)
         touched = history.afterFault.changedPackageFiles.union(
             differences.map(\.item).filter(impact.isSurelyHit).map(\.id))
@@ -229,6 +233,20 @@ package struct SurveyComparison: Sendable {
             if !changes.isEmpty { add(Finding(item: old, changes: changes)) }
         } else if !isRead || differences.contains(where: { $0.item.server == old.server }) {
             add(Finding(item: old, changes: [.gone]))
+        }
+    }
+
+    private mutating func weighDifferences(in before: LabSurvey) {
+        let files = differences.isEmpty ? [:] : Dictionary(grouping: before.items, by: \.parentID)
+        for (index, finding) in differences.enumerated() {
+            let item = finding.item
+            differences[index].worth = item.worth
+            guard item.kind == .folder, !item.isWhole, item.count == nil, finding.changes == [.gone] else {
+                continue
+            }
+            let worths = files[item.parentID ?? item.id, default: []]
+                .filter { $0.name.isAt(item.name) && ($0.kind != .folder || $0.isWhole) }.map(\.worth)
+            differences[index].worth = [.key, .data].first(where: worths.contains) ?? .none
         }
     }
 

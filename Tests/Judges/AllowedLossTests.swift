@@ -7,7 +7,8 @@ import Testing
 struct AllowedLossTests {
     private func complaint(losing numbers: [Int], discards: Bool) -> String {
         let loss = AllowedLoss(
-            store: "rows", injected: 5.5, confirmed: 5.7, followed: 8.5, since: 2.5, discards: discards)
+            store: "rows", injected: 5.5, confirmed: 5.7, followed: 8.5, since: 2.5, discards: discards,
+            firstInFault: nil)
         let writes = (1...10).map {
             WriteHistory.Write(number: $0, sent: Double($0), answered: Double($0), outcome: .acknowledged)
         }
@@ -24,6 +25,15 @@ struct AllowedLossTests {
     @Test func `one run of writes may be lost, from the backup to the restore`() {
         #expect(complaint(losing: [3, 4, 5], discards: false).isEmpty)
         #expect(complaint(losing: [3, 4, 5, 6, 7], discards: true).isEmpty)
+    }
+
+    @Test func `no key is offered for a store that only the section has damaged`() {
+        let write = WriteHistory.Write(number: 6, sent: 6, answered: 6, outcome: .acknowledged)
+        let loss = AllowedLoss(
+            store: "rows", injected: 5.5, confirmed: 5.7, followed: 8.5, since: nil, discards: false,
+            firstInFault: write)
+        let words = loss.words(for: [write])
+        #expect(words.hasPrefix("rows: the section has rolled this store back") && !words.contains("`"))
     }
 
     @Test(arguments: [

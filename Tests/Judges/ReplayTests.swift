@@ -61,10 +61,11 @@ struct ReplayTests {
     }
 
     @Test func `schema 2 only warns of any difference`() async throws {
-        let found = try await replay("load-cut-short") { $0.areEnforced = false }
+        let found = try await replay("sequence-behind") { $0.areEnforced = false }
         #expect(found.result == .passed)
         #expect(
-            found.warnings?.first?.hasPrefix("With `schema: 3`, case `dropped` would fail: db: table") == true
+            found.warnings?.first?.hasPrefix("With `schema: 3`, case `dropped` would fail: db: sequence")
+                == true
         )
     }
 

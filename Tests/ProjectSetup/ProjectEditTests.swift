@@ -32,6 +32,15 @@ struct ProjectEditTests {
         #expect(try !edit.isOpen("Restore") && !edit.map.contains("no drill yet"))
     }
 
+    @Test(arguments: ["", "  steps:  # Mine.\n    - {heading: A, run: never}\n"])
+    func `a step's rule joins those of the user`(own: String) throws {
+        var (edit, _) = try open("runbook:\n  path: R.md\n\(own)settle: 5s\n")
+        try edit.add(["- new"], under: "steps", in: "runbook")
+        let steps =
+            own.isEmpty ? "  steps:\n    - new\n" : own.replacing("Mine.\n", with: "Mine.\n    - new\n")
+        #expect(edit.manifest == "runbook:\n  path: R.md\n\(steps)settle: 5s\n")
+    }
+
     @Test(arguments: ["drills:\n", "drills: {}\n", "schema: 4"])
     func `a row of the user's gives the drill its names, and stays`(manifest: String) throws {
         var (edit, _) = try open(manifest, rows: [MapDraft.row("box", "Restore", drill: "Own", case: "gone")])

@@ -28,8 +28,16 @@ struct OwnWordsTests {
 
     private func sh(_ script: String) -> String { "\n\n```sh\n\(script)\n```\n\n" }
 
+    @Test(arguments: ["On store:", "Sur store :", "All is in one volume. On `store.lab.example`:"])
+    func twoWordsBeforeABlockNameItsMachine(words: String) throws {
+        let text = words + sh("rm -f /tmp/a") + "Then look:" + sh("ssh store ls")
+        #expect(try findings(text).filter { !$0.isNote } == [])
+        #expect(try wild(text).typed() == ["store: rm -f /tmp/a", "ssh store ls"])
+        #expect(try wild(words + sh("ssh store ls")).typed() == ["ssh store ls"])
+    }
+
     @Test(arguments: [
-        ("On store:", "store"), ("Sur store :", "store"), ("On `store.lab.example`, run:", "store"),
+        ("On `store.lab.example`, run:", "store"),
         ("Free the disk on file-safe.", "file-safe"), ("On web:", "store"),
     ])
     func aNameOfTheLabIsAPlace(words: String, machine: String) throws {

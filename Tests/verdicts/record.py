@@ -56,6 +56,7 @@ def test_record(name, new_project, tmp_path):
     project.drillctl("run", entry["drill"], *choice, "--record", tmp_path, **runbook, **entry.get("variables", {}))
 
     (case,) = project.cases().values()
+    assert case.verdict.get("cause") != "host", "the host was busy; record this case alone"
     assert case["result"] == entry["result"] and all(part in case["reason"] for part in entry.get("says", [])), (
         case.said
     )

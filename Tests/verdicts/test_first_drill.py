@@ -1,5 +1,6 @@
 """A repository that knows nothing of drills gets its verdicts from `init`, `up`, `init` and `run`."""
 
+import re
 import tempfile
 from pathlib import Path
 from xml.etree import ElementTree
@@ -48,8 +49,8 @@ def test_all_is_filled_in_and_the_users_line_stays(described):
 
 def test_data_without_a_backup_is_named(described):
     _, printed = described
-    assert "no restore was seen for wiki" in printed
-    assert "no restore was seen for shop" not in printed
+    assert re.search(r"database wiki +nothing seen +- +no drill", printed)
+    assert re.search(r"database shop .* the same machine +RestoreTheShop, not run yet", printed)
 
 
 def test_a_container_without_a_restart_policy_fails_the_power_cut(drilled):

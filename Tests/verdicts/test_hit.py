@@ -59,3 +59,12 @@ def test_schema_3_only_warns(new_project):
     printed = project.drillctl("run", "NewKey")
     assert project.cases()["key deleted"]["result"] == "passed"
     assert "With `schema: 4`, case `key deleted` would fail" in printed
+
+
+def test_a_change_that_keeps_size_and_time_fails(new_project):
+    project = new_project(LAB)
+    change = "cd /etc/diary; touch -r key /run/time; printf T 1<>key; touch -r /run/time key}"
+    project.edit(PROFILE, "rm -r /etc/diary}", change)
+    project.edit("RECOVERY.md", "sudo mkdir /etc/diary && echo another key | sudo tee /etc/diary/key && ", "")
+    project.drillctl("run", "NewKey")
+    assert project.cases()["key deleted"].said.startswith("failed: box: file /etc/diary/key has different content")

@@ -1,5 +1,6 @@
 """The second `init` drafts a drill for each section of the lab `sections`, or says why it cannot."""
 
+import re
 import signal
 import tempfile
 from pathlib import Path
@@ -10,7 +11,7 @@ import yaml
 LAB = Path(__file__).parent / "sections"
 MANIFEST = "drills/box/profile.yml"
 
-pytestmark = [pytest.mark.lab(minutes=1), pytest.mark.always]
+pytestmark = [pytest.mark.lab(minutes=2), pytest.mark.always]
 
 
 def drills(project):
@@ -46,7 +47,9 @@ def test_ctrl_c_keeps_what_is_drafted_and_the_users_lines_stay(drafted):
 
 def test_a_section_gets_the_job_that_it_reads_and_the_service_that_it_starts(drafted):
     cases = {name: drill["cases"][0] for name, drill in drills(drafted).items()}
-    assert set(cases) == {"PowerCut", "RestoreTheLetters", "RestoreMostPhotos", "NothingTicks"}
+    assert len(cases) == 7 and "PowerCut" in cases
+    assert "/etc/wiki.conf" in cases["TheWikiHasAWrongTitle"]["inject"]["run"]
+    assert "/srv/notes" in cases["RestoreTheNotes"]["inject"]["run"]
     packs, copies = cases["RestoreTheLetters"]["backup"]
     assert "/srv/letters" in packs["run"] and "second.tar" in copies["run"]
     assert "stop clock" in cases["NothingTicks"]["inject"]["run"]
@@ -71,3 +74,16 @@ def test_a_whole_restore_passes_and_a_partial_one_fails(drafted):
     assert drafted.cases()["data deleted"]["result"] == "passed"
     drafted.drillctl("run", "RestoreMostPhotos")
     assert drafted.cases()["data deleted"].said == "failed: box: file /srv/photos/3 is gone"
+
+
+def test_a_section_that_forgets_data_of_its_service_fails(drafted):
+    assert "/srv/notes" not in drills(drafted)["RestoreTheWiki"]["cases"][0]["inject"]["run"]
+    drafted.drillctl("run", "RestoreTheWiki")
+    assert drafted.cases()["data deleted"].said.startswith("failed: box: file /srv/attachments/1 is gone")
+
+
+def test_the_table_has_the_worst_first(drafted):
+    rows = [re.split("  +", line) for line in drafted.said.splitlines() if line.startswith("box: ")]
+    assert [row[0] for row in rows[:2]] == ["box: /srv/attachments", "box: /srv/music"]
+    assert rows[1][1:] == ["nothing seen", "-", "no drill"]
+    assert rows[2] == ["box: /srv/letters", "tar", "the same machine", "RestoreTheLetters, not run yet"]

@@ -2,6 +2,7 @@ import Boundary
 import DrillEngine
 import DrillManifest
 import Judges
+import Surveys
 
 extension ManifestCase {
     /// Adds the case's rules, and what its components and real backups need, to a scenario.
@@ -13,7 +14,9 @@ extension ManifestCase {
         rules.skipRestart = declared.skipRestart
         rules.accountsForDamage = profile.manifest.version.accountsForDamage
         rules.baselines = profile.baseline.commands.map(\.name)
-        rules.destroyed = Set(inject.flatMap { ($0 as? DestroyAction)?.machines ?? [] })
+        (rules.targets, rules.destroyed) = (targets, targets.machines)
+        rules.targetsOfOthers = Targets(
+            joining: profile.cases.filter { $0.declared != declared }.map(\.targets))
         scenario.rules = rules
         let arranging = (prepare + inject).compactMap { $0 as? any ArrangingAction }
         if !arranging.isEmpty {

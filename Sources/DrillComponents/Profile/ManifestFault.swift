@@ -97,8 +97,8 @@ final class ManifestFault: RecheckedFault {
                 // A component's probe has no history, and no manifest of the first schema could rely on it.
                 if one.probe is OwnProbe { throw FaultRemains(seen) }
                 let remains = FaultRemains(
-                    "\(one.probe.summary) sees: \(seen); "
-                        + "next: if this `confirm` reads a log or a counter, give it `history: true`")
+                    seen.hasPrefix(one.probe.summary) ? seen : "\(one.probe.summary) sees: \(seen)",
+                    next: "if this `confirm` reads a log or a counter, give it `history: true`")
                 guard !schema.faultMustBeGone else { throw remains }
                 doubt = remains.description
             }

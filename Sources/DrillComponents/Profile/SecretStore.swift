@@ -10,6 +10,8 @@ public struct SecretStore: Sendable {
     /// Shorter values are names and settings, whose redaction would garble the evidence.
     private static let shortestInAFile = 8
     private static let shortestUnderAKey = 12
+    /// The secrets of each file, by its path and its text; each case of a run has the same ones.
+    private static let known = Memo<[(String, String)]>()
 
     /// The secret store in a folder.
     public init(folder: String) { self.folder = folder }
@@ -29,7 +31,9 @@ public struct SecretStore: Sendable {
                 try FileManager.default.attributesOfItem(atPath: "\(folder)/\(path)")[.size] as? Int ?? 0
             if path.hasPrefix("home/"), size > 1 << 20 { continue }
             // Whoever runs in the sandbox can write here, and `SharedPath` follows no link of theirs.
-            for (name, value) in Self.secrets(in: try SharedPath("\(folder)/\(path)").text(), named: path) {
+            let text = try SharedPath("\(folder)/\(path)").text()
+            for (name, value) in Self.known("\(path)\0\(text)", { _ in Self.secrets(in: text, named: path) })
+            {
                 secrets[name.replacing(/[^A-Za-z0-9._-]/, with: "-")] = value
             }
         }

@@ -146,6 +146,16 @@ package struct MachineStore: Sendable, Equatable {
         }
     }
 
+    /// Prints a number that grows whenever its records are read, as a dump does; it fails unless the server counts that.
+    package var readCount: String {
+        let sql =
+            kind == .postgres
+            ? "SELECT seq_scan FROM pg_stat_user_tables WHERE relname = 'drill_ledger';"
+            : "SET GLOBAL userstat = 1; SELECT coalesce(sum(rows_read), 0) FROM information_schema.table_statistics "
+                + "WHERE table_schema = database() AND table_name = 'drill_ledger';"
+        return "\(client) <<<\(sql.asShellWord)"
+    }
+
     /// Deletes all data of the database or folder, and not only the records.
     package var deletion: String {
         switch kind {

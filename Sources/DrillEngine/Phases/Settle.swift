@@ -45,7 +45,8 @@ struct Settle: Phase {
                 }
         } catch let error as FaultRemains {
             let wait = lab.wait(since: began)
-            let remains = FaultRemains(await lostData(in: lab, record) + error.sign)
+            let lost = await lostData(in: lab, record)
+            let remains = FaultRemains(lost + error.sign, next: lost.isEmpty ? error.next : nil)
             throw Objection.failed(.faultRemains, "\(remains)", after: wait)
         } catch let error as WaitError {
             throw Objection.failed(.faultRemains, "\(complaint): \(error)", after: lab.wait(since: began))
@@ -108,13 +109,13 @@ struct Settle: Phase {
         }
     }
 
-    /// The data that has become less, as the beginning of a reason; empty if there is none.
+    /// The data that is gone or has become less, as the beginning of a reason; empty if there is none.
     private func lostData(in lab: CaseLab, _ record: CaseRecord) async -> String {
         guard let rules = record.rules, rules.areEnforced, record.surveysData, let survey = record.survey,
             let after = try? await (lab.system as? any SurveyedSystem)?.survey(
                 withData: true, after: survey.before)
         else { return "" }
-        let losses = survey.compare(after, by: rules).differences.filter(\.hasShrunk)
+        let losses = survey.compare(after, by: rules).differences.filter(\.isLostData)
         return losses.isEmpty ? "" : "\(losses.summary); "
     }
 

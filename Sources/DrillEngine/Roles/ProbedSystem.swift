@@ -61,10 +61,12 @@ package struct FaultRemains: Error, CustomStringConvertible {
 
     /// What shows it.
     let sign: String
+    /// What to do if the fault only seems to be there.
+    let next: String?
 
-    package init(_ sign: String) { self.sign = sign }
+    package init(_ sign: String, next: String? = nil) { (self.sign, self.next) = (sign, next) }
 
-    package var description: String { "\(Self.words): \(sign)" }
+    package var description: String { "\(Self.words): \(sign)" + (next.map { "; next: \($0)" } ?? "") }
 }
 
 /// What was found of a fault after the recovery, if that does not fail the case.

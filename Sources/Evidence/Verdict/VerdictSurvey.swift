@@ -39,6 +39,10 @@ extension Verdict {
         package private(set) var notSeen: [String]?
         /// The quiet runs that have shown ``changesByItself``, each by its name in the cache and what was done in it.
         package var quietRuns: [String]?
+        /// The databases, volumes and data folders that the fault has destroyed, as the table of all data names them.
+        package var destroyed: [String]?
+        /// Those of which it has left some files, or of which the case's `mayDiffer` has excused some.
+        package var partlyDestroyed: [String]?
 
         /// Keeps the first hundred entries of each list.
         package init(

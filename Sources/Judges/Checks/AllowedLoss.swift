@@ -12,6 +12,8 @@ struct AllowedLoss {
     let since: Double?
     /// Whether the writes between the fault and the restore may be lost.
     let discards: Bool
+    /// The first write that was sent once the fault was confirmed.
+    let firstInFault: WriteHistory.Write?
 
     /// When the allowed loss ends: at the fault, or at the last lost write after it; nil if no such write is lost.
     ///
@@ -24,6 +26,12 @@ struct AllowedLoss {
 
     /// How many writes are lost, from when, and why that is not allowed.
     func words(for lost: [WriteHistory.Write]) -> String {
+        // No key is offered for this, since it would hide that the section destroys what the fault has spared.
+        if since == nil, !discards, lost.contains(where: { $0.number == firstInFault?.number }) {
+            return
+                "\(store): the section has rolled this store back, although it kept working through the fault; "
+                + "\(lost.count == 1 ? "1 write is" : "\(lost.count) writes are") lost; next: restore only what was damaged"
+        }
         let groups = Dictionary(grouping: lost, by: whyNot).sorted { $0.value[0].number < $1.value[0].number }
         return groups.map { why, writes in
             let (first, last) = (moment(writes[0].ended), moment(writes[writes.count - 1].ended))

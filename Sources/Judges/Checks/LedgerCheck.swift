@@ -130,7 +130,8 @@ package struct LedgerCheck {
             store: store, injected: injected, confirmed: confirmed,
             followed: record.followed ?? reading.moment,
             since: ledger.concededSeconds[store].flatMap { $0 > 0 ? injected - $0 : nil },
-            discards: rules.discards.contains(store))
+            discards: rules.discards.contains(store),
+            firstInFault: reading.journal.stores[store]?.history.writes.first { $0.sent >= confirmed })
     }
 
     private func writes(_ numbers: [Int], of store: String) -> [WriteHistory.Write] {

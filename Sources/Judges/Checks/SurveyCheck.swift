@@ -101,8 +101,15 @@ package struct SurveyCheck {
         part.quietRuns = quietRuns.filter { named.insert($0.plan).inserted }.map {
             "\($0.id): \($0.plan.words)"
         }
+        var words = SurveyWords(caseName: verdict.case, rules: rules, all: all, found: found)
+        if rules.areEnforced, record.surveysData, let own = rules.targets, let others = rules.targetsOfOthers
+        {
+            let destruction = Destruction(
+                in: survey.before, history: survey.history, own: own, others: others, comparison: all)
+            (part.destroyed, part.partlyDestroyed) = (destruction.whole, destruction.partial)
+            words.neverDestroyed = destruction.neverDestroyed
+        }
         verdict.survey = part
-        let words = SurveyWords(caseName: verdict.case, rules: rules, all: all, found: found)
         if isFirst, !words.warnings.isEmpty { verdict.warnings = (verdict.warnings ?? []) + words.warnings }
         for note in words.notes(unread: unread, isFirst: isFirst) { verdict.noteOnce(note) }
     }

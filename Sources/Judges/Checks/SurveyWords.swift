@@ -7,6 +7,8 @@ struct SurveyWords {
     let rules: RecoveryRules
     /// The comparison as the newest schema has it, and the part of it that counts under the case's own.
     let all: SurveyComparison, found: SurveyComparison
+    /// For each service that has lost data in the case, its data that no drill destroys.
+    var neverDestroyed: [String: [String]] = [:]
 
     /// What was not compared in full, and what the user can do about each finding.
     func notes(unread: [String], isFirst: Bool) -> [String] {
@@ -43,6 +45,13 @@ struct SurveyWords {
         warnings += sentence(
             "In case `\(caseName)`, files came back with new modification times", all.foldersWithNewTimes,
             then: "If a program reads those times, as a mail server does, restore them too.")
+        for (service, places) in neverDestroyed.sorted(by: { $0.key < $1.key }) {
+            warnings += sentence(
+                "No drill destroys this data of \(service)", places,
+                then:
+                    "So it is not known whether the runbook restores it. Add it to the fault of case `\(caseName)`."
+            )
+        }
         return warnings
     }
 

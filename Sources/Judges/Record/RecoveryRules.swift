@@ -1,3 +1,5 @@
+package import Surveys
+
 /// What a case of a manifest demands of a recovery, beyond health and the ledger.
 package struct RecoveryRules: Codable, Sendable {
     /// Whether a difference fails the case, and backup and restart are tried; otherwise a difference is a warning.
@@ -16,6 +18,8 @@ package struct RecoveryRules: Codable, Sendable {
     package var lagging: Set<String> = []
     /// The stores whose writes between the fault and the restore may be lost.
     package var discards: Set<String> = []
+    /// What its fault names, and what those of all other cases do.
+    package var targets: Targets?, targetsOfOthers: Targets?
 
     package init(areEnforced: Bool) { self.areEnforced = areEnforced }
 }

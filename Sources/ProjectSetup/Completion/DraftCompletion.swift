@@ -2,24 +2,30 @@ import Boundary
 import DrillComponents
 import DrillEngine
 import DrillManifest
+import Evidence
 import Foundation
 import Machines
 import Runbooks
 import StrictYAML
+import Surveys
 
 /// What a running lab has, as far as it has worked when it was tried.
 struct LabContents: Sendable {
     var services: [FoundService] = []
     var probes: [(name: String, yaml: String)] = []
     var data: [FoundData] = []
-    /// The labels of the servers that have data, and no store.
-    var otherServers: [String] = []
     /// The drills that need no trial of a section.
     var firstDrills: [DraftedDrill] = []
     /// A drill for a service that starts again by itself, in case that no section starts one.
     var crash: DraftedDrill?
     /// What was found and is not covered, in sentences.
     var gaps: [String] = []
+
+    /// A unit or a container of a survey.
+    func service(_ item: LabSurvey.Item) -> FoundService {
+        services.first { $0.name == item.name && $0.machine == item.place }
+            ?? FoundService(unit: item.name, on: item.place)
+    }
 }
 
 /// The second `init`: adds probes and stores from the lab that is up, and a drill for each section that has none.
@@ -69,7 +75,8 @@ struct DraftCompletion {
         if isFirst { try add(contents.firstDrills) }
         try save()
         profile = try Self.profile(profile.name, of: project)
-        var trials = SectionTrials(of: profile, contents)
+        var trials = try SectionTrials(
+            of: profile, contents, playsTime: profile.provisioningTime(by: environment().timings))
         let sections = try await openSections()
         if !sections.isEmpty {
             try await trials.run(sections, in: environment().prepare()) { section, outcome in
@@ -86,9 +93,32 @@ struct DraftCompletion {
             try add([crash])
             try save()
         }
-        result.notes += trials.notes + (isFirst ? trials.dataWithoutBackup : [])
+        result.notes += trials.notes
+        result.data = try await table(from: trials.coverage, in: environment())
         if result.written.isEmpty { result.notes.append("nothing was added") }
         return result
+    }
+
+    /// Only a verdict of the same case with the same section counts.
+    private func table(from coverage: DataCoverage?, in environment: DrillEnvironment) async throws
+        -> DataTable?
+    {
+        let (store, cases) = (environment.evidence, try Self.profile(profile.name, of: project).caseOutlines)
+        let all = ((try? store.endedCases(of: store.runs())) ?? []).map(\.verdict).filter {
+            $0.sandbox.profile == profile.name && $0.mutation == nil
+        }
+        let verdicts = cases.compactMap { one -> Verdict? in
+            guard !all.isEmpty, let plan = try? environment.plan(drill: one.drill, case: one.name) else {
+                return nil
+            }
+            return all.last {
+                ($0.drill, $0.case, $0.section?.sha256, $0.drillSHA256) == (
+                    one.drill, one.name, plan.section.sha256, plan.drillSHA256
+                )
+            }
+        }
+        guard let coverage else { return try await DataTable.seen(in: environment, verdicts: verdicts) }
+        return coverage.table(of: profile.name, cases: cases, verdicts: verdicts)
     }
 
     private mutating func readMachines(isFirst: Bool) async throws -> LabContents {

@@ -1,3 +1,5 @@
+import DrillComponents
+import Evidence
 import Runbooks
 
 /// A drill with one case, as `init` writes it.
@@ -9,13 +11,53 @@ struct DraftedDrill: Sendable {
     var keys: [String]
     var classes = "ansible, recovery"
     var lossBudget = "0 writes"
+    /// The lines of the drill before its cases, and those that it needs under `runbook.steps`.
+    var settings: [String] = [], stepRules: [String] = []
 
     var lines: [String] {
-        ["\(name):", "  cases:", "    - name: \(ProjectDraft.quoted(caseName))"] + keys.map { "      \($0)" }
+        let head = settings + ["cases:", "  - name: \(ProjectDraft.quoted(caseName))"]
+        return ["\(name):"] + head.map { "  \($0)" } + keys.map { "      \($0)" }
+    }
+
+    /// The lines of a key with its comment; none if it has no value.
+    static func key(_ name: String, _ values: [String], because reason: String) -> [String] {
+        guard let first = values.first else { return [] }
+        return ["# \(reason.withoutControls)"]
+            + (values.count == 1 ? ["\(name): \(first)"] : ["\(name):"] + values.map { "  - \($0)" })
+    }
+
+    /// The same drill, in which some stores go back to the time of the backup.
+    func losing(_ stores: [String]) -> DraftedDrill {
+        guard !stores.isEmpty else { return self }
+        var drill = self
+        drill.keys += Self.key(
+            "allowedLoss", [ProjectDraft.list(stores)],
+            because:
+                "Writes since the backup are lost. Put the time between your backups into RECOVERY_MAP.md.")
+        drill.lossBudget = "24 h"
+        return drill
     }
 }
 
 extension DraftedDrill {
+    /// - Parameter settings: The files that the section puts back, of which those of the service are broken.
+    init(
+        breaking settings: [(machine: String, path: String)], of service: FoundService?,
+        following title: String
+    ) {
+        let own = settings.filter { $0.machine == service?.machine && $0.path.has(service?.stem ?? "") }
+        let chosen = own.isEmpty ? [settings[0]] : own
+        let (machine, files) = (chosen[0].machine, chosen.map(\.path.asShellWord).joined(separator: " "))
+        let stop = service.flatMap { $0.machine == machine ? "; \($0.stop.script)" : nil } ?? ""
+        let junk = #""} a bad edit""#
+        self.init(
+            name: ProjectDraft.drill(titled: title), section: title, caseName: "settings broken",
+            keys: Self.key(
+                "inject", [LabCommand("echo \(junk) | tee \(files)\(stop)", on: machine).yaml],
+                because: "The section puts \(chosen.map(\.path).inWords) back.")
+                + ["confirm: \(LabCommand("grep -lF \(junk) \(files)", on: machine).yaml)"])
+    }
+
     init(killing service: FoundService, following title: String) {
         self.init(
             name: ProjectDraft.drill(titled: title), section: title, caseName: "killed",

@@ -93,6 +93,11 @@ struct FoundData: Sendable {
     /// Whether it is one of the databases of a server.
     var isInServer: Bool { [.postgres, .mariadb].contains(store.kind) }
 
+    /// Whether it is the store in a database of a server, or in Redis.
+    func `is`(_ part: LabData.Part) -> Bool {
+        part.server.map(isServed) == true && part.database == store.settings["database"]
+    }
+
     func isServed(by server: LabSurvey.Item) -> Bool {
         guard server.name.lowercased().hasPrefix(store.kind.rawValue) else { return false }
         let home = server.about["where", default: ""]

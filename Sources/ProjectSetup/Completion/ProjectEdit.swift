@@ -72,6 +72,27 @@ struct ProjectEdit {
         manifest = lines.joined(separator: "\n")
     }
 
+    /// Adds lines at the beginning of a key that is in another one.
+    mutating func add(_ new: [String], under key: String, in parent: String) throws {
+        guard try names(under: parent)?.contains(key) == true else {
+            return try add(["\(key):"] + new.map { "  \($0)" }, under: parent)
+        }
+        var lines = manifest.components(separatedBy: "\n")
+        let block = lines.drop { !$0.hasPrefix("\(parent):") }.dropFirst().prefix {
+            $0.first?.isLetter != true
+        }
+        guard
+            let head = block.firstIndex(where: { $0.wholeMatch(of: /\s+(\w+):\s*(?:#.*)?/)?.1 == key[...] }),
+            let indent = block[(head + 1)...].lazy.compactMap({ $0.prefixMatch(of: /( +)[^#\s]/)?.1 }).first
+        else {
+            throw DrillError(
+                "nothing can be added to `\(parent).\(key)` in \(manifestFile)",
+                next: "write each of its entries on a line of its own")
+        }
+        lines.insert(contentsOf: new.map { indent + $0 }, at: head + 1)
+        manifest = lines.joined(separator: "\n")
+    }
+
     /// Adds a drill and its row, and returns its name.
     ///
     /// If the map has a row for its section already, the drill gets the names in that row.
@@ -96,6 +117,7 @@ struct ProjectEdit {
         for waiver in try waivers where waiver.section == drill.section {
             map.replace(draft(of: waiver), with: "")
         }
+        if !drill.stepRules.isEmpty { try add(drill.stepRules, under: "steps", in: "runbook") }
         try add(drill.lines, under: "drills")
         return drill.name
     }

@@ -14,72 +14,183 @@ struct SectionTrials {
         case none(String)
     }
 
-    private(set) var notes: [String] = []
-    private let profile: ManifestProfile
-    private let contents: LabContents
-    /// The labels of the stores and servers that no section has restored from a backup so far.
-    private var uncovered: [String]
-
-    init(of profile: ManifestProfile, _ contents: LabContents) {
-        (self.profile, self.contents, uncovered) = (
-            profile, contents, contents.data.map(\.label) + contents.otherServers
-        )
+    /// What one trial has shown.
+    private enum Finding {
+        case outcome(Outcome)
+        case restore(Observation)
+        /// The section is tried once more after a loss; the outcome counts if that shows no more.
+        case retry(after: TrialLab.Loss, or: Outcome)
     }
 
-    var dataWithoutBackup: [String] {
-        uncovered.map {
-            "no restore was seen for \($0); next: check that a job backs it up, and that a section restores that backup"
-        }
+    private(set) var notes: [String] = []
+    /// What the jobs of the first lab have done.
+    private(set) var coverage: DataCoverage?
+    private let profile: ManifestProfile
+    private let contents: LabContents
+    private let playsTime: Duration
+    /// What each section was seen to restore of its own services, unless it rebuilds a machine.
+    private var restored: [String: (targets: Targets, services: Set<String>)] = [:]
+
+    private static let byHand = "write its drill by hand (docs/profiles.md)",
+        again = "and run `drillctl init` again"
+
+    init(of profile: ManifestProfile, _ contents: LabContents, playsTime: Duration) {
+        (self.profile, self.contents, self.playsTime) = (profile, contents, playsTime)
     }
 
     /// One lab serves for as long as the sections leave it healthy and with all its data.
+    ///
+    /// A drill that depends on what other sections restore is reported last, so that their order does not matter.
     mutating func run(
         _ sections: [Section], in fixture: DrillFixture, report: (Section, Outcome) throws -> Void
     ) async throws {
-        var left = sections[...]
+        var left: [(section: Section, retry: (loss: TrialLab.Loss, outcome: Outcome)?)] = sections.map {
+            ($0, nil)
+        }
+        var waiting: [(section: Section, seen: Observation, jobs: DataCoverage)] = []
         while !left.isEmpty {
             try await ScratchLab.with(fixture) { scratch in
-                var lab = try await TrialLab(scratch, of: profile, stores: contents.data)
-                notes = (notes + lab.backups.failures.map(scratch.redact)).distinct
-                while !lab.isSpoiled, let section = left.popFirst() {
+                var lab = try await TrialLab(scratch, of: profile, contents: contents, playsTime: playsTime)
+                let jobs = lab.backups.coverage
+                coverage = coverage ?? jobs
+                while !lab.isSpoiled, !left.isEmpty {
+                    let (section, retry) = left.removeFirst()
                     Reporter.shared.tell(
-                        "following section \(sections.count - left.count) of \(sections.count): \(section.title)"
-                    )
-                    try await report(section, outcome(of: section, in: &lab))
+                        "following section \(sections.count - left.count) of \(sections.count)"
+                            + "\(retry == nil ? "" : " after the loss of its data"): \(section.title)")
+                    switch try await finding(on: section, retry: retry, in: &lab) {
+                    case .outcome(let outcome): try report(section, outcome)
+                    case .retry(let loss, let outcome): left.insert((section, (loss, outcome)), at: 0)
+                    case .restore(let seen):
+                        note(seen, of: section, in: jobs.data)
+                        let drills = [.init(), everything].map { drill(section, seen, jobs, others: $0) }
+                        if drills[0].keys == drills[1].keys {
+                            try report(section, .drill(drills[0]))
+                        } else {
+                            waiting.append((section, seen, jobs))
+                        }
+                    }
                 }
             }
         }
+        for (section, seen, jobs) in waiting {
+            let tried = restored.filter { $0.key != section.title }.values
+            var others = ServiceLoss.Others(
+                restored: Targets(joining: profile.caseOutlines.map(\.targets) + tried.map(\.targets)),
+                services: Set(tried.flatMap(\.services)))
+            others.restored.machines = []
+            let hasNothing = draft(seen, in: jobs.data, others: others).subjects.isEmpty
+            try report(section, .drill(drill(section, seen, jobs, others: hasNothing ? .init() : others)))
+        }
     }
 
-    private mutating func outcome(of section: Section, in lab: inout TrialLab) async throws -> Outcome {
-        let (byHand, again) = ("write its drill by hand (docs/profiles.md)", "and run `drillctl init` again")
-        let seen: TrialLab.Observation
-        do { seen = try await lab.observe(section) } catch let error as NotYet {
-            return .none("\(error); next: correct that \(again), or \(byHand)")
+    /// Sections that would restore all data of the lab.
+    private var everything: ServiceLoss.Others {
+        var others = ServiceLoss.Others()
+        others.restored.machines = Set(profile.manifest.machines.map(\.name))
+        return others
+    }
+
+    private mutating func note(_ seen: Observation, of section: Section, in data: LabData) {
+        let loss = draft(seen, in: data, others: everything).loss
+        var own = seen.targets
+        own.paths = Dictionary(grouping: loss.restored, by: \.machine).mapValues { Set($0.map(\.name)) }
+        restored[section.title] = (own, loss.services)
+        if let harm = seen.harm {
+            notes.append("\"\(section.title)\" leaves the lab unhealthy, so its drill will fail: \(harm)")
         }
-        let draft = RestoreDraft(
-            restoration: seen.restoration, rolledBack: seen.rolledBack, dropsDatabases: seen.neededDrop,
+        guard seen.backups.count == 1 else { return }
+        for part in coverage?.data.parts ?? [] where part.server != nil && seen.targets.touches(part) {
+            coverage?.restoredFrom[part.label] = seen.backups.keys.first
+        }
+    }
+
+    private func draft(_ seen: Observation, in data: LabData, others: ServiceLoss.Others = .init())
+        -> RestoreDraft
+    {
+        RestoreDraft(
+            seen: seen, loss: ServiceLoss(of: seen, in: data, stores: contents.data, others: others),
             contents: contents)
-        if !seen.backups.isEmpty, !draft.subjects.isEmpty {
-            uncovered.removeAll(
-                where: (draft.lost.map(\.label) + seen.restoration.servers.map(\.label)).contains)
-            return .drill(
-                draft.drill(
-                    following: section.title, backups: seen.backups,
-                    stores: profile.manifest.stores.map(\.key),
-                    onBase: profile.manifest.base != nil))
+    }
+
+    private func drill(
+        _ section: Section, _ seen: Observation, _ jobs: DataCoverage, others: ServiceLoss.Others
+    )
+        -> DraftedDrill
+    {
+        draft(seen, in: jobs.data, others: others).drill(
+            following: section.title, backup: jobs.backupKey(seen.backups),
+            stores: profile.manifest.stores.map(\.key),
+            onBase: profile.manifest.base != nil)
+    }
+
+    private func finding(
+        on section: Section, retry: (loss: TrialLab.Loss, outcome: Outcome)?, in lab: inout TrialLab
+    ) async throws -> Finding {
+        let seen: Observation
+        do { seen = try await lab.observe(section, after: retry?.loss) } catch let error as NotYet {
+            return .outcome(retry?.outcome ?? Self.refusal("\(error)"))
+        }
+        let jobs = lab.backups.coverage
+        let (draft, rebuild) = (draft(seen, in: jobs.data), RebuildDraft(of: section, seen, jobs: jobs))
+        if seen.failure == nil, !seen.backups.isEmpty {
+            if let rebuild, rebuild.restoresSeveralServices {
+                let stores = contents.data.filter { profile.manifest.stores.map(\.key).contains($0.name) }
+                return .outcome(.drill(rebuild.drill(stores: stores, playsTime: playsTime)))
+            }
+            if !draft.subjects.isEmpty { return .restore(seen) }
         }
         let withoutJob = Outcome.none(
-            "it restores \(draft.subjects.inWords), but no job writes its backup; next: add a cron job, a timer or a CronJob, \(again)"
+            "it restores \(draft.subjects.inWords), but no job writes its backup; next: add a cron job, a timer or a CronJob, \(Self.again)"
         )
-        guard seen.restoration.mayBeARestart, seen.rolledBack.isEmpty else { return withoutJob }
-        let service = try await lab.firstStarted(of: contents.services.filter { !$0.isStock }, by: section)
+        if let retry {
+            return .outcome(
+                seen.failure == nil && hasRestoredFiles(seen, in: jobs.data) ? withoutJob : retry.outcome)
+        }
+
+        var named = Targets()
+        named.addPaths(in: section.steps.flatMap(\.blocks).map(\.script).joined(separator: "\n"), on: nil)
+        func retrying(_ outcome: Outcome, also touched: [Restoration.Path] = []) -> Finding {
+            let paths =
+                jobs.data.paths(around: jobs.data.files.filter(named.has)).map(Restoration.Path.init)
+                + touched
+            let stopped = seen.started.map(contents.service)
+            return paths.isEmpty
+                ? .outcome(outcome) : .retry(after: .files(paths.deletions(stopping: stopped)), or: outcome)
+        }
+        if let failure = seen.failure {
+            let refusal = Self.refusal("it fails on a healthy lab: \(failure)")
+            return rebuild.map { .retry(after: .machine($0.machine), or: refusal) }
+                ?? retrying(refusal, also: draft.loss.paths)
+        }
+        if let harm = seen.harm {
+            return .outcome(Self.refusal("it leaves a healthy lab unhealthy: \(harm)"))
+        }
+        guard !hasRestoredFiles(seen, in: jobs.data), seen.rolledBack.isEmpty else {
+            return .outcome(withoutJob)
+        }
+        let (service, settings) = try await lab.repairs(by: section)
+        if !settings.isEmpty {
+            return .outcome(.drill(DraftedDrill(breaking: settings, of: service, following: section.title)))
+        }
         if try await lab.isRestored(seen.restoration.servers, by: section, after: draft.deletions) {
-            return withoutJob
+            return .outcome(withoutJob)
         }
-        guard let service else {
-            return .none("it restores nothing and starts no service; next: \(byHand), or keep its waiver")
-        }
-        return .drill(DraftedDrill(killing: service, following: section.title))
+        return retrying(
+            service.map { .drill(DraftedDrill(killing: $0, following: section.title)) }
+                ?? .none(
+                    "it restores nothing and starts no service; next: \(Self.byHand), or keep its waiver"))
+    }
+
+    /// A service may write a few of its files again whenever it starts.
+    private func hasRestoredFiles(_ seen: Observation, in data: LabData) -> Bool {
+        guard !seen.restoration.mayBeARestart else { return false }
+        let (started, putBack) = (seen.started.map(\.service), data.files.filter(seen.targets.has))
+        let isOwn = { (file: LabFile) in !file.services.isDisjoint(with: started) }
+        return !putBack.allSatisfy(isOwn) || 2 * putBack.count > data.files.count(where: isOwn)
+    }
+
+    private static func refusal(_ reason: String) -> Outcome {
+        .none("\(reason); next: correct that \(again), or \(byHand)")
     }
 }

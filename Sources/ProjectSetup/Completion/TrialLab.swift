@@ -10,50 +10,46 @@ import Surveys
 /// Each store takes a numbered record before each job and each section. So the last record that it has after a section
 /// shows whether it was restored, and from the backup of which job, wherever that is kept.
 struct TrialLab {
-    struct Observation {
-        let restoration: Restoration
-        let rolledBack: [FoundData]
-        /// The jobs that the section needs, each with the sentence that says why.
-        let backups: [(yaml: String, why: String)]
-        /// Whether the section has worked only once the databases were dropped.
-        let neededDrop: Bool
+    /// What is destroyed before a section is followed.
+    enum Loss {
+        case files([LabCommand])
+        case machine(String)
     }
 
     let backups: BackupJobs
     /// Whether it is no longer fit for another section.
     private(set) var isSpoiled = false
-    private let scratch: ScratchLab, lab: RunningLab, stores: [FoundData], timeout: Duration
+    private let scratch: ScratchLab, lab: RunningLab, stores: [FoundData], services: [FoundService]
+    private let timeout: Duration, playsTime: Duration
     private var survey: LabSurvey
     /// The number of the last record, which is above those of all jobs.
     private var record = 1000
 
-    init(_ scratch: ScratchLab, of profile: ManifestProfile, stores: [FoundData]) async throws {
+    init(_ scratch: ScratchLab, of profile: ManifestProfile, contents: LabContents, playsTime: Duration)
+        async throws
+    {
         let testbed = try profile.testbed(in: scratch.system.sandbox)
-        let lab = RunningLab(testbed, of: profile)
-        (self.scratch, self.lab, self.stores, timeout) = (
-            scratch, lab, stores, profile.manifest.settle * testbed.slowdown
-        )
-        _ = try await scratch.system.becomesHealthy(within: timeout)
-        for one in stores { try await lab.run(one.store.prepare, of: one.store) }
-        backups = try await BackupJobs(in: lab, of: testbed.sandbox, survey: scratch.survey()) {
-            await lab.write($0, to: stores)
-        }
+        (self.scratch, lab, self.playsTime) = (scratch, RunningLab(testbed, of: profile), playsTime)
+        (stores, services) = (contents.data, contents.services.filter { !$0.isStock })
+        timeout = profile.manifest.settle * testbed.slowdown
+        backups = try await BackupJobs(in: scratch, of: profile, stores: stores)
         _ = try await scratch.system.becomesHealthy(within: timeout)
         survey = try await scratch.survey()
     }
 
     /// Follows a section.
-    ///
-    /// - Throws: `NotYet` if it fails, or leaves the lab unhealthy.
-    mutating func observe(_ section: Section) async throws -> Observation {
+    mutating func observe(_ section: Section, after loss: Loss?) async throws -> Observation {
         record += 1
         let written = await lab.write(record, to: stores)
-        try await backups.watchReads()
         isSpoiled = true
-        let failure = try await scratch.follow(section, stepDeadline: timeout)
-        let neededDrop = if let failure { try await retryWithoutData(section, after: failure) } else { false }
-        let reads = try await backups.reads()
-        if failure == nil, try await !becomesHealthy() { throw NotYet("it leaves a healthy lab unhealthy") }
+        try await cause(loss)
+        let (watch, began) = (try await FileReads(of: backups.files, in: lab), ContinuousClock.now)
+        let failure = try await follow(section)
+        let duration = began.duration(to: .now)
+        let neededDrop =
+            failure != nil && loss == nil && !section.runsPlays ? try await retryWithoutData(section) : nil
+        let reads = try await backups.sources(of: watch.end())
+        let harm = failure == nil ? try await unhealthyProbes() : nil
         var (rolledBack, origins) = ([FoundData](), [Int: String]())
         for one in written {
             let last = await lab.lastRecord(of: one.store)
@@ -68,38 +64,79 @@ struct TrialLab {
         }
         let needed = backups.needed(
             reads: reads, stores: origins, hasPutBackFiles: rolledBack.isEmpty && !restoration.mayBeARestart)
-        isSpoiled = failure != nil || needed.isEmpty && !rolledBack.isEmpty
+        isSpoiled =
+            failure ?? harm != nil || needed.isEmpty && !rolledBack.isEmpty || before.hasLostData(in: survey)
         return Observation(
-            restoration: restoration, rolledBack: rolledBack, backups: needed, neededDrop: neededDrop)
+            restoration: restoration, rolledBack: rolledBack, backups: needed, neededDrop: neededDrop == true,
+            failure: neededDrop == nil ? failure : nil, harm: harm, duration: duration)
     }
 
-    /// Most dumps load only where their tables are gone, and some only where their database is; returns whether it is so.
-    private func retryWithoutData(_ section: Section, after failure: String) async throws -> Bool {
+    private func cause(_ loss: Loss?) async throws {
+        switch loss {
+        case .files(let deletions): for command in deletions { _ = try await lab.succeeds(command) }
+        case .machine(let name): try await scratch.system.manualSteps.replace(name)
+        case nil: break
+        }
+    }
+
+    private func follow(_ section: Section) async throws -> String? {
+        try await scratch.follow(
+            section, stepDeadline: timeout + (section.runsPlays ? max(playsTime * 3, .seconds(300)) : .zero))
+    }
+
+    /// Most dumps load only where their tables are gone, and some only where their database is.
+    ///
+    /// - Returns: Whether the databases had to be dropped; nil if the section fails in any case.
+    private func retryWithoutData(_ section: Section) async throws -> Bool? {
         let databases = stores.filter(\.isInServer).map(\.store)
         for drops in databases.isEmpty ? [] : [false, true] {
             for store in databases { _ = try? await lab.run(drops ? store.drop : store.deletion, of: store) }
-            if try await scratch.follow(section, stepDeadline: timeout) == nil { return drops }
+            if try await follow(section) == nil { return drops }
         }
-        throw NotYet("it fails on a healthy lab: \(failure)")
+        return nil
     }
 
-    /// Stops some services, follows a section, and returns the first of them that runs again.
-    mutating func firstStarted(of services: [FoundService], by section: Section) async throws -> FoundService?
-    {
-        guard !services.isEmpty else { return nil }
+    /// Stops all services, adds an empty line to each configuration file, and follows a section.
+    ///
+    /// - Returns: The first service that runs again, and the files that are as they were.
+    mutating func repairs(by section: Section) async throws -> (
+        service: FoundService?, settings: [(machine: String, path: String)]
+    ) {
+        let settings = survey.settings.sorted { $0.key < $1.key }
         for service in services { _ = try await lab.succeeds(service.stop) }
+        for (machine, paths) in settings {
+            try await lab.output(
+                of: LabCommand(Self.mark, on: machine), input: paths.joined(separator: "\n") + "\n")
+        }
         // It may fail at a check that needs one of the others.
-        _ = try await scratch.follow(section, stepDeadline: timeout)
-        var started: [FoundService] = []
+        _ = try await follow(section)
+        var (started, putBack) = ([FoundService](), [(String, String)]())
+        for (machine, _) in settings {
+            putBack += ((try? await lab.lines(of: LabCommand(Self.unmark, on: machine))) ?? []).map {
+                (machine, $0)
+            }
+        }
         for service in services where try await lab.succeeds(service.runs) { started.append(service) }
         for service in services { _ = try await lab.succeeds(service.start) }
-        if try await becomesHealthy() {
-            survey = try await scratch.survey(after: survey)
+        if try await unhealthyProbes() == nil {
+            survey = try await scratch.survey()
         } else {
             isSpoiled = true
         }
-        return started.first
+        return (started.first, putBack)
     }
+
+    private static let mark = #"""
+        rm -rf /run/drill-settings; mkdir -m 700 /run/drill-settings
+        while read -r file; do [ ! -w "$file" ] || { cp --parents "$file" /run/drill-settings; echo >>"$file"; }; done
+        """#
+    /// Prints the files that are as they were, and puts the others back.
+    private static let unmark = #"""
+        cd /run/drill-settings
+        find . -type f -printf '/%P\n' | sort | while read -r file; do
+            if cmp -s ".$file" "$file"; then echo "$file"; else cat ".$file" >"$file" || true; fi
+        done
+        """#
 
     /// Whether a section brings back the data of some servers, once some commands have deleted it.
     mutating func isRestored(_ servers: [LabSurvey.Item], by section: Section, after deletions: [LabCommand])
@@ -111,13 +148,16 @@ struct TrialLab {
         else { return false }
         isSpoiled = true
         for command in deletions { _ = try await lab.succeeds(command) }
-        guard try await scratch.follow(section, stepDeadline: timeout) == nil else { return false }
+        guard try await follow(section) == nil else { return false }
         return try await survey.hasData(of: servers, in: scratch.survey(after: survey))
     }
 
-    private func becomesHealthy() async throws -> Bool {
-        let seen = try? await scratch.system.becomesHealthy(within: timeout)
-        try Task.checkCancellation()
-        return seen != nil
+    /// What keeps the lab from becoming healthy; nil if nothing does.
+    private func unhealthyProbes() async throws -> String? {
+        do { _ = try await scratch.system.becomesHealthy(within: timeout) } catch {
+            try Task.checkCancellation()
+            return scratch.redact("\(error)")
+        }
+        return nil
     }
 }

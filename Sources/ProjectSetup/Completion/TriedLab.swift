@@ -25,7 +25,7 @@ struct TriedLab {
         // Their ports and databases are open only now.
         let survey = try await lab.survey()
         contents.gaps += survey.unread.map { "\($0) could not be read" }
-        for port in survey.items(.port) { try await addProbe(of: port) }
+        for port in survey.items(.port).sorted(by: { $0.label < $1.label }) { try await addProbe(of: port) }
         for machine in lab.machines where !contents.services.contains(where: { $0.machine == machine }) {
             contents.probes.append(("ssh on \(machine)", LabCommand("ssh \(machine) true").yaml))
         }
@@ -33,8 +33,6 @@ struct TriedLab {
         contents.gaps += survey.items(.database).filter { !lab.machines.contains($0.place) }.map {
             "\($0.label) has no store"
         }
-        contents.otherServers =
-            (survey.items(.dump) + survey.items(.keyspace)).map { "\($0.place): \($0.within)" }.distinct
         try await findCrash()
         for machine in lab.machines { try await findWhatDidNotBoot(on: machine, started: started) }
         contents.firstDrills = [powerCut]
@@ -43,15 +41,17 @@ struct TriedLab {
     private mutating func addProbe(of port: LabSurvey.Item) async throws {
         let program = port.about["program", default: ""]
         guard !FoundService.stock.contains(program), !program.hasPrefix("systemd-") else { return }
-        let isLocal = port.about["reach"] == "local"
-        let page = LabCommand(
-            "curl -fsS -m 5 -o /dev/null http://\(isLocal ? "localhost" : port.place):\(port.name)/",
-            on: isLocal ? port.place : nil)
+        let (sites, name) = (try await SiteProbes(of: port, in: lab), "port \(port.name) on \(port.place)")
+        // A site may answer on two ports, of which one only leads to the other.
+        let known = contents.probes.map(\.name)
+        contents.probes += sites.probes.filter { !known.contains($0.name) }.map { ($0, $1.yaml) }
+        contents.gaps += sites.gaps
+        guard sites.probes.first?.name != name else { return }
         let socket = LabCommand("ss -Hltn sport = :\(port.name) | grep LISTEN", on: port.place)
-        for probe in [page, socket] where try await lab.succeeds(probe) {
-            return contents.probes.append(("port \(port.name) on \(port.place)", probe.yaml))
+        guard try await lab.succeeds(socket) else {
+            return contents.gaps.append("\(port.label) does not stay open")
         }
-        contents.gaps.append("\(port.label) does not stay open")
+        contents.probes.append((name, socket.yaml))
     }
 
     private mutating func addStore(in found: FoundData) async throws {

@@ -1,4 +1,4 @@
-"""watch_reads.py LIST LOG: notes in LOG each read and each write of the files that LIST names, until it is killed.
+"""watch_reads.py LIST LOG: notes in LOG which of the files in LIST are read and which are written, until it is killed.
 
 Times of access would not do: a file system may keep none, and a copy within the kernel sets none.
 """
@@ -9,7 +9,7 @@ import struct
 import sys
 from pathlib import Path
 
-IN_MODIFY, IN_CLOSE_NOWRITE = 0x2, 0x10
+IN_ACCESS, IN_MODIFY, IN_CLOSE_NOWRITE = 0x1, 0x2, 0x10
 EVENT = struct.Struct("iIII")
 
 libc = ctypes.CDLL(None)
@@ -18,16 +18,20 @@ events = libc.inotify_init()
 if events < 0:
     sys.exit("inotify is not available; raise fs.inotify.max_user_instances on the host")
 folders = {
-    libc.inotify_add_watch(events, folder, IN_MODIFY | IN_CLOSE_NOWRITE): folder
+    libc.inotify_add_watch(events, folder, IN_ACCESS | IN_MODIFY | IN_CLOSE_NOWRITE): folder
     for folder in set(map(os.path.dirname, files))
 }
 # The caller goes on only once all is watched.
 if os.fork():
     sys.exit()
+noted = set()
 with open(sys.argv[2], "ab", buffering=0) as log:
     while block := os.read(events, 1 << 16):
         while block:
             watch, mask, _, length = EVENT.unpack_from(block)
             name, block = block[EVENT.size : EVENT.size + length], block[EVENT.size + length :]
-            if (path := os.path.join(folders.get(watch, b""), name.rstrip(b"\0"))) in files:
-                log.write(b"%b %b\n" % (b"written" if mask & IN_MODIFY else b"read", path))
+            path = os.path.join(folders.get(watch, b""), name.rstrip(b"\0"))
+            line = b"%b %b\n" % (b"written" if mask & IN_MODIFY else b"read", path)
+            if path in files and line not in noted:
+                noted.add(line)
+                log.write(line)

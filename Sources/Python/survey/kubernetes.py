@@ -13,7 +13,7 @@ import time
 from collections.abc import Iterator
 
 import manifests
-from place import KUBERNETES, Json, Place, Unreadable, predecessors
+from place import KUBERNETES, POD_SUFFIX, Json, Place, Unreadable, predecessors
 
 # These groups and kinds only record what happens, or ask for something to be done once.
 RECORDS = ("coordination.k8s.io", "metrics.k8s.io", "Event", "Job", "CertificateSigningRequest")
@@ -117,6 +117,16 @@ def claim_names(place: Place, objects: list[Json]) -> dict[str, str]:
     return predecessors({name for name in claims if claims[name].get("ownerReferences")} - known, known - set(claims))
 
 
+def workloads_of(claim: Json, objects: list[Json]) -> str:
+    """Those whose pods mount a claim. A job may mount the claims of many."""
+    found = set()
+    for pod in (one for one in objects if one["kind"] == "Pod" and one["spec"].get("restartPolicy") == "Always"):
+        mounted = [one.get("persistentVolumeClaim", {}).get("claimName") for one in pod["spec"].get("volumes", [])]
+        if pod["metadata"]["namespace"] == claim["metadata"]["namespace"] and claim["metadata"]["name"] in mounted:
+            found.add(POD_SUFFIX.sub("", manifests.name_of(pod)))
+    return "\n".join(sorted(found))
+
+
 def add_main_item(place: Place, one: Json, volumes: dict[str, dict[str, str]], claims: dict[str, str]) -> Json | None:
     """Reports what an object does, if its kind has an item of its own."""
     name, spec, status = manifests.name_of(one), one.get("spec", {}), one.get("status", {})
@@ -176,5 +186,7 @@ def read(place: Place) -> None:
     claims, delivered = claim_names(place, objects), set(manifests.delivered_secrets(objects))
     for one in objects:
         main = add_main_item(place, one, volumes, claims)
+        if main and main["kind"] == "claim" and main["about"]:
+            main["about"] |= {"workloads": workloads_of(one, objects)}
         if manifests.must_stay(one) and not (one["kind"] == "Secret" and manifests.name_of(one) in delivered):
             add_fields(place, one, main)

@@ -54,12 +54,17 @@ class Process:
                 found[path] = self.link(path)
         return found
 
-    def written_files(self) -> Iterator[str]:
-        """The inodes of the files that it has open for writing."""
+    def written_descriptors(self) -> Iterator[str]:
         for path, target in self.descriptors.items():
             with contextlib.suppress(OSError):
                 if target.startswith("/") and os.lstat(f"/proc/{self.pid}/{path}").st_mode & stat.S_IWUSR:
-                    yield inode(self.status(path))
+                    yield path
+
+    def written_files(self) -> Iterator[str]:
+        """The inodes of the files that it has open for writing."""
+        for path in self.written_descriptors():
+            with contextlib.suppress(OSError):
+                yield inode(self.status(path))
 
     def addresses(self) -> list[Address]:
         """Where it listens. An address that stands for all is given as the loopback's."""

@@ -4,7 +4,9 @@ import contextlib
 import glob
 import os
 import re
+from collections import defaultdict
 
+import files
 from place import Place
 from processes import Process
 from rows import checksums, digest
@@ -13,6 +15,23 @@ from rows import checksums, digest
 PASSING = re.compile(r"user@|user-runtime-dir@|systemd-(?!networkd\.|resolved\.)|.*getty|modprobe@|ssh(d)?@")
 # From here on the kernel chooses ports at random.
 FIRST_RANDOM_PORT = 32768
+# Debian gives the users of programs lower numbers than this.
+FIRST_PERSON = 1000
+
+
+def belongings(processes: list[Process], configured: str) -> dict[str, str]:
+    """What shows which files are a unit's: its own users, and the folders of the files that it is writing.
+
+    A unit such as ssh or cron also has the processes of people, whose files are not its own.
+    """
+    users, folders = {configured}, set()
+    for process in processes:
+        with contextlib.suppress(OSError):
+            number = int(process.read("status").partition("\nUid:")[2].split()[1])
+            if (name := files.user(number) or "") == configured or number < FIRST_PERSON:
+                users.add(name)
+                folders |= {os.path.dirname(process.descriptors[one]) for one in process.written_descriptors()}
+    return {"users": "\n".join(sorted(users - {"", "root"})), "writes in": "\n".join(sorted(folders))}
 
 
 def read_units(place: Place) -> None:
@@ -30,7 +49,10 @@ def read_units(place: Place) -> None:
         name for name in names if re.search(r"[^@]\.(service|timer|socket)$", name) and not PASSING.match(name)
     )
     wanted = "--property=Id,ActiveState,UnitFileState,Type,TriggeredBy,MainPID,FragmentPath,SourcePath,InvocationID,Job"
-    shown = place.ask("systemctl", "show", "--all", wanted, "--", "multi-user.target", *asked)
+    processes = defaultdict(list)
+    for pid, process in place.processes.items() if place.is_first else ():
+        processes[unit_of(pid)].append(process)
+    shown = place.ask("systemctl", "show", "--all", f"{wanted},User", "--", "multi-user.target", *asked)
     for block in shown.split("\n\n"):
         unit = dict(line.partition("=")[::2] for line in block.splitlines())
         if unit["Id"] == "multi-user.target":
@@ -44,6 +66,7 @@ def read_units(place: Place) -> None:
         if is_enabled or (runs and not is_on_demand and unit["UnitFileState"] != "transient"):
             states = ["runs" if runs else None, "starts at boot" if is_enabled else None]
             about = {"file": unit["FragmentPath"], "pid": unit.get("MainPID", "0"), "start": unit["InvocationID"]}
+            about |= belongings(processes[unit["Id"]], unit.get("User", ""))
             place.add("timer" if unit["Id"].endswith(".timer") else "unit", unit["Id"], states, about=about)
 
 
@@ -88,4 +111,6 @@ def read_containers(place: Place) -> None:
             mounts = [f"mounts {mount['Destination']}" for mount in one["Mounts"]]
             facts = {"restart policy": settings["RestartPolicy"]["Name"] or "no"}
             about = {"image": one["Config"]["Image"], "pid": str(one["State"]["Pid"])}
+            about["mounts"] = "\n".join(mount["Source"] for mount in one["Mounts"] if mount["RW"])
+            about["project"] = (one["Config"].get("Labels") or {}).get("com.docker.compose.project", one["Name"])
             place.add("container", one["Name"], ["runs", *mounts], facts=facts, about=about, isExtra=one["isExtra"])

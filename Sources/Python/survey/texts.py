@@ -2,6 +2,7 @@
 
 import contextlib
 import functools
+import glob
 import json
 import os
 import re
@@ -15,6 +16,7 @@ from rows import packed
 
 BINARY = re.compile(rb"[\x00-\x06\x0e-\x1a]")
 LIKE_JSON = re.compile(rb'\s*(\{|\[\s*[]\[{"\d-])')
+PRIVATE_KEY = re.compile(rb"PRIVATE KEY( BLOCK)?-----|AGE-SECRET-KEY-")
 # A long line takes as much room as several short ones.
 BYTES_OF_A_LINE = 64
 # Of the room for the files that have not been written since the boot, no single one takes more.
@@ -30,6 +32,12 @@ def boot_time() -> float:
     return time.time() - time.clock_gettime(time.CLOCK_BOOTTIME) + started
 
 
+@functools.cache
+def skeleton() -> list[bytes | None]:
+    """The contents of the files that each new user gets."""
+    return [read(path) for path in glob.glob("/etc/skel/*", include_hidden=True) if os.path.isfile(path)]
+
+
 def add_lines(place: Place, item: Json, path: str, status: os.stat_result, earlier: Json) -> None:
     """It is not known yet which files will change. Those that are likely to have room of their own."""
     is_open = place.is_written(status)
@@ -38,6 +46,8 @@ def add_lines(place: Place, item: Json, path: str, status: os.stat_result, earli
     most = place.room[room] if is_live else min(place.room[room], MOST_LINES * place.growth)
     if status.st_size > most * BYTES_OF_A_LINE or (text := read(path)) is None:
         return
+    if worth := "key" if PRIVATE_KEY.search(text) else "none" if text in skeleton() else None:
+        item["worth"] = worth
     size = max(len(text) // BYTES_OF_A_LINE, text.count(b"\n"), 2 * text.count(b",") if LIKE_JSON.match(text) else 1)
     if size > most or not place.take(room, size):
         return

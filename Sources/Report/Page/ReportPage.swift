@@ -31,6 +31,7 @@ struct ReportPage {
     let neverBegun: [String]
     let notRun: [Absent]
     let badNight: NightTable?
+    var dataTables: [DataTable] = []
     /// What makes verdicts worthless whatever they say; shown above the cases.
     let alerts: [String]
     /// The one-line warning that the lab is not prod; nil if nothing is known to differ.

@@ -46,6 +46,8 @@ struct LoginTracker {
             session?.isInterrupted = true
             return steps.append(entry.step)
         }
+        var entry = entry
+        entry.rule.on = entry.rule.on ?? machine(namedBefore: entry, written)
         if entry.rule.on != nil, entry.rule.on != place { endSession() }
         var rest: Block? = setting.applied(to: written)
         while let block = rest {
@@ -63,6 +65,18 @@ struct LoginTracker {
                 rest = typeIn(block, of: entry)
             }
         }
+    }
+
+    /// The machine of a block after "On `app`:", unless the runbook logs in by itself.
+    private func machine(namedBefore entry: StepPlan.Entry, _ block: Block) -> String? {
+        guard isWide, let machine = entry.place?.onlyMachine, session == nil, logins.isEmpty || place != nil,
+            entry.prompts.values.allSatisfy({ $0.host == nil }),
+            let first = ShellScript(block.script).commands.first(where: { !$0.words.isEmpty }),
+            !Call.all(in: first).contains(where: {
+                $0.name == "ssh" || $0.name == "scp" || $0.name.hasPrefix("ansible")
+            })
+        else { return nil }
+        return machine
     }
 
     private mutating func endSession() {

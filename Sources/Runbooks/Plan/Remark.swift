@@ -24,6 +24,11 @@ struct Remark: Sendable {
 
     var namesPlace: Bool { cues.has(.place) || quotesLogin }
 
+    /// The lab's machine, if it stands right above its blocks and ends with two words such as "On app:".
+    var onlyMachine: String? {
+        position == .leadIn && cues.has(.place) && !cues.has(.operator) ? cues.closingMachine : nil
+    }
+
     /// Whether it sets a condition, and says nothing stronger.
     var isOnlyCondition: Bool { cues.has(.condition) && !cues.has(.warning) && !cues.has(.alternative) }
 

@@ -3,7 +3,7 @@ struct StepPlan: Sendable {
     /// A step before a case is chosen and before logins are followed.
     struct Entry: Sendable {
         var step: Step
-        let rule: StepRule
+        var rule: StepRule
         /// The prompts by their line in the runbook.
         var prompts: [Int: Prompt] = [:]
         /// The line of its fence, or of its paragraph.

@@ -2,7 +2,7 @@ import Basics
 
 /// Finds the phrases of some languages in prose.
 ///
-/// They only make the check ask. Where a step is typed is never decided by them.
+/// They only make the check ask. The one exception is "On app:" with the name of one of the lab's machines.
 struct Wording: Sendable {
     /// The cues of a text.
     struct Cues: Sendable {
@@ -11,6 +11,8 @@ struct Wording: Sendable {
         fileprivate(set) var needsLabName = false
         /// The lab's machine, if the text names exactly one.
         fileprivate(set) var machine: String?
+        /// The lab's machine, if the last sentence says only that something is done there, and ends with a colon.
+        fileprivate(set) var closingMachine: String?
 
         var isEmpty: Bool { found.isEmpty }
 
@@ -66,6 +68,11 @@ struct Wording: Sendable {
                 machines[String(decoding: bytes[$0.range], as: UTF8.self)]
             })
         cues.machine = named.count == 1 ? named.first : nil
+        if !named.isEmpty, let last = text.firstMatch(of: /(?:^|[.!\]] )(\w+) `?([\w.-]+)`? ?:$/),
+            cuesOfPhrases(in: "\(last.1) host1:").has(.place)
+        {
+            cues.closingMachine = machines[String(last.2)]
+        }
         guard !cues.has(.place), !cues.has(.mention) else { return cues }
         // A group often has a name such as "web", so a mere mention of it says nothing.
         for (spelt, kinds) in [

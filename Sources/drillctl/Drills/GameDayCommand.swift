@@ -5,6 +5,7 @@ import Evidence
 import Foundation
 import GameDay
 import Machines
+import ProjectSetup
 import Report
 import Runbooks
 
@@ -91,9 +92,12 @@ struct GameDayCommand: AsyncParsableCommand {
         for words in ended.problems ?? [] { tell(words) }
         let folder = shelf.folder(of: ended)
         let board = try GameDayBoard(ended, in: store)
+        let data = try await Interrupt.guarding("the reading of the backups") { [plan] in
+            try await dataTables(of: plan, board)
+        }
         // Each of these runs even if another one failed, so that one error does not hide the other results.
         let results = [
-            Result { try close(board, plan, store, folder: folder) },
+            Result { try close(board, plan, store, data: data, folder: folder) },
             Result {
                 try ask(["secrets", folder.path] + board.runs.map { store.root.appending(path: $0).path })
             },
@@ -117,6 +121,21 @@ struct GameDayCommand: AsyncParsableCommand {
         if let profile { _ = try checkout.folder(ofProfile: profile) }
         let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows
         return GameDayPlan(rows.filter { profile == nil || $0.profile == profile })
+    }
+
+    /// The table of all data for each profile of which a case has run.
+    private func dataTables(of plan: GameDayPlan, _ board: GameDayBoard) async throws -> [DataTable] {
+        var tables: [DataTable] = []
+        for name in plan.profiles {
+            let verdicts = plan.cases.filter { $0.profile == name }.compactMap(board.verdict)
+            guard !verdicts.isEmpty,
+                let environment = try? DrillEnvironment(
+                    settings: Settings.current.with(profile: name, provider: provider)),
+                let table = try await DataTable.seen(in: environment, verdicts: verdicts)
+            else { continue }
+            tables.append(table)
+        }
+        return tables
     }
 
     /// Runs another command of this program; returns false if its answer is no.
@@ -144,15 +163,18 @@ struct GameDayCommand: AsyncParsableCommand {
 
     /// Prints a summary by section and writes the report; returns whether every case passed.
     private func close(
-        _ board: GameDayBoard, _ plan: GameDayPlan, _ store: EvidenceStore, folder: URL
+        _ board: GameDayBoard, _ plan: GameDayPlan, _ store: EvidenceStore, data: [DataTable], folder: URL
     ) throws -> Bool {
         let closing = GameDayClosing(plan, board)
         print("\n" + Table.columns([GameDayClosing.heads] + closing.lines) + "\n")
+        for table in data {
+            if let text = table.text { print("The data of profile \(table.profile):\n\(text)\n") }
+        }
         guard !board.runs.isEmpty else {
             throw DrillError("the game day has run no case", next: "fix the errors above")
         }
         let report = folder.appending(path: "report.html")
-        try RunReport(runs: board.runs, asked: plan.cases, in: store).html()
+        try RunReport(runs: board.runs, asked: plan.cases, in: store).html(data: data)
             .write(to: report, atomically: true, encoding: .utf8)
         print("report: \(report.path)")
         return closing.allPassed

@@ -17,7 +17,8 @@ struct Init: AsyncParsableCommand {
 
             After `drillctl up`, run it again. It fills in probes and stores from the running lab. Then it runs your \
             backup jobs in a scratch sandbox, follows each section that has no drill, and drafts a drill that destroys \
-            what the section has put back. Ctrl-C keeps what is drafted.
+            all data of the service that the section restores. At the end, a table shows which job saves each \
+            database, volume and data folder. Ctrl-C keeps what is drafted.
 
             In a repository with Argo CD Applications and no inventory, or with --from one-node or three-nodes, \
             it describes a cluster for `drillctl watch`. It first downloads that cluster's tools, to render your \
@@ -141,6 +142,7 @@ struct Init: AsyncParsableCommand {
     private func show(_ result: NewProject.Result) {
         for choice in result.choices { answer(choice.withoutControls) }
         for path in result.written { answer("wrote \(path)") }
+        if let text = result.data?.text { answer("\n\(text)\n") }
         for note in result.notes { tell(note.withoutControls) }
     }
 }

@@ -17,6 +17,14 @@ enum Table {
     }
 }
 
+extension DataTable {
+    /// The table and its remarks; nil if it has neither.
+    var text: String? {
+        let lines = (rows.isEmpty ? [] : [Table.columns(cells)]) + remarks.map(\.withoutControls)
+        return lines.isEmpty ? nil : lines.joined(separator: "\n")
+    }
+}
+
 extension String {
     fileprivate var trimmingTrailingSpaces: String {
         var text = self

@@ -1,4 +1,4 @@
-/// What a section has put back when it was followed on a healthy lab, just after a backup.
+/// What a section has put back when it was followed just after a backup.
 package struct Restoration: Sendable {
     /// A file, or all that is in a folder.
     package struct Path: Sendable, Hashable {
@@ -48,8 +48,8 @@ package struct Restoration: Sendable {
         for root in before.items where root.kind != .database && root.about["machine"] != nil {
             let isInRoot = { (item: LabSurvey.Item) in item.isIn(root, of: before) }
             guard let machine = root.about["machine"], hit.contains(where: isInRoot) else { continue }
-            if root.name.hasPrefix("of claim ") {
-                claims.append(String(root.name.dropFirst("of claim ".count)))
+            if let claim = root.claim {
+                claims.append(claim)
                 continue
             }
             func paths(_ items: [LabSurvey.Item]) -> [Path] {
@@ -90,9 +90,11 @@ package struct Restoration: Sendable {
     }
 }
 
-extension LabSurvey.Item {
-    fileprivate var path: String { about["path"] ?? name }
+extension Restoration.Path {
+    package init(_ file: LabFile) { self.init(machine: file.machine, name: file.path, isFolder: file.isFolder) }
+}
 
+extension LabSurvey.Item {
     fileprivate var isData: Bool { trace?.written != nil && looksLike == nil }
 
     /// A SQLite database is in no item, so it counts for the nearest folder around it.
@@ -123,6 +125,25 @@ extension LabSurvey {
         let (labels, now) = (servers.map(\.label), later.itemsByID)
         let data = items.filter { $0.server.map(labels.contains) == true && $0.count ?? 0 > 0 }
         return !data.isEmpty && data.allSatisfy { now[$0.id]?.count ?? 0 > 0 }
+    }
+
+    /// Whether a later survey lacks any data, or shows it with other owners; the records of a trial do not count.
+    package func hasLostData(in later: LabSurvey) -> Bool {
+        SurveyComparison(from: self, to: later).differences.contains { one in
+            one.gravity != .otherContent && !one.item.name.contains(/drill.ledger/)
+                && (!one.isOfRecords || one.hasShrunk) && !one.item.kind.starts && one.item.kind != .sequence
+        }
+    }
+
+    /// The text files below `/etc` that are not as a package has brought them, by their machines.
+    package var settings: [String: [String]] {
+        let own = items(.file).filter { $0.name.hasPrefix("/etc/") && $0.lines != nil && $0.about["identity"] == nil }
+        return Dictionary(grouping: own, by: \.place).mapValues { $0.map(\.name) }
+    }
+
+    /// The logs and caches of a machine.
+    package func caches(on machine: String) -> [String] {
+        items.filter { $0.looksLike == .cache && $0.place == machine }.map(\.path)
     }
 
     /// The folders and files that programs on a machine rewrite by themselves.

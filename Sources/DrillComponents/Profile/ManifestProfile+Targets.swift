@@ -1,0 +1,56 @@
+import DrillEngine
+import DrillManifest
+package import Machines
+import StrictYAML
+package import Surveys
+
+extension ManifestProfile {
+    /// What the text of a case says about its data.
+    package struct CaseOutline: Sendable {
+        package let drill: String, name: String
+        package let targets: Targets
+        /// The commands of its backup; the machine is nil for the operator's side.
+        package let backup: [(script: String, machine: String?)]
+    }
+
+    package var caseOutlines: [CaseOutline] {
+        cases.map { one in
+            CaseOutline(
+                drill: one.declared.drill, name: one.declared.name, targets: one.targets,
+                backup: one.backup.compactMap {
+                    ($0 as? ShellCommand).map { ($0.script, $0.machine) }
+                        ?? ($0 as? CronJobRun).map { ($0.script, nil) }
+                })
+        }
+    }
+
+    /// How long its plays took in its last build.
+    package func provisioningTime(by timings: Timings) -> Duration {
+        provisioners.compactMap { timings.last($0.summary) }.reduce(.zero, +)
+    }
+}
+
+extension ManifestCase {
+    /// What its fault names.
+    var targets: Targets {
+        var found = Targets()
+        for (action, node) in zip(inject, entry.inject) {
+            func values(_ key: String) -> [String] {
+                (try? node.anyMapping()[key]?.oneOrMany().map { try $0.string() }) ?? []
+            }
+            switch action {
+            case let command as ShellCommand: found.addPaths(in: command.script, on: command.machine)
+            case let destruction as DestroyAction: found.machines.formUnion(destruction.machines)
+            case is DataDeletion, is DatabaseDrop, is ClaimDeletion:
+                let machine = values("on").first ?? ""
+                found.claims.formUnion(values("claim"))
+                for path in values("path") { found.paths[machine, default: []].insert(path) }
+                for name in values("database") + values("kind").filter({ $0 == "redis" }) {
+                    found.databases[machine, default: []].insert(name)
+                }
+            default: break
+            }
+        }
+        return found
+    }
+}

@@ -1,0 +1,64 @@
+import Boundary
+import DrillComponents
+import Runbooks
+import Surveys
+
+/// The loss of a whole machine, as a drill for a section that runs the plays and then restores its data.
+struct RebuildDraft {
+    let machine: String
+    private let section: Section, seen: Observation, jobs: DataCoverage
+
+    /// Nil unless the section runs plays, and puts data back on a machine or logs in to one.
+    init?(of section: Section, _ seen: Observation, jobs: DataCoverage) {
+        let own = jobs.data.parts.filter(seen.targets.touches).compactMap(\.files.first?.machine)
+        let visited = section.steps.compactMap(\.host).filter(jobs.data.files.map(\.machine).contains)
+        let counts = Dictionary(grouping: own.isEmpty ? visited : own) { $0 }
+        guard section.runsPlays,
+            let most = counts.max(by: { ($0.value.count, $0.key) < ($1.value.count, $1.key) })
+        else { return nil }
+        (machine, self.section, self.seen, self.jobs) = (most.key, section, seen, jobs)
+    }
+
+    private var parts: [LabData.Part] {
+        jobs.data.parts.filter { $0.files.contains { $0.machine == machine } }
+    }
+
+    var restoresSeveralServices: Bool {
+        Set(parts.filter(seen.targets.touches).map { $0.files.flatMap(\.services).min() ?? $0.label }).count
+            > 1
+    }
+
+    func drill(stores: [FoundData], playsTime: Duration) -> DraftedDrill {
+        let needed = jobs.withCarriers(parts.flatMap { jobs.savers(of: $0).jobs } + seen.backups.keys)
+        let why = "These jobs save the data of \(machine), in the order of their hours."
+        let keys =
+            jobs.backupKey(Dictionary(uniqueKeysWithValues: needed.map { ($0, why) }))
+            + DraftedDrill.key(
+                "inject", ["{use: machine.destroy, target: \(machine)}"],
+                because: "The section runs the plays, and restores several services of \(machine).")
+            + ["confirm: {use: machine.unreachable, target: \(machine)}"]
+        var drill = DraftedDrill(
+            name: ProjectDraft.drill(titled: section.title), section: section.title,
+            caseName: "machine destroyed", keys: keys,
+            classes: "ansible, storage, recovery"
+        ).losing(stores.filter { $0.store.machine == machine }.map(\.name))
+        let taken = max(playsTime, seen.duration)
+        drill.settings = DraftedDrill.key(
+            "stepTimeout", ["\(2 + Int(3 * taken.seconds / 60))m"],
+            because: "The plays took \(taken.inWords) on this host.")
+        if !section.steps.contains(where: { $0.role == .human }),
+            let first = section.steps.first?.blocks.first
+        {
+            let line = first.script.split(separator: "\n").first.map(String.init) ?? ""
+            drill.stepRules = [
+                "# A person puts a blank machine in the place of the destroyed one.",
+                "- {block: \(ProjectDraft.quoted(line)), under: \(ProjectDraft.quoted(section.title)), nth: 1, manual: {minutes: 5, does: replace}}",
+            ]
+        }
+        return drill
+    }
+}
+
+extension Section {
+    var runsPlays: Bool { steps.flatMap(\.blocks).contains { $0.script.has("ansible-playbook") } }
+}

@@ -1,0 +1,158 @@
+import DrillComponents
+import DrillEngine
+import Foundation
+import Machines
+import Runbooks
+import Surveys
+
+/// The scheduled jobs of a scratch lab, with what each was seen to read and to write.
+struct BackupJobs {
+    struct Job {
+        let scheduled: ScheduledJob
+        /// The files that it has written, and the files of data that it has read, by their machines.
+        var files: [String: Set<String>] = [:], read: [String: Set<String>] = [:]
+        /// The labels of the databases that it has read through their servers.
+        var dumped: Set<String> = []
+        var writesObjects = false
+        /// Where it has left a copy: machines, a bucket, or the operator's side.
+        var places: [String] = []
+        /// The earlier jobs whose files it has read, as one does that uploads a dump.
+        var sources: Set<Int> = []
+    }
+
+    /// Those that have succeeded, by their numbers: each store took a record with that number just before the job ran.
+    private var jobs: [Int: Job] = [:]
+    private(set) var coverage: DataCoverage
+    private let lab: RunningLab, sandbox: Sandbox, survey: LabSurvey
+
+    private static let notBackups = [
+        "/proc", "/sys", "/dev", "/run", "/usr/lib", "/usr/share", "/var/log", "*/containerd", "*/overlay2",
+        "*/systemd",
+    ]
+
+    /// Runs each job once.
+    init(in scratch: ScratchLab, of profile: ManifestProfile, stores: [FoundData]) async throws {
+        sandbox = scratch.system.sandbox
+        lab = RunningLab(try profile.testbed(in: sandbox), of: profile)
+        survey = try await scratch.survey()
+        let data = LabData(in: survey)
+        coverage = DataCoverage(data: data, jobs: [:])
+        for one in stores { _ = try? await lab.run(one.store.prepare, of: one.store) }
+        let found = try await ScheduledJob.all(in: lab, of: profile, survey: survey)
+        let watched = Dictionary(grouping: data.parts.flatMap(\.watchedFiles), by: \.machine).mapValues { Set($0.map(\.path)) }
+        let idle = try await FileReads(of: watched, in: lab)
+        var counts = await readCounts(of: stores)
+        if !found.isEmpty { try await Task.sleep(for: .seconds(2)) }
+        let alwaysRead = try await idle.end().read
+        var remarks = survey.unread.map { "This could not be read: \($0)." }
+        for (number, one) in zip(1..., found) {
+            Reporter.shared.tell("running job \(number) of \(found.count): \(one.name)")
+            await lab.write(number, to: stores)
+            do { jobs[number] = try await run(one, watching: watched) } catch let error as NotYet {
+                remarks.append("The job \(one.name) fails in the lab: \(error)")
+            }
+            let now = await readCounts(of: stores)
+            jobs[number]?.dumped = Set(now.filter { $1 > counts[$0] ?? .max }.keys)
+            counts = now
+        }
+        let copies = jobs.mapValues(possibleCopies)
+        let withBackups = LabData(in: survey, newBackups: copies.values.reduce(into: [:]) { $0.merge($1) { $0.union($1) } })
+        for (number, own) in copies {
+            jobs[number]?.places += own.filter { machine, paths in !paths.allSatisfy { withBackups.isNoCopy($0, on: machine) } }.keys.sorted()
+        }
+        coverage = DataCoverage(
+            data: withBackups, jobs: jobs, alwaysRead: alwaysRead, counted: Set(counts.keys), remarks: remarks.map(scratch.redact))
+    }
+
+    private func run(_ scheduled: ScheduledJob, watching data: [String: Set<String>]) async throws -> Job {
+        let watch = try await FileReads(of: files.merging(data) { $0.union($1) }, in: lab)
+        for machine in lab.machines { try await lab.output(of: LabCommand("touch /run/drill-stamp", on: machine)) }
+        try await lab.output(of: LabCommand("touch ~/.drill-stamp"))
+        var job = Job(scheduled: scheduled)
+        let began = Date()
+        try await lab.output(of: scheduled.command)
+        let events = try await watch.end()
+        (job.read, job.sources) = (events.read, Set(sources(of: events).keys))
+        for machine in lab.machines {
+            let pruned = (Self.notBackups + survey.rewrittenPaths(on: machine)).map { "-path \($0.asShellWord) -prune -o " }
+            let find = "find / \(pruned.joined()) -type f -size +0 -cnewer /run/drill-stamp -print || true"
+            job.files[machine] = Set(try await lab.lines(of: LabCommand(find, on: machine)))
+        }
+        job.writesObjects = sandbox.hasObjects(writtenSince: began)
+        let isAtHome = try await lab.succeeds(LabCommand("find ~ -name '.*' -prune -o -type f -cnewer ~/.drill-stamp -print | grep ."))
+        job.places = (job.writesObjects ? ["a bucket"] : []) + (isAtHome ? ["the operator's side"] : [])
+        return job
+    }
+
+    /// What a job has written, but for settings, caches, and what a program keeps for itself in a hidden folder.
+    private func possibleCopies(of job: Job) -> [String: Set<String>] {
+        let volumes = survey.items(.volume).map(\.path)
+        return job.files.reduce(into: [:]) { copies, own in
+            let caches = survey.caches(on: own.key) + ["/etc", "/var/lib/kubelet", "/var/lib/cni"]
+            copies[own.key] = own.value.filter { path in
+                !path.has("/.") && (volumes.contains(where: path.isAt) || !caches.contains(where: path.isAt))
+            }
+        }
+    }
+
+    /// How often the records of each database have been read, by its label; no app reads those.
+    private func readCounts(of stores: [FoundData]) async -> [String: Int] {
+        var counts: [String: Int] = [:]
+        for one in stores where one.isInServer {
+            guard let part = coverage.data.parts.first(where: one.is) else { continue }
+            counts[part.label] = (try? await lab.run(one.store.readCount, of: one.store)).flatMap { Int($0.prefix(while: \.isNumber)) }
+        }
+        return counts
+    }
+
+    /// The files that any of them has written, by their machines.
+    var files: [String: Set<String>] { jobs.values.reduce(into: [:]) { $0.merge($1.files) { $0.union($1) } } }
+
+    /// The numbers of the jobs that a section needs, each with the sentence that says why.
+    ///
+    /// - Parameters:
+    ///   - reads: What the section has read.
+    ///   - stores: The label of a store that has gone back to the time of a job, by that job.
+    ///   - hasPutBackFiles: Whether the section must have got some data from somewhere.
+    func needed(reads: [Int: String], stores: [Int: String], hasPutBackFiles: Bool) -> [Int: String] {
+        var reasons = reads.mapValues { "The section reads \($0), which this job writes." }
+        reasons.merge(stores.mapValues { "The section takes \($0) back to the time of this job." }) {
+            first, _ in first
+        }
+        // Reads from a bucket are not seen.
+        let unread = Set(stores.keys).subtracting(reads.keys)
+        let isUnexplained = reasons.isEmpty && hasPutBackFiles
+        for (number, job) in jobs
+        where job.writesObjects && (isUnexplained || !job.sources.isDisjoint(with: unread)) {
+            reasons[number] =
+                reasons[number]
+                ?? "The section reads no local backup, so it needs the job that writes to a bucket."
+        }
+        for number in jobs.keys.sorted(by: >) where reasons[number] != nil {
+            for source in jobs[number]?.sources ?? [] where reasons[source] == nil {
+                reasons[source] = "A later job reads what an earlier one writes."
+            }
+        }
+        return reasons.filter { jobs[$0.key] != nil }
+    }
+
+    /// For each job of which files have been read, and not written, one of them.
+    func sources(of events: (read: [String: Set<String>], written: [String: Set<String>])) -> [Int: String] {
+        jobs.compactMapValues { job in
+            var used = job
+            for (machine, own) in job.files {
+                used.files[machine] = own.intersection(events.read[machine] ?? []).subtracting(events.written[machine] ?? [])
+            }
+            return possibleCopies(of: used).values.joined().max() ?? used.files.values.joined().max()
+        }
+    }
+}
+
+extension DataCoverage {
+    /// The lines of a case's `backup`, for some jobs with the sentences that say why they are needed.
+    func backupKey(_ needed: [Int: String]) -> [String] {
+        let inOrder = needed.sorted(by: <)
+        return DraftedDrill.key(
+            "backup", inOrder.compactMap { jobs[$0.key]?.scheduled.yaml }, because: inOrder.map(\.value).distinct.joined(separator: " "))
+    }
+}

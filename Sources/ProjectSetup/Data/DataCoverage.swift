@@ -1,0 +1,179 @@
+import DrillComponents
+package import DrillEngine
+import DrillManifest
+package import Evidence
+import Machines
+import Surveys
+
+/// Makes the table of all data from what the jobs of a scratch lab have done, and from verdicts.
+struct DataCoverage {
+    let data: LabData
+    let jobs: [Int: BackupJobs.Job]
+    /// The files that were read while no job ran, by their machines.
+    var alwaysRead: [String: Set<String>] = [:]
+    /// The databases of which it is known how often they were read, by their labels.
+    var counted: Set<String> = []
+    var remarks: [String] = []
+    /// The job from whose backup a section has put a part back, by the label of that part.
+    var restoredFrom: [String: Int] = [:]
+
+    /// The jobs that have read a part and made a copy, and whether they have read all of it.
+    func savers(of part: LabData.Part) -> (jobs: [Int], isWhole: Bool) {
+        let members = members(of: part)
+        let read = jobs.filter { !$1.places.isEmpty }.mapValues { job in
+            members.indices.filter { job.read[members[$0].machine]?.contains(members[$0].path) == true }
+        }
+        guard part.server == nil else {
+            // A server reads some of its files whenever it is asked anything.
+            let copies = read.filter {
+                jobs[$0]?.dumped.contains(part.label) == true || 2 * $1.count > members.count
+            }
+            return (copies.keys.sorted(), true)
+        }
+        // A job that starts a service again has it read a few files.
+        let most = read.values.map(\.count).max() ?? 0
+        let copies = read.filter { 10 * $1.count > most }
+        return (copies.keys.sorted(), Set(copies.values.joined()).count == members.count)
+    }
+
+    private func members(of part: LabData.Part) -> [(machine: String, path: String)] {
+        part.watchedFiles.filter { alwaysRead[$0.machine]?.contains($0.path) != true }
+    }
+
+    /// Some jobs, with the later ones that carry their files on.
+    func withCarriers(_ first: [Int]) -> [Int] {
+        jobs.sorted { $0.key < $1.key }.reduce(into: first) { chain, next in
+            if !next.value.sources.isDisjoint(with: chain) { chain.append(next.key) }
+        }.distinct
+    }
+
+    /// - Parameter verdicts: The newest of each case.
+    func table(of profile: String, cases: [ManifestProfile.CaseOutline], verdicts: [Verdict]) -> DataTable {
+        var (rows, unused) = ([DataTable.Row](), [String]())
+        for part in data.parts {
+            let restores = cases.compactMap { one in
+                Restore(
+                    of: part, in: one, verdict: verdicts.last { ($0.drill, $0.case) == (one.drill, one.name) }
+                )
+            }
+            let best = restores.min { $0.rank < $1.rank }
+            // A job that reads such a folder may only use the program or the Compose file in it.
+            if part.isUnused,
+                restores.allSatisfy({ !$0.outline.targets.machines.isEmpty })
+            {
+                unused.append(part.label)
+            } else {
+                rows.append(row(of: part, restore: best))
+            }
+        }
+        let others =
+            "These folders have files too, but no service was seen to use them: \(unused.joined(separator: ", "))."
+        return DataTable(profile: profile, rows: rows, remarks: remarks + (unused.isEmpty ? [] : [others]))
+    }
+
+    private func row(of part: LabData.Part, restore: Restore?) -> DataTable.Row {
+        var (savers, isWhole) = savers(of: part)
+        if savers.isEmpty { (savers, isWhole) = (source(of: part, by: restore).map { [$0] } ?? [], true) }
+        let restoredIn = restore?.words ?? "no drill"
+        guard !savers.isEmpty else {
+            // A server may hand its data to a job without reading a file.
+            let isSeen = part.server == nil ? !members(of: part).isEmpty : counted.contains(part.label)
+            let isKnown = isSeen || jobs.values.allSatisfy(\.places.isEmpty)
+            return .init(
+                data: part.label, savedBy: isKnown ? "nothing seen" : "not known",
+                copyIsOn: isKnown ? "-" : "not known",
+                restoredIn: restoredIn, standing: isKnown ? .notSaved : .notKnown)
+        }
+        let places = withCarriers(savers).flatMap { jobs[$0]?.places ?? [] }.distinct
+        let elsewhere = places.filter { place in !part.files.contains { $0.machine == place } }
+        let names = savers.compactMap { jobs[$0]?.scheduled.name }.distinct.joined(separator: ", ")
+        return .init(
+            data: part.label, savedBy: names + (isWhole ? "" : " (in part)"),
+            copyIsOn: places.isEmpty
+                ? "not known" : elsewhere.isEmpty ? "the same machine" : elsewhere.joined(separator: ", "),
+            restoredIn: restoredIn,
+            standing: elsewhere.isEmpty
+                ? .onSameMachine : restore?.state == .passed ? .restored : .notRestored)
+    }
+
+    /// The job from whose backup a server's data has come back, in a trial or in a case that runs no other.
+    private func source(of part: LabData.Part, by restore: Restore?) -> Int? {
+        guard part.server != nil, let restore, restore.state == .passed, restore.outline.backup.count == 1
+        else {
+            return restoredFrom[part.label]
+        }
+        let (script, machine) = restore.outline.backup[0]
+        return jobs.first { $1.scheduled.isRun(by: script, on: machine) }?.key
+    }
+}
+
+/// What one case shows of one part.
+private struct Restore {
+    /// The most telling first.
+    enum State: String, CaseIterable {
+        case passed, failed, unproven
+        case partial = "passed for a part"
+        case notRun = "not run yet"
+    }
+
+    let outline: ManifestProfile.CaseOutline
+    let state: State
+
+    /// Nil if the case does not destroy it.
+    init?(of part: LabData.Part, in outline: ManifestProfile.CaseOutline, verdict: Verdict?) {
+        self.outline = outline
+        guard let verdict, let whole = verdict.survey?.destroyed else {
+            guard outline.targets.touches(part) else { return nil }
+            // A pass that does not say what was destroyed shows nothing here.
+            state =
+                verdict.flatMap { $0.result == .passed ? nil : State(rawValue: $0.result.rawValue) }
+                ?? .notRun
+            return
+        }
+        let isWhole = whole.contains(part.label)
+        guard isWhole || verdict.survey?.partlyDestroyed?.contains(part.label) == true else { return nil }
+        state =
+            verdict.result == .failed
+            ? .failed : verdict.result == .unproven ? .unproven : isWhole ? .passed : .partial
+    }
+
+    /// A drill of this data comes before one of its whole machine.
+    var rank: (Int, Int) { (State.allCases.firstIndex(of: state) ?? 0, outline.targets.machines.count) }
+    var words: String { "\(outline.drill), \(state.rawValue)" }
+}
+
+extension LabData.Part {
+    /// Its plain files, or a sample of them.
+    var watchedFiles: [(machine: String, path: String)] {
+        let all = files.flatMap { file in file.members.sorted().map { (file.machine, $0) } }
+        return stride(from: 0, to: all.count, by: 1 + all.count / 2000).map { all[$0] }
+    }
+}
+
+extension DataTable {
+    /// Runs the jobs of a lab in a scratch sandbox; nil for a lab without a manifest.
+    ///
+    /// Nothing depends on the table, so it has only a remark if that fails.
+    package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable?
+    {
+        guard let profile = environment.profile as? ManifestProfile else { return nil }
+        var coverage: DataCoverage?
+        do {
+            try await ScratchLab.with(environment.prepare()) { scratch in
+                let lab = RunningLab(try profile.testbed(in: scratch.system.sandbox), of: profile)
+                let stores =
+                    try await profile.manifest.base == nil
+                    ? FoundData.all(in: scratch.survey(), on: lab.machines) : TriedCluster(lab).contents.data
+                coverage = try await BackupJobs(in: scratch, of: profile, stores: stores.filter(\.isInServer))
+                    .coverage
+            }
+        } catch  where !Task.isCancelled {
+            return DataTable(
+                profile: profile.name, rows: [],
+                remarks: [
+                    "The lab's data is not known, since no scratch sandbox could be read. Try `drillctl up`."
+                ])
+        }
+        return coverage?.table(of: profile.name, cases: profile.caseOutlines, verdicts: verdicts)
+    }
+}

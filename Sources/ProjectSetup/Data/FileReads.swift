@@ -1,0 +1,41 @@
+import DrillComponents
+
+/// Sees which of some files are read in a scratch lab.
+struct FileReads {
+    private static let watched = "/run/drill-watched", log = "/run/drill-reads"
+
+    private let lab: RunningLab
+    private let machines: [String]
+
+    /// Begins to watch some files, by their machines, and ends an earlier watch there.
+    init(of files: [String: Set<String>], in lab: RunningLab) async throws {
+        (self.lab, machines) = (lab, files.filter { !$1.isEmpty }.map(\.key))
+        let program = String(decoding: PackageResources.watch_reads_py, as: UTF8.self)
+        let script = """
+            systemctl stop drill-reads || true
+            cat >\(Self.watched); : >\(Self.log)
+            printf %s \(program.asShellWord) >\(Self.log).py
+            systemd-run --collect --unit=drill-reads --service-type=forking python3 -IS \(Self.log).py \(Self.watched) \(Self.log)
+            """
+        for machine in machines {
+            try await lab.output(
+                of: LabCommand(script, on: machine),
+                input: files[machine, default: []].joined(separator: "\n"))
+        }
+    }
+
+    /// Ends the watch, and returns the files that were read and those that were written, by their machines.
+    func end() async throws -> (read: [String: Set<String>], written: [String: Set<String>]) {
+        var events: [String: [String]] = [:]
+        for machine in machines {
+            events[machine] = try await lab.lines(
+                of: LabCommand("systemctl stop drill-reads && cat \(Self.log) || true", on: machine))
+        }
+        func files(_ mark: String) -> [String: Set<String>] {
+            events.mapValues {
+                Set($0.filter { $0.hasPrefix(mark) }.map { String($0.dropFirst(mark.count)) })
+            }
+        }
+        return (files("read "), files("written "))
+    }
+}
