@@ -39,7 +39,9 @@ struct BackupJobs {
         coverage = DataCoverage(data: data, jobs: [:])
         for one in stores { _ = try? await lab.run(one.store.prepare, of: one.store) }
         let found = try await ScheduledJob.all(in: lab, of: profile, survey: survey)
-        let watched = Dictionary(grouping: data.parts.flatMap(\.watchedFiles), by: \.machine).mapValues { Set($0.map(\.path)) }
+        let watched = Dictionary(grouping: data.parts.flatMap(\.watchedFiles), by: \.machine).mapValues {
+            Set($0.map(\.path))
+        }
         let idle = try await FileReads(of: watched, in: lab)
         var counts = await readCounts(of: stores)
         if !found.isEmpty { try await Task.sleep(for: .seconds(2)) }
@@ -56,17 +58,23 @@ struct BackupJobs {
             counts = now
         }
         let copies = jobs.mapValues(possibleCopies)
-        let withBackups = LabData(in: survey, newBackups: copies.values.reduce(into: [:]) { $0.merge($1) { $0.union($1) } })
+        let withBackups = LabData(
+            in: survey, newBackups: copies.values.reduce(into: [:]) { $0.merge($1) { $0.union($1) } })
         for (number, own) in copies {
-            jobs[number]?.places += own.filter { machine, paths in !paths.allSatisfy { withBackups.isNoCopy($0, on: machine) } }.keys.sorted()
+            jobs[number]?.places += own.filter { machine, paths in
+                !paths.allSatisfy { withBackups.isNoCopy($0, on: machine) }
+            }.keys.sorted()
         }
         coverage = DataCoverage(
-            data: withBackups, jobs: jobs, alwaysRead: alwaysRead, counted: Set(counts.keys), remarks: remarks.map(scratch.redact))
+            data: withBackups, jobs: jobs, alwaysRead: alwaysRead, counted: Set(counts.keys),
+            remarks: remarks.map(scratch.redact))
     }
 
     private func run(_ scheduled: ScheduledJob, watching data: [String: Set<String>]) async throws -> Job {
         let watch = try await FileReads(of: files.merging(data) { $0.union($1) }, in: lab)
-        for machine in lab.machines { try await lab.output(of: LabCommand("touch /run/drill-stamp", on: machine)) }
+        for machine in lab.machines {
+            try await lab.output(of: LabCommand("touch /run/drill-stamp", on: machine))
+        }
         try await lab.output(of: LabCommand("touch ~/.drill-stamp"))
         var job = Job(scheduled: scheduled)
         let began = Date()
@@ -74,12 +82,15 @@ struct BackupJobs {
         let events = try await watch.end()
         (job.read, job.sources) = (events.read, Set(sources(of: events).keys))
         for machine in lab.machines {
-            let pruned = (Self.notBackups + survey.rewrittenPaths(on: machine)).map { "-path \($0.asShellWord) -prune -o " }
+            let pruned = (Self.notBackups + survey.rewrittenPaths(on: machine)).map {
+                "-path \($0.asShellWord) -prune -o "
+            }
             let find = "find / \(pruned.joined()) -type f -size +0 -cnewer /run/drill-stamp -print || true"
             job.files[machine] = Set(try await lab.lines(of: LabCommand(find, on: machine)))
         }
         job.writesObjects = sandbox.hasObjects(writtenSince: began)
-        let isAtHome = try await lab.succeeds(LabCommand("find ~ -name '.*' -prune -o -type f -cnewer ~/.drill-stamp -print | grep ."))
+        let isAtHome = try await lab.succeeds(
+            LabCommand("find ~ -name '.*' -prune -o -type f -cnewer ~/.drill-stamp -print | grep ."))
         job.places = (job.writesObjects ? ["a bucket"] : []) + (isAtHome ? ["the operator's side"] : [])
         return job
     }
@@ -100,7 +111,9 @@ struct BackupJobs {
         var counts: [String: Int] = [:]
         for one in stores where one.isInServer {
             guard let part = coverage.data.parts.first(where: one.is) else { continue }
-            counts[part.label] = (try? await lab.run(one.store.readCount, of: one.store)).flatMap { Int($0.prefix(while: \.isNumber)) }
+            counts[part.label] = (try? await lab.run(one.store.readCount, of: one.store)).flatMap {
+                Int($0.prefix(while: \.isNumber))
+            }
         }
         return counts
     }
@@ -141,7 +154,8 @@ struct BackupJobs {
         jobs.compactMapValues { job in
             var used = job
             for (machine, own) in job.files {
-                used.files[machine] = own.intersection(events.read[machine] ?? []).subtracting(events.written[machine] ?? [])
+                used.files[machine] = own.intersection(events.read[machine] ?? []).subtracting(
+                    events.written[machine] ?? [])
             }
             return possibleCopies(of: used).values.joined().max() ?? used.files.values.joined().max()
         }
@@ -153,6 +167,7 @@ extension DataCoverage {
     func backupKey(_ needed: [Int: String]) -> [String] {
         let inOrder = needed.sorted(by: <)
         return DraftedDrill.key(
-            "backup", inOrder.compactMap { jobs[$0.key]?.scheduled.yaml }, because: inOrder.map(\.value).distinct.joined(separator: " "))
+            "backup", inOrder.compactMap { jobs[$0.key]?.scheduled.yaml },
+            because: inOrder.map(\.value).distinct.joined(separator: " "))
     }
 }

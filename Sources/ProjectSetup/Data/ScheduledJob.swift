@@ -93,7 +93,9 @@ struct ScheduledJob {
 
 extension ScheduledJob {
     init(_ command: LabCommand) {
-        let words = Self.gist(of: command.script).split(whereSeparator: \.isWhitespace).drop {
+        let words = Self.gist(of: command.script).replacing(/^cd [^;&]+[;&]+/, with: "").split(
+            whereSeparator: \.isWhitespace
+        ).drop {
             ["bash", "sh"].contains($0)
         }
         // An option or a variable may have a password.
