@@ -20,7 +20,9 @@ actor KubernetesConnection {
 
     private let testbed: Testbed
     private var proxy: Proxy?
-    /// Whether the last request has failed. Until `kubectl` itself succeeds, a new proxy would only cost time.
+    /// Whether the last request has failed.
+    ///
+    /// Until `kubectl` itself succeeds, a new proxy would only cost time.
     private var isBroken = false
     private var openRequests = 0
 
@@ -41,7 +43,9 @@ actor KubernetesConnection {
         }
     }
 
-    /// The answer to a GET, or to a merge patch. If there is none, `kubectl` is asked, whose errors people know.
+    /// The answer to a GET, or to a merge patch.
+    ///
+    /// If there is none, `kubectl` is asked, whose errors people know.
     func request(_ path: String, patch: String?, or kubectl: @Sendable () async throws -> Data) async throws
         -> Data
     {

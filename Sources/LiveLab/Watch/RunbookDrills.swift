@@ -47,7 +47,9 @@ actor RunbookDrills {
     /// Asks for a sandbox for the next saved section.
     func wantSpare(for profile: any Profile) { wanted = profile.drills.isEmpty ? nil : profile }
 
-    /// Begins its restore after a quiet moment, if the host has room. A save that is being applied ends that restore.
+    /// Begins its restore after a quiet moment, if the host has room.
+    ///
+    /// A save that is being applied ends that restore.
     func tendSpare(isLabBusy: Bool) async {
         if isLabBusy { labWasBusy = .now }
         if await spare.isReady { wanted = nil }

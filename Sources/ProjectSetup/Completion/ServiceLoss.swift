@@ -1,7 +1,9 @@
 import DrillComponents
 import Surveys
 
-/// All data of the services that a section restores. The section only tells which services are meant.
+/// All data of the services that a section restores.
+///
+/// The section only tells which services are meant.
 struct ServiceLoss {
     /// Those that the section starts again, or else whose data it puts back.
     private(set) var services: Set<String> = []

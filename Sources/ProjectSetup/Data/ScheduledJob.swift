@@ -69,7 +69,9 @@ struct ScheduledJob {
         return jobs
     }
 
-    /// The minutes since noon of a line such as `30 3 TEXT`, with its text. A job of every hour comes before all others.
+    /// The minutes since noon of a line such as `30 3 TEXT`, with its text.
+    ///
+    /// A job of every hour comes before all others.
     static func timed(_ line: String) -> (minute: Int, text: String)? {
         let words = line.split(separator: " ", maxSplits: 2)
         guard words.count == 3 else { return nil }

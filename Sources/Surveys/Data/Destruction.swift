@@ -24,7 +24,11 @@ package struct Destruction: Sendable {
             let lost = own.names(part) ? part.files : part.files.filter { gone.contains($0.item.id) }
             services.formUnion(lost.flatMap(\.services))
             if !own.names(part), !others.names(part) {
-                left.append((part, part.files.filter { !gone.contains($0.item.id) && !others.has($0) }))
+                left.append(
+                    (
+                        part,
+                        part.files.filter { !gone.contains($0.item.id) && !own.has($0) && !others.has($0) }
+                    ))
             }
             guard !lost.isEmpty || own.names(part) else { continue }
             let isDeclared = !declared.isDisjoint(with: [part.label] + part.files.map(\.item.id))

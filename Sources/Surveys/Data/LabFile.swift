@@ -18,14 +18,18 @@ package struct LabFile: Sendable {
 
     /// Whether it has content of its own, unlike a plain folder, a link or a cache.
     var hasContent: Bool {
-        guard item.looksLike == nil else { return false }
+        guard item.looksLike == nil, !(item.isWhole && item.trace?.files?.isEmpty == true) else {
+            return false
+        }
         guard item.kind == .file, !item.isWhole else {
             return item.isWhole || item.count != nil || [.database, .repository].contains(item.kind)
         }
         return item.facts["size", default: "0"] != "0"
     }
 
-    /// Whether only a backup can bring it back. The plays bring settings, programs and logins.
+    /// Whether only a backup can bring it back.
+    ///
+    /// The plays bring settings, programs and logins.
     var isData: Bool {
         guard hasContent, item.worth != .none, !"\(path)/".contains("/.ssh/") else { return false }
         let isProgram = item.facts["size"] != nil && item.facts["content"] == nil && item.doubt == nil

@@ -91,7 +91,9 @@ package struct Restoration: Sendable {
 }
 
 extension Restoration.Path {
-    package init(_ file: LabFile) { self.init(machine: file.machine, name: file.path, isFolder: file.isFolder) }
+    package init(_ file: LabFile) {
+        self.init(machine: file.machine, name: file.path, isFolder: file.isFolder)
+    }
 }
 
 extension LabSurvey.Item {
@@ -137,7 +139,9 @@ extension LabSurvey {
 
     /// The text files below `/etc` that are not as a package has brought them, by their machines.
     package var settings: [String: [String]] {
-        let own = items(.file).filter { $0.name.hasPrefix("/etc/") && $0.lines != nil && $0.about["identity"] == nil }
+        let own = items(.file).filter {
+            $0.name.hasPrefix("/etc/") && $0.lines != nil && $0.about["identity"] == nil
+        }
         return Dictionary(grouping: own, by: \.place).mapValues { $0.map(\.name) }
     }
 

@@ -19,7 +19,9 @@ package struct Targets: Codable, Sendable {
         }
     }
 
-    /// Adds the paths in some commands. A pattern stands for its folder, and a folder such as `/srv` for nothing.
+    /// Adds the paths in some commands.
+    ///
+    /// A pattern stands for its folder, and a folder such as `/srv` for nothing.
     package mutating func addPaths(in script: String, on machine: String?) {
         for word in script.split(whereSeparator: { $0.isWhitespace || "'\"`;&|<>()=:,".contains($0) })
         where word.hasPrefix("/") {
