@@ -7,6 +7,9 @@
 #   after      a drill that runs first, and leaves its quiet runs in the cache
 #   variables  set for the run
 #   result     the verdict that is right, and in `says` the words that its reason must have
+#
+# A recording whose `draft.commit` is `unknown` is converted from the format of 1.4.0. Its surveys and its ledger are as they
+# were read, but it has no steps, and its quiet runs are merged into one.
 
 sequence-behind:
   {lab: club, drill: DatabaseGone, runbook: docs/wrong/01-sequences.md, result: failed,
