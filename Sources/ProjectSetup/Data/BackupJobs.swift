@@ -100,8 +100,13 @@ struct BackupJobs {
         let volumes = survey.items(.volume).map(\.path)
         return job.files.reduce(into: [:]) { copies, own in
             let caches = survey.caches(on: own.key) + ["/etc", "/var/lib/kubelet", "/var/lib/cni"]
+            // A push changes the repository of a service, and is no copy.
+            let served = coverage.data.files.filter {
+                $0.machine == own.key && $0.item.kind == .repository && !$0.services.isEmpty
+            }.map(\.path)
             copies[own.key] = own.value.filter { path in
-                !path.has("/.") && (volumes.contains(where: path.isAt) || !caches.contains(where: path.isAt))
+                !path.has("/.") && !served.contains(where: path.isAt)
+                    && (volumes.contains(where: path.isAt) || !caches.contains(where: path.isAt))
             }
         }
     }

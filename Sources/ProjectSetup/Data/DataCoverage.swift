@@ -2,6 +2,8 @@ import DrillComponents
 package import DrillEngine
 import DrillManifest
 package import Evidence
+import Foundation
+import Ledger
 import Machines
 import Surveys
 
@@ -160,6 +162,13 @@ extension DataTable {
         var coverage: DataCoverage?
         do {
             try await ScratchLab.with(environment.prepare()) { scratch in
+                // A job cannot be seen to save a store that is empty.
+                let clients = try LedgerClients(
+                    in: scratch.system.sandbox,
+                    journal: URL(filePath: scratch.system.sandbox.log("first-writes")),
+                    epoch: Monotonic.nanoseconds, stores: scratch.system.stores)
+                try? await clients.begin()
+                try? await clients.end()
                 let lab = RunningLab(try profile.testbed(in: scratch.system.sandbox), of: profile)
                 let stores =
                     try await profile.manifest.base == nil
