@@ -6,6 +6,7 @@ import json
 import socket
 import subprocess
 import time
+from itertools import pairwise
 from types import SimpleNamespace
 
 import pytest
@@ -14,6 +15,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from gitops import access, leases, vault
 from gitops.kube import Kube, Missing, eventually, new, path_of, secret
 from gitops.status import Findings
+from gitops.vso import delivery
 from gitops.vso.controller import Controller, Settings
 from gitops.vso.sources import SECRET_KINDS, VSO, Sources
 
@@ -37,6 +39,11 @@ def configure_vault():
     public = KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
     vault.request("auth/kubernetes/config", {"jwt_validation_pubkeys": [public], "jwt_supported_algs": ["EdDSA"]})
     policy = 'path "kv/data/*" {capabilities = ["read"]}'
+    for path in ("ssh/creds/app", "sys/leases/revoke"):
+        policy += f'\npath "{path}" {{capabilities = ["update"]}}'
+    # This engine gives leases without a database.
+    vault.request("sys/mounts/ssh", {"type": "ssh"})
+    vault.request("ssh/roles/app", {"key_type": "otp", "default_user": "app", "cidr_list": "127.0.0.0/8"})
     vault.request("sys/policies/acl/app", {"policy": policy})
     role = {"role_type": "jwt", "user_claim": "sub", "bound_subject": "app", "token_policies": ["app"]}
     for name, more in {"app": {}, "batch": {"token_type": "batch"}}.items():
@@ -104,6 +111,12 @@ def static(destination=None, **spec):
     spec = {"vaultAuthRef": "login", "type": "kv-v2", "mount": "kv", "path": "shop"} | spec
     spec["destination"] = {"name": "config", "create": True} | (destination or {})
     return new(VSO, "VaultStaticSecret", "shop/config", metadata={"uid": "1"}, spec=spec)
+
+
+def dynamic(**spec):
+    spec |= {"vaultAuthRef": "login", "mount": "ssh", "path": "creds/app", "params": {"ip": "127.0.0.1"}}
+    spec["destination"] = {"name": "config", "create": True}
+    return new(VSO, "VaultDynamicSecret", "shop/config", metadata={"uid": "1"}, spec=spec)
 
 
 EXISTING = secret("shop/config", {"stale": "yes"}) | {"type": "Opaque"}
@@ -224,5 +237,101 @@ def test_after_a_seal_it_logs_in_again_and_a_new_value_restarts_the_targets(unse
     assert (item["status"]["conditions"][0]["status"], cluster.restarts) == ("False", 0)
     vault.request("sys/unseal", {"key": unseal_key})
     vault.put("kv/mail", {"password": "second"}, may_mount=False)
-    eventually("it has logged in", lambda: not cluster.problems(), 20)
+    eventually("it has logged in", lambda: not cluster.problems(), 40)
     assert (cluster.values()["password"], cluster.restarts) == ("second", 1)
+
+
+@pytest.fixture
+def clock(monkeypatch):
+    clock = SimpleNamespace(now=0.0, monotonic=lambda: clock.now)
+    monkeypatch.setattr(delivery, "time", clock)
+    return clock
+
+
+@pytest.fixture
+def pauses(clock, monkeypatch):
+    """Lets some seconds pass, and returns the pauses between the requests for one path of Vault."""
+    requests, real = [], vault.request
+
+    def request(path, *more, **named):
+        requests.append((path, clock.now))
+        return real(path, *more, **named)
+
+    def measure(cluster, path, seconds, **options):
+        requests.clear()
+        for _ in range(seconds):
+            cluster.advance(**options)
+            clock.now += 1
+        return [later - earlier for earlier, later in pairwise(when for asked, when in requests if asked == path)]
+
+    monkeypatch.setattr(vault, "request", request)
+    return measure
+
+
+@pytest.mark.parametrize("field", ["annotations", "labels"])
+def test_changed_metadata_brings_one_new_lease(field):
+    cluster = Cluster(auth(), item := dynamic(rolloutRestartTargets=WEB))
+    before = cluster.values()
+    item["metadata"][field] = {"again": "1"}
+    assert before != cluster.values() == cluster.values()
+    assert cluster.restarts == 1
+
+
+def test_an_annotation_restarts_nothing_if_the_value_is_the_same():
+    cluster = Cluster(auth(), item := static(rolloutRestartTargets=WEB))
+    before = cluster.values()
+    item["metadata"]["annotations"] = {"again": "1"}
+    assert (cluster.values(), cluster.restarts) == (before, 0)
+
+
+def test_it_backs_off_from_the_start_in_each_outage(pauses, clock, unseal_key):
+    cluster = Cluster(auth(), static(refreshAfter="1s"))
+    for _ in range(2):
+        assert cluster.problems() == []
+        vault.request("sys/seal", {})
+        try:
+            assert pauses(cluster, "kv/data/shop", 300) == [5, 8, 12, 17, 26, 38, 57, 60, 60]
+        finally:
+            vault.request("sys/unseal", {"key": unseal_key})
+        clock.now += 60
+
+
+def test_a_failed_login_is_repeated_at_a_steady_pace(pauses):
+    cluster = Cluster(auth(kubernetes={"role": "none", "serviceAccount": "default"}), static())
+    assert set(pauses(cluster, "auth/kubernetes/login", 30)) == {5}
+
+
+def test_a_deployment_does_not_wait_for_the_back_off(pauses):
+    assert set(pauses(Cluster(auth(), static(path="none")), "kv/data/none", 30, hurries=True)) == {2}
+
+
+@pytest.mark.parametrize("step", ["annotate", "delete the Secret"])
+def test_a_runbook_can_end_the_back_off(clock, step):
+    vault.put("kv/late", {"password": "first"}, may_mount=False)
+    cluster = Cluster(auth(), item := static(path="late"))
+    cluster.advance()
+    version = vault.request("kv/data/late")["data"]["metadata"]["version"]
+    vault.request("kv/delete/late", {"versions": [version]})
+    clock.now += 60
+    cluster.advance()
+    vault.put("kv/late", {"password": "second"}, may_mount=False)
+    assert cluster.problems()
+    if step == "annotate":
+        item["metadata"]["annotations"] = {"again": "1"}
+    else:
+        cluster.delete(path_of(EXISTING))
+    assert cluster.values()["password"] == "second"
+
+
+def test_a_deletion_revokes_the_lease_without_being_asked():
+    def issued():
+        return set(vault.request("sys/leases/lookup/ssh/creds/app?list=true")["data"]["keys"])
+
+    # Vault does not answer with an empty list.
+    vault.request("ssh/creds/app", {"ip": "127.0.0.1"})
+    before, cluster = issued(), Cluster(auth(), item := dynamic())
+    cluster.advance()
+    (lease,) = issued() - before
+    cluster.delete(path_of(item))
+    cluster.advance()
+    eventually("the lease is revoked", lambda: lease not in issued(), 5)

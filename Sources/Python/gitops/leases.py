@@ -51,7 +51,7 @@ def judge(kube: Kube, project: Project, applications: list[Object], findings: Fi
         # It reads all again after Vault or PostgreSQL has changed, since only a new lease shows a wrong grant.
         if_changed("secrets operator", [settings, recall("servers").get("configured")], lambda: start(settings))
     if any(map(settings.covers, sources.usable)):
-        delivered = ask_stand_in(findings)
+        delivered = ask_stand_in(findings, hurries=helps)
         if helps:
             replace_outdated_pods(kube, delivered, findings)
     return [source.access for source in sources.usable]
@@ -82,11 +82,11 @@ def start(settings: controller.Settings) -> None:
     run("ssh", "pi1", f"sudo sh -c '{script}'", input=json.dumps(asdict(settings)))
 
 
-def ask_stand_in(findings: Findings) -> dict[str, str]:
+def ask_stand_in(findings: Findings, hurries: bool) -> dict[str, str]:
     """Adds its errors, and returns a digest of each Secret that it has delivered."""
     connection = http.client.HTTPConnection(NODE, controller.PORT, timeout=30)
     try:
-        connection.request("GET", "/")
+        connection.request("GET", controller.HURRY if hurries else "/")
         report = json.load(connection.getresponse())
     except (OSError, ValueError, http.client.HTTPException) as error:
         findings.waiting.append(f"the unit secrets-operator on pi1 does not answer: {error}")

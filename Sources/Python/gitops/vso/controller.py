@@ -13,6 +13,8 @@ from .delivery import Delivery
 from .sources import SECRET_KINDS, Source, Sources
 
 PORT = 18200
+#: A request for this path shortens the waits after errors.
+HURRY = "/hurry"
 CONDITIONS = ("SecretSynced", "Healthy", "Ready")
 
 
@@ -38,7 +40,7 @@ class Controller:
         self.kube, self.settings = kube, settings
         self.deliveries: dict[str, Delivery] = {}
 
-    def advance(self) -> Object:
+    def advance(self, hurries: bool = False) -> Object:
         """Does what is due. Returns the errors, and a digest of each Secret that was delivered."""
         sources = Sources(self.kube, self.settings.home)
         wanted = {
@@ -54,7 +56,8 @@ class Controller:
                 self.show(item, "its settings have changed")
         for key, source in wanted.items():
             delivery = self.deliveries.setdefault(key, Delivery(self.kube, source))
-            delivery.advance()
+            delivery.update(source)
+            delivery.advance(hurries)
             self.show(source.item, delivery.error)
         return {
             "errors": [one.error for one in self.deliveries.values() if one.error],
@@ -76,7 +79,7 @@ def serve(controller: Controller) -> None:
         timeout = 5
 
         def do_GET(self) -> None:
-            report = json.dumps(controller.advance())
+            report = json.dumps(controller.advance(hurries=self.path == HURRY))
             self.send_response_only(200)
             self.end_headers()
             self.wfile.write(report.encode())

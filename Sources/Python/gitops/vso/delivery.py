@@ -10,8 +10,11 @@ from ..project import digest
 from . import destination
 from .sources import Source, label
 
-#: The seconds between two attempts after an error.
-RETRY = 2
+#: The seconds until the next attempt after an error. Each failed read makes the wait longer, up to a limit. These are
+#: the operator's defaults, without its random spread, so that a drill can be repeated.
+RETRY, BACK_OFF_FACTOR, LONGEST_BACK_OFF = 5.0, 1.5, 60.0
+#: The same while the lab is being deployed or restored, which is no part of a recovery.
+HURRIED_RETRY = 2
 
 
 def read(source: Source, token: str) -> Object:
@@ -42,23 +45,44 @@ class Delivery:
         #: Vault's `auth`, and its answer that is in the Secret. Each is empty while it has to be fetched.
         self.login: Object = {}
         self.answer: Object = {}
-        self.login_due = self.answer_due = self.retry_due = 0.0
+        self.login_due = self.answer_due = self.failed_at = 0.0
+        #: The seconds to wait after the last error, and after the next failed read.
+        self.delay = self.back_off = RETRY
+        #: The lease that is in the Secret, also while a new one has to be fetched.
+        self.lease = ""
+        self.has_secret = False
         #: A digest of the Secret's data.
         self.delivered = ""
         self.error = ""
 
-    def advance(self) -> None:
+    def update(self, source: Source) -> None:
+        """Any change of an annotation or a label makes the operator read from Vault at once."""
+        old, new = self.source.item["metadata"], source.item["metadata"]
+        if any(old.get(key, {}) != new.get(key, {}) for key in ("annotations", "labels")):
+            self.answer, self.delay = {}, 0
+        self.source = source
+
+    def advance(self, hurries: bool) -> None:
         """Does what is due."""
-        if time.monotonic() < self.retry_due:
+        if self.error and self.keeps_waiting(min(self.delay, HURRIED_RETRY) if hurries else self.delay):
             return
+        self.delay = RETRY
         try:
             found = destination.current(self.kube, self.source)
-            self.keep_login()
+            self.has_secret = bool(found)
+            if not self.keep_login():
+                self.log_in()
             if not found or not self.keep_answer():
                 self.deliver(found.get("data", {}) if found else None)
-            self.error = ""
+            self.error, self.back_off = "", RETRY
         except Failure as error:
-            self.error, self.retry_due = f"{label(self.source.item)}: {error}", time.monotonic() + RETRY
+            self.error, self.failed_at = f"{label(self.source.item)}: {error}", time.monotonic()
+
+    def keeps_waiting(self, seconds: float) -> bool:
+        """The wait after an error ends early if the token ends, or if the Secret is deleted."""
+        if time.monotonic() >= self.failed_at + seconds or (self.login and not self.keep_login()):
+            return False
+        return not self.has_secret or bool(self.kube.find(secret(self.source.destination, {})))
 
     def extends(self, lease: Object, path: str, **body: str) -> bool:
         """Whether Vault has renewed a token or a lease for its whole duration."""
@@ -69,14 +93,22 @@ class Delivery:
             return False
         return bool((answer.get("auth") or answer)["lease_duration"] >= seconds)
 
-    def keep_login(self) -> None:
-        if self.login and time.monotonic() < self.login_due:
-            return
-        if not self.login or not self.extends(self.login, "auth/token/renew-self"):
-            # A lease ends with its token. Neither is revoked, since pods still use the lease.
-            self.login, self.answer = {}, {}
-            with self.source.access.explaining():
-                self.login = self.source.access.log_in(self.kube)
+    def keep_login(self) -> bool:
+        """Whether there is a token that can stay."""
+        if self.login and time.monotonic() >= self.login_due:
+            if self.extends(self.login, "auth/token/renew-self"):
+                self.schedule_renewal()
+            else:
+                # A lease ends with its token. Neither is revoked, since pods still use the lease.
+                self.login, self.answer = {}, {}
+        return bool(self.login)
+
+    def log_in(self) -> None:
+        with self.source.access.explaining():
+            self.login = self.source.access.log_in(self.kube)
+        self.schedule_renewal()
+
+    def schedule_renewal(self) -> None:
         self.login_due = time.monotonic() + (self.login["lease_duration"] * 2 / 3 or math.inf)
 
     def keep_answer(self) -> bool:
@@ -88,27 +120,33 @@ class Delivery:
         return bool(lease) and self.extends(self.answer, "sys/leases/renew", lease_id=lease)
 
     def deliver(self, old: Object | None) -> None:
-        login, self.login, self.answer = self.login, {}, {}
-        # After an error here, the next attempt logs in again.
-        with self.source.access.explaining():
-            answer = read(self.source, login["client_token"])
-        self.login = login
+        self.answer = {}
+        try:
+            with self.source.access.explaining():
+                answer = read(self.source, self.login["client_token"])
+        except Failure as error:
+            self.delay, self.back_off = self.back_off, min(self.back_off * BACK_OFF_FACTOR, LONGEST_BACK_OFF)
+            # Only a refusal may mean that the token is gone.
+            if "permission denied" in str(error):
+                self.login = {}
+            raise
         try:
             data = destination.write(self.kube, self.source, answer["data"])
         except Failure:
-            self.revoke(answer)
+            self.revoke(answer["lease_id"])
             raise
         is_first = old is None and not self.delivered
         if data != old and not is_first and self.source.spec.get("hmacSecretData", True):
             destination.restart_targets(self.kube, self.source)
         self.answer, self.answer_due = answer, time.monotonic() + pause(self.source, answer)
-        self.delivered = digest(data)
+        self.delivered, self.lease = digest(data), answer["lease_id"]
 
     def end(self, item: Object | None) -> None:
         """Cleans up after its object has become `item`, or was deleted. Kubernetes then deletes the Secret."""
         wanted = self.source.spec["destination"]
-        if not item and self.source.spec.get("revoke"):
-            self.revoke(self.answer)
+        # The operator has a field `revoke`, but does not read it.
+        if not item:
+            self.revoke(self.lease)
         if (
             item
             and self.delivered
@@ -117,8 +155,10 @@ class Delivery:
         ):
             self.kube.delete(path_of(secret(self.source.destination, {})))
 
-    def revoke(self, answer: Object) -> None:
+    def revoke(self, lease: str) -> None:
         """This works only if the app's policy allows it."""
-        if lease := answer.get("lease_id"):
+        if lease:
             with suppress(Failure):
+                if not self.keep_login():
+                    self.log_in()
                 vault.request("sys/leases/revoke", {"lease_id": lease}, self.login["client_token"])
