@@ -31,7 +31,7 @@ struct Idempotence: GateComponent {
             await run.note("The plays could reach the hosts under `downloads`.")
         }
         let timings = try Cache.standard().timings.of(
-            profile: profile.name, provider: testbed.sandbox.provider.name)
+            profile: profile.name, provider: testbed.sandbox.provider.name, in: profile.folder)
         let progress = BringUp(timings: timings) { run.say($0) }
         try await downloads.offer(in: testbed, progress: progress) { testbed in
             try await replay(profile.playbooks, in: profile.viewOfPlays(in: testbed), recordingIn: run)

@@ -30,6 +30,9 @@ package struct GitOps: Sendable {
     /// Whether a restored lab is for `watch`, which deploys by itself, since it must go on if that fails.
     @TaskLocal package static var isWatched = false
 
+    /// Its command on the operator's side.
+    package static let program = "/base/gitops/run"
+
     static var programs: String { "\(Installation.folder)/Sources/Python/gitops" }
 
     /// What the operator's side sees of the base.
@@ -93,11 +96,14 @@ package struct GitOps: Sendable {
     }
 
     /// Gives the lab the files of `~/lab`, and has Argo CD begin with them.
-    func deploy(in testbed: Testbed) async throws {
+    ///
+    /// - Parameter isRestore: Whether a lab that has a deployment already has that of these files.
+    func deploy(in testbed: Testbed, isRestore: Bool) async throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = .sortedKeys
         _ = try await run(
-            ["deploy"], input: String(decoding: encoder.encode(settings), as: UTF8.self), in: testbed)
+            ["deploy"] + (isRestore ? ["restored"] : []),
+            input: String(decoding: encoder.encode(settings), as: UTF8.self), in: testbed)
     }
 
     /// Leaves on the machines what `deploy` needs in a sandbox that is restored from them.
@@ -140,7 +146,7 @@ package struct GitOps: Sendable {
         return try await testbed.with {
             $0.mounts.append(Mount(source: pulled, target: "/images/pulled", writable: true))
             if HostFiles.isFolder(images) { $0.mounts.append(Mount(source: images, target: "/images/own")) }
-        }.output(of: ["/base/gitops/run"] + arguments, input: input, timeout: .seconds(1800))
+        }.output(of: [Self.program] + arguments, input: input, timeout: .seconds(1800))
     }
 
     /// Downloads the base's tools unless they are cached; returns the operator's folder and the text of `tools.lock`.

@@ -1,3 +1,4 @@
+import Boundary
 import DrillManifest
 import Foundation
 import StrictYAML
@@ -22,6 +23,8 @@ struct GitOpsSettings: Sendable, Encodable {
     /// The folder of each URL.
     let repositories: [String: String]
     let roots: [String]
+    /// The name of the Application, for each folder among them that has one.
+    let rootNames: [String: String]
     let namespace: String
     /// The reason for each pattern of names.
     let skip: [String: String]
@@ -59,7 +62,9 @@ struct GitOpsSettings: Sendable, Encodable {
                 try files.clones.first { $0.seed.from == from }?.seed.place
                 ?? Self.path(entry.value, among: files)
         }
-        roots = try paths(keys.require("roots"))
+        let named = try keys.require("roots").oneOrMany().flatMap { try Self.roots(in: $0, among: files) }
+        roots = named.map(\.path)
+        rootNames = named.reduce(into: [:]) { $0[$1.path] = $1.name }
         guard !roots.isEmpty, !repositories.isEmpty else {
             throw node.error("name at least one repository and one root")
         }
@@ -84,6 +89,21 @@ struct GitOpsSettings: Sendable, Encodable {
                 : YAMLNode(parsing: "", file: file))
         usesVault = vault != nil || !standIns.vault.isEmpty
         unsealsItself = !usesVault && manifest.version.unsealsUnusedVault
+    }
+
+    /// An entry of `roots`: a path, or `{NAME: FOLDER}`.
+    private static func roots(in node: YAMLNode, among files: ProfileFiles) throws -> [(
+        path: String, name: String?
+    )] {
+        guard (try? node.string()) == nil else { return [(try path(node, among: files), nil)] }
+        return try node.entries().map { entry in
+            let folder = try path(entry.value, among: files)
+            guard HostFiles.isFolder(files.hostPath(of: folder)) else {
+                throw entry.value.error(
+                    "only a folder takes a name, since a file names its Applications itself")
+            }
+            return (folder, try entry.keyNode.string(matching: /[a-z0-9.-]+/, "an Application's name"))
+        }
     }
 
     /// The same as a path of `~/lab`, but it may be the top itself.

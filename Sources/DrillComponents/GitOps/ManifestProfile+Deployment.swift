@@ -41,7 +41,7 @@ extension ManifestProfile {
 
     /// Takes out of `~/lab` what is not among those inputs, so that no chart or step can depend on it.
     ///
-    /// A single file stays as an empty one, since a chart may name it. Each restore pushes the whole tree.
+    /// A single file stays as an empty one, since a chart may name it. A restore then pushes it.
     func withholdDrillFiles(in testbed: Testbed) async throws {
         let script =
             #"for path; do if [ -f "$path" ]; then rm -- "$path"; : >"$path"; else rm -rf -- "$path"; fi; done"#

@@ -38,6 +38,7 @@ struct Components {
             "database.drop": DatabaseDrop.self,
             "claim.delete": ClaimDeletion.self,
             "cronjob.run": CronJobRun.self,
+            "git.bad-commit": BadCommit.self,
             "vault.seal": VaultSeal.self,
             "disk.fill": DiskFill.self,
             "disk.read-only": DiskReadOnly.self,

@@ -59,6 +59,12 @@ struct ManifestSystem: SurveyedSystem {
 
     func isStillHealthy() async -> Bool { (try? await profile.health.repeated.check(in: testbed)) != nil }
 
+    func likelyCauses(of failure: String, since seconds: Double) async -> [String] {
+        guard profile.gitOps != nil else { return [] }
+        let said = try? await testbed.output(of: [GitOps.program, "explain", "\(seconds)"], input: failure)
+        return said?.split(separator: "\n").map(String.init) ?? []
+    }
+
     var probes: [(name: String, check: @Sendable () async throws -> Void)] {
         profile.health.probes.map { name, probe in
             (

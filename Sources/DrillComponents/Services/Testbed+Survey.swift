@@ -133,7 +133,7 @@ extension ProfileManifest {
     /// The folders of its tools and offered packages, and those of a built-in base that have caches or are read as claims.
     fileprivate var installedFolders: [String] {
         tools.filter { !$0.libraries.isEmpty }.map { "/opt/\($0.name)" } + [DebianImage.offersFolder]
-            + (base == nil ? [] : [BuiltInBase.volumes, "/var/lib/argocd-redis"])
+            + (base == nil ? [] : [BuiltInBase.volumes, "/var/lib/argocd-redis", "/var/lib/argocd-cache"])
     }
 
     /// The address of the first store that is in Vault.

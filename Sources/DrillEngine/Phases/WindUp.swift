@@ -11,6 +11,13 @@ struct WindUp: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.ending = ending(of: record, isRefused: lab.draft.refusal != nil)
         await lab.probing.stop(in: lab, &record)
+        if let ending = record.ending, ending.result == .failed, let began = record.confirmed,
+            let system = lab.system as? any ProbedSystem
+        {
+            for cause in await system.likelyCauses(of: ending.reason, since: lab.now - began) {
+                record.note(quoting: cause)
+            }
+        }
         let wasStruck = record.isDrill ? record.confirmed != nil && error != nil : record.injected != nil
         if wasStruck, lab.system is any ProbedSystem, record.ledger.readings.isEmpty,
             await lab.clients.readBackBrokenLab()

@@ -13,6 +13,12 @@ package protocol ProbedSystem: SystemUnderTest {
     ///
     /// - Parameter onlyDeaths: Whether those may be left out that have not died, which is much faster.
     func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service]
+    /// What may have made a section fail that began so many seconds ago, in sentences.
+    func likelyCauses(of failure: String, since seconds: Double) async -> [String]
+}
+
+extension ProbedSystem {
+    package func likelyCauses(of failure: String, since seconds: Double) async -> [String] { [] }
 }
 
 /// A systemd unit, a container of Docker, or a container of a pod.

@@ -39,7 +39,9 @@ public struct DrillEnvironment: Sendable {
     @Sendable public static func announce(_ line: String) { Reporter.shared.say(line) }
 
     /// How long each step of this lab took last time.
-    package var timings: Timings { cache.timings.of(profile: profile.name, provider: provider.name) }
+    package var timings: Timings {
+        cache.timings.of(profile: profile.name, provider: provider.name, in: checkout.stateFolder)
+    }
 
     /// Where verdicts go: `evidence/` in the project, or the folder that DRILL_EVIDENCE names.
     public var evidence: EvidenceStore {

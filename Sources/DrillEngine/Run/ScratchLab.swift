@@ -46,9 +46,12 @@ package struct ScratchLab: Sendable {
             system: system, journal: journal, secrets: secrets,
             learnSecrets: { try? journal.learn(profile.secrets(in: system.sandbox.safe)) },
             human: try profile.manualSteps(), title: section.title, stepDeadline: stepDeadline, say: { _ in })
+        let began = journal.elapsed
         let (outcome, _) = try await player.follow(section)
         try Task.checkCancellation()
-        return outcome.message.map(redact)
+        guard let failure = outcome.message else { return nil }
+        let causes = await system.likelyCauses(of: failure, since: (journal.elapsed - began).seconds)
+        return redact(failure + causes.map { " (\($0))" }.joined())
     }
 
     /// A text from the lab without its secrets.

@@ -138,6 +138,14 @@ extension Verdict {
         outage.map { $0 - min(waitedSeconds ?? 0, max(0, $0 - delay)) }
     }
 
+    /// The store or the probe that has failed for longest, with that time; nil if nothing was measured.
+    package var longestOutage: String? {
+        let ofProbes = (probeFailedSeconds ?? [:]).mapValues { withoutWait($0, confirmedAfter: 0) }
+        let all = outageSeconds.sorted { $0.key < $1.key } + ofProbes.sorted { $0.key < $1.key }
+        return all.max { $0.value ?? .infinity < $1.value ?? .infinity }
+            .map { name, seconds in seconds == 0 ? "none" : "\(name) \(seconds?.asTime ?? "not back")" }
+    }
+
     /// Reads a `verdict.json`.
     ///
     /// - Throws: `EvidenceError` when it is missing, or is not what this code writes.

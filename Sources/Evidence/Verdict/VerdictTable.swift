@@ -94,10 +94,6 @@ extension VerdictList {
     }
 
     private static func cells(_ verdict: Verdict) -> [String] {
-        // A store that is not back has the longest.
-        let outage = verdict.outageSeconds.sorted { $0.key < $1.key }
-            .max { $0.value ?? .infinity < $1.value ?? .infinity }
-            .map { store, seconds in seconds == 0 ? "none" : "\(store) \(seconds?.asTime ?? "not back")" }
         let recovery = verdict.recoverySeconds?.asTime ?? "-"
         let budget = verdict.budgetSeconds.map { " of \($0.asTime)" } ?? ""
         let gone = verdict.ledger.conceded > 0 ? ", \(verdict.ledger.conceded) allowed" : ""
@@ -109,7 +105,7 @@ extension VerdictList {
         let declared =
             verdict.result == .passed ? verdict.survey?.declaredShare.map { ", \($0) declared" } : nil
         return [
-            name(verdict), verdict.result.rawValue + (declared ?? ""), outage ?? "-",
+            name(verdict), verdict.result.rawValue + (declared ?? ""), verdict.longestOutage ?? "-",
             recovery + budget, lost ?? (verdict.kind == .gate ? "-" : "not read back"),
         ].map(\.withoutControls)
     }

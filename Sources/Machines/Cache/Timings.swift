@@ -9,9 +9,11 @@ public struct Timings: Sendable {
 
     init(folder: String) { self.folder = folder }
 
-    /// The timings of one lab alone: the same step takes another time in another profile, or on another provider.
-    package func of(profile: String, provider: String) -> Timings {
-        Timings(folder: path("\(profile) on \(provider)"))
+    /// The timings of one lab alone: the same step takes another time in another project or profile, or on another provider.
+    package func of(profile: String, provider: String, in project: String) -> Timings {
+        var key = CacheKey()
+        key.add("project", string: project)
+        return Timings(folder: path("\(profile) on \(provider) in \(key.digest.prefix(8))"))
     }
 
     /// How long the step took last time; nil if it never ran here.

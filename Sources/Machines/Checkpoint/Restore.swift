@@ -92,10 +92,11 @@ extension CheckpointBuilder {
     ) async throws -> Sandbox {
         var request = request(runtime, source, purpose: purpose)
         request.freezeInto = freezeInto
-        let count = plan.machines.count
+        // The wait for a slot is no part of the time that a boot takes.
+        let (count, claim) = (plan.machines.count, try await claim(for: request, use: .drill))
         return try await progress.step(count == 1 ? "boot the machine" : "boot \(count) machines") {
             [request] in
-            try await start(request, claim: claim(for: request, use: .drill))
+            try await start(request, claim: claim)
         }
     }
 

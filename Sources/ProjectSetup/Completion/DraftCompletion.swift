@@ -18,6 +18,7 @@ struct LabContents: Sendable {
     var firstDrills: [DraftedDrill] = []
     /// A drill for a service that starts again by itself, in case that no section starts one.
     var crash: DraftedDrill?
+    var badCommits = BadCommitDraft()
     /// What was found and is not covered, in sentences.
     var gaps: [String] = []
 
@@ -72,7 +73,7 @@ struct DraftCompletion {
         try fill(
             "stores", with: contents.data.map { ($0.name, $0.yaml) },
             replacing: lab.machines.map(ProjectDraft.openStore))
-        if isFirst { try add(contents.firstDrills) }
+        try await addUntried(contents.firstDrills.filter { isFirst || $0.section != Runbook.noSection })
         try save()
         profile = try Self.profile(profile.name, of: project)
         var trials = try SectionTrials(
@@ -147,27 +148,47 @@ struct DraftCompletion {
         let tried = try await Reporter.shared.preparing("trying the lab") { [lab] in
             try await TriedCluster(lab)
         }
-        let hasRunbook = profile.manifest.hasRunbook
+        // A page with the default name counts without a key, but it needs the same settings as any other.
+        let hasRunbook = try isFirst ? edit.names(under: "runbook") != nil : profile.manifest.hasRunbook
         let procedures = try hasRunbook ? profile.runbook().procedures : found?.procedures ?? []
-        var draft = ClusterDrills(following: procedures.filter(\.hasSteps))
-        if isFirst {
-            draft.addDisasters(
-                worker: lab.machines.dropFirst().last, usesVault: profile.gitOps?.usesVault == true)
-        }
+        var draft = try ClusterDrills(
+            following: procedures.filter { try $0.hasSteps && edit.isOpen($0.title) },
+            besides: edit.names(under: "drills") ?? [])
+        draft.addDisasters(
+            worker: lab.machines.dropFirst().last, usesVault: profile.gitOps?.usesVault == true)
         if let found, !hasRunbook {
-            try edit.add(
-                ["path: \(ProjectDraft.quoted(found.path))", "reading: wide"] + draft.settings,
-                under: "runbook")
+            try edit.add(["path: \(ProjectDraft.quoted(found.path))", "reading: wide"], under: "runbook")
             result.choices.append("runbook: \(found.path)")
-        } else if isFirst, !draft.settings.isEmpty {
-            result.notes +=
-                ["you have written `runbook` yourself; the new drills need these keys in it:"]
-                + draft.settings.map { "  \($0)" }
         }
-        result.notes += draft.notes
+        let sections = draft.sections.filter { profile.manifest.runbook.sections[$0.key] == nil }
+        if !sections.isEmpty { try edit.add(sections.values.sorted(), under: "sections", in: "runbook") }
+        if isFirst { result.notes += draft.notes }
         var contents = tried.contents
         contents.firstDrills = draft.drills
         return contents
+    }
+
+    /// Adds drills whose sections were not followed, unless `validate` would refuse such a section.
+    private mutating func addUntried(_ drills: [DraftedDrill]) async throws {
+        for drill in drills {
+            if drill.section != Runbook.noSection {
+                try edit.add(stepRules: drill.stepRules)
+                try save()
+                profile = try Self.profile(profile.name, of: project)
+                guard try await obstacle(to: drill.section) == nil else { continue }
+            }
+            try add([drill])
+        }
+    }
+
+    /// Why no drill can follow a section; nil if one can.
+    private func obstacle(to title: String) async throws -> String? {
+        let map = try RecoveryMap(
+            text: ProjectDraft.map(rows: [MapDraft.row(profile.name, title, drill: "Trial")]), name: "")
+        return try await RunbookJudgement(
+            of: profile.runbook(), rows: map.rows, profile: profile.knowledge(cache: .standard()),
+            only: [DrillCase(drill: "Trial", name: ProjectDraft.firstCase)]
+        ).obstacles.first.map { "\($0)" }
     }
 
     /// Adds entries to a key that has a TODO, or that the manifest lacks.
@@ -200,12 +221,7 @@ struct DraftCompletion {
             guard let section = try? runbook.section(titled: title, drill: title, case: nil),
                 !section.steps.isEmpty
             else { continue }
-            let map = try RecoveryMap(
-                text: ProjectDraft.map(rows: [MapDraft.row(profile.name, title, drill: "Trial")]), name: "")
-            let judgement = try await RunbookJudgement(
-                of: runbook, rows: map.rows, profile: profile.knowledge(cache: .standard()),
-                only: [DrillCase(drill: "Trial", name: ProjectDraft.firstCase)])
-            if let obstacle = judgement.obstacles.first {
+            if let obstacle = try await obstacle(to: title) {
                 leaveOut(title, because: "\(obstacle); next: run `drillctl runbook check --suggest`")
             } else {
                 open.append(section)

@@ -18,28 +18,6 @@ struct FoundData: Sendable {
         self.name = plain.isEmpty ? kind.rawValue : String(plain)
     }
 
-    /// All on these machines, each with a name of its own.
-    static func all(in survey: LabSurvey, on machines: [String]) -> [FoundData] {
-        let databases = survey.items(.database).filter { !$0.isExtra }.compactMap { database($0, in: survey) }
-        let ofUnits = survey.items(.port).filter { $0.about["program"] == "redis-server" }.map {
-            FoundData(.redis, "redis", in: .machine($0.place), ["port": $0.name == "6379" ? nil : $0.name])
-        }
-        let ofContainers = survey.items(.container).filter {
-            $0.about["image"]?.contains(/(^|\/)(redis|valkey)(:|$)/) == true
-        }
-        .map { FoundData(.redis, $0.name, in: .machine($0.place), ["container": $0.name]) }
-        let folders = (survey.items(.volume) + survey.items(.folder)).filter {
-            $0.within.isEmpty && !$0.isExtra
-        }.compactMap {
-            item in
-            item.about["path"].map {
-                FoundData(.folder, item.name.fileName, in: .machine(item.place), ["path": $0])
-            }
-        }
-        let all = databases + ofUnits + ofContainers + folders
-        return namedApart(all.filter { machines.contains($0.store.whereabouts) })
-    }
-
     /// These, with the machine or the namespace added to each name that is taken.
     static func namedApart(_ all: [FoundData]) -> [FoundData] {
         var taken: Set<String> = []
@@ -51,25 +29,6 @@ struct FoundData: Sendable {
             taken.insert(data.name)
             return data
         }
-    }
-
-    static func database(_ item: LabSurvey.Item, in survey: LabSurvey) -> FoundData? {
-        guard let kind = item.about["engine"].flatMap(MachineStore.Kind.init), item.about["standbyOf"] == nil
-        else { return nil }
-        guard let name = item.about["database"] else {
-            return item.about["path"].map {
-                FoundData(kind, $0.fileName, in: .machine(item.place), ["path": $0])
-            }
-        }
-        // The survey has a table for the large objects of every database.
-        let hasTables = survey.items(.table).contains {
-            $0.place == item.place && $0.within == "database \(item.name)" && $0.name != "of large objects"
-        }
-        guard name != "postgres" || hasTables else { return nil }
-        let container = item.about["where"]?.firstMatch(of: /in container (\S+)/).map { String($0.1) }
-        let port = item.about["port"] == "5432" ? nil : item.about["port"]
-        return FoundData(
-            kind, name, in: .machine(item.place), ["container": container, "port": port, "database": name])
     }
 
     var label: String {

@@ -52,6 +52,7 @@ struct ProjectEdit {
 
     /// Adds lines at the end of one of the manifest's keys.
     mutating func add(_ new: [String], under key: String) throws {
+        unfold(key)
         var lines = manifest.components(separatedBy: "\n")
         if try names(under: key) == nil { lines += ["\(key):", ""] }
         let isHead = { (line: String) in
@@ -93,6 +94,21 @@ struct ProjectEdit {
         manifest = lines.joined(separator: "\n")
     }
 
+    /// Adds lines to `runbook.steps`, unless it has them.
+    mutating func add(stepRules lines: [String]) throws {
+        if !lines.allSatisfy(manifest.has) { try add(lines, under: "steps", in: "runbook") }
+    }
+
+    /// Gives each entry of `key: {a: b, c: d}` a line, if all its values are plain.
+    private mutating func unfold(_ key: String) {
+        manifest.replace(/(?m)^(\w+): *\{([\w .\/:,-]+)\}(.*)$/) { line in
+            let entries = line.2.split(separator: ",").map {
+                "\n  \($0.trimmingCharacters(in: .whitespaces))"
+            }
+            return line.1 == key ? "\(key):\(line.3)\(entries.joined())" : String(line.0)
+        }
+    }
+
     /// Adds a drill and its row, and returns its name.
     ///
     /// If the map has a row for its section already, the drill gets the names in that row.
@@ -117,7 +133,7 @@ struct ProjectEdit {
         for waiver in try waivers where waiver.section == drill.section {
             map.replace(draft(of: waiver), with: "")
         }
-        if !drill.stepRules.isEmpty { try add(drill.stepRules, under: "steps", in: "runbook") }
+        try add(stepRules: drill.stepRules)
         try add(drill.lines, under: "drills")
         return drill.name
     }

@@ -10,7 +10,8 @@ struct RestoreDraft {
 
     /// Beside a lost claim, a database that the section restores loses its claim too.
     private var claims: [String] {
-        let own = loss.claims + loss.stores.filter { $0.store.kind == .folder }.flatMap(\.claims)
+        let own =
+            loss.claims + loss.stores.filter { [.folder, .sqlite].contains($0.store.kind) }.flatMap(\.claims)
         return own.isEmpty ? [] : (own + loss.stores.flatMap(\.claims)).distinct
     }
 

@@ -127,16 +127,25 @@ struct RunningLab: Sendable {
     ) async throws -> LabSurvey {
         try await eventually("the machines have booted", within: .seconds(300), every: .seconds(2)) {
             var parts: [LabSurvey] = []
+            // Only the API knows whose a volume is.
+            let outside = SurveyRequest([.kubernetes], in: "the operator's side", seconds: 100)
+            let cluster = try await readers.contains(.claims) ? answer(to: outside, on: nil) : LabSurvey()
             for machine in machines {
-                let request = SurveyRequest(readers, in: machine, seconds: 100)
-                let command = LabCommand(
-                    SurveyRequest.command.map(\.asShellWord).joined(separator: " "), on: machine)
-                let json = try await output(of: command, input: request.input())
-                parts.append(try JSONDecoder().decode(LabSurvey.self, from: Data(json.utf8)))
+                var request = SurveyRequest(readers, in: machine, seconds: 100)
+                for claim in cluster.items(.claim) where !claim.about.isEmpty {
+                    request.claims[claim.name] = claim.about
+                }
+                parts.append(try await answer(to: request, on: machine))
             }
             if let starting = parts.flatMap(\.starting).first { throw NotYet(starting) }
             return LabSurvey(joining: parts)
         }
+    }
+
+    private func answer(to request: SurveyRequest, on machine: String?) async throws -> LabSurvey {
+        let command = LabCommand(SurveyRequest.command.map(\.asShellWord).joined(separator: " "), on: machine)
+        let json = try await output(of: command, input: request.input())
+        return try JSONDecoder().decode(LabSurvey.self, from: Data(json.utf8))
     }
 }
 

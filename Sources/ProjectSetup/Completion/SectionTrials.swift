@@ -140,6 +140,9 @@ struct SectionTrials {
             }
             if !draft.subjects.isEmpty { return .restore(seen) }
         }
+        if seen.backups.isEmpty, let drill = contents.badCommits.drill(following: section) {
+            return .outcome(.drill(drill))
+        }
         let withoutJob = Outcome.none(
             "it restores \(draft.subjects.inWords), but no job writes its backup; next: add a cron job, a timer or a CronJob, \(Self.again)"
         )

@@ -1,3 +1,4 @@
+import Boundary
 import DrillComponents
 import DrillEngine
 import DrillManifest
@@ -154,6 +155,12 @@ struct TrialLab {
 
     /// What keeps the lab from becoming healthy; nil if nothing does.
     private func unhealthyProbes() async throws -> String? {
+        let notice = Task { [timeout] in
+            try await Task.sleep(for: .seconds(15))
+            Reporter.shared.tell(
+                "the lab is not healthy after that section; waiting up to \(timeout.inWords) …")
+        }
+        defer { notice.cancel() }
         do { _ = try await scratch.system.becomesHealthy(within: timeout) } catch {
             try Task.checkCancellation()
             return scratch.redact("\(error)")

@@ -24,15 +24,11 @@ struct TriedLab {
         contents.probes = contents.services.map { ($0.label, $0.probe.yaml) }
         // Their ports and databases are open only now.
         let survey = try await lab.survey()
-        contents.gaps += survey.unread.map { "\($0) could not be read" }
         for port in survey.items(.port).sorted(by: { $0.label < $1.label }) { try await addProbe(of: port) }
         for machine in lab.machines where !contents.services.contains(where: { $0.machine == machine }) {
             contents.probes.append(("ssh on \(machine)", LabCommand("ssh \(machine) true").yaml))
         }
-        for found in FoundData.all(in: survey, on: lab.machines) { try await addStore(in: found) }
-        contents.gaps += survey.items(.database).filter { !lab.machines.contains($0.place) }.map {
-            "\($0.label) has no store"
-        }
+        try await StoreSearch(survey: survey, machines: lab.machines).fill(&contents, tryingIn: lab)
         try await findCrash()
         for machine in lab.machines { try await findWhatDidNotBoot(on: machine, started: started) }
         contents.firstDrills = [powerCut]
@@ -52,29 +48,6 @@ struct TriedLab {
             return contents.gaps.append("\(port.label) does not stay open")
         }
         contents.probes.append((name, socket.yaml))
-    }
-
-    private mutating func addStore(in found: FoundData) async throws {
-        let (kind, machine, path) = (
-            found.store.kind, found.store.whereabouts, found.store.settings["path", default: ""]
-        )
-        guard !path.hasPrefix("/proc/") else {
-            return contents.gaps.append("\(found.name) on \(machine) is in a container, and on no volume")
-        }
-        // A dump restores a database, and no other file beside it.
-        let names = "-name PG_VERSION -o -name ibdata1 -o -name dump.rdb -o -name appendonlydir"
-        let isOfServer = LabCommand("find \(path.asShellWord) -maxdepth 3 \(names) | grep .", on: machine)
-        if kind == .folder, try await lab.succeeds(isOfServer) { return }
-        // Redis may listen on the machine's address alone.
-        let byName = MachineStore(
-            kind, in: found.store.place, found.store.settings.merging(["host": machine]) { $1 })
-        do {
-            var tried = found
-            tried.store = try await lab.firstThatWorks(of: [found.store] + (kind == .redis ? [byName] : []))
-            contents.data.append(tried)
-        } catch let error as NotYet {
-            contents.gaps.append("\(found.label) has no store: \(error)")
-        }
     }
 
     /// Finds what was lost in the boot that comes before a lab is up.

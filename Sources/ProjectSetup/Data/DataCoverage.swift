@@ -172,7 +172,8 @@ extension DataTable {
                 let lab = RunningLab(try profile.testbed(in: scratch.system.sandbox), of: profile)
                 let stores =
                     try await profile.manifest.base == nil
-                    ? FoundData.all(in: scratch.survey(), on: lab.machines) : TriedCluster(lab).contents.data
+                    ? StoreSearch(survey: scratch.survey(), machines: lab.machines).candidates
+                    : TriedCluster(lab).contents.data
                 coverage = try await BackupJobs(in: scratch, of: profile, stores: stores.filter(\.isInServer))
                     .coverage
             }

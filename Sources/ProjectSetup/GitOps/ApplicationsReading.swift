@@ -6,6 +6,8 @@ import Foundation
 /// What a repository's Argo CD Applications deploy and need, as `Sources/Python/gitops/reading` finds it.
 struct ApplicationsReading: Decodable {
     let roots: [String]
+    /// If there is no root, an Application for each chart, as YAML.
+    let ofCharts: String
     /// Places with Applications that the roots do not reach.
     let otherRoots: [String]
     let namespace: String

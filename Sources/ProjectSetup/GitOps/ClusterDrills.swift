@@ -9,29 +9,26 @@ struct ClusterDrills {
     private(set) var notes: [String] = []
     /// The headings that are followed in a row, by the first of them.
     private var sequences: [String: [String]] = [:]
-    /// The entries of `runbook.steps` that say what a person does.
-    private var rules: [String] = []
+    /// The drills that the manifest has already.
+    private let existing: [String]
     private var open: [Runbook.Procedure]
     private var unsealing: Runbook.Procedure?
 
-    init(following procedures: [Runbook.Procedure]) {
-        open = procedures
+    init(following procedures: [Runbook.Procedure], besides existing: [String]) {
+        (open, self.existing) = (procedures, existing)
         for one in procedures { sequences[one.title] = one.sections.map(\.title) }
     }
 
-    /// The lines that the manifest needs under `runbook`.
-    var settings: [String] {
-        let sections = sequences.filter { $1.count > 1 }.map {
-            "\(ProjectDraft.quoted($0)): \(ProjectDraft.list($1))"
-        }
-        return [("sections", sections.sorted()), ("steps", rules.map { "- \($0)" })].flatMap { key, lines in
-            lines.isEmpty ? [] : ["\(key):"] + lines.map { "  \($0)" }
+    /// The lines that the manifest needs under `runbook.sections`, by their keys.
+    var sections: [String: String] {
+        sequences.filter { $1.count > 1 }.reduce(into: [:]) {
+            $0[$1.key] = "\(ProjectDraft.quoted($1.key)): \(ProjectDraft.list($1.value))"
         }
     }
 
     /// - Parameter worker: A node that the cluster can do without; nil if it has only one.
     mutating func addDisasters(worker: String?, usesVault: Bool) {
-        if usesVault {
+        if usesVault, !existing.contains("VaultSeal") {
             unsealing = take(titled: /seal|scell/)
             add("VaultSeal", "sealed", following: unsealing, ["inject: {use: vault.seal}"], classes: "vault")
         }
@@ -46,6 +43,7 @@ struct ClusterDrills {
     private mutating func addPowerCut(
         _ name: String, _ caseName: String, of target: String, following section: Runbook.Procedure?
     ) {
+        guard !existing.contains(name) else { return }
         let sealsVault = target == "all" && section?.text.has("unseal") == false
         let inject = "inject: {use: machine.power-cut, target: \(target)}"
         add(
@@ -58,7 +56,7 @@ struct ClusterDrills {
         if let step = section.sections.flatMap(\.steps).first(where: { $0.role == .human && $0.block == nil })
         {
             let words = ProjectDraft.quoted(step.item.replacing("[HUMAN] ", with: ""))
-            rules.append("{prose: \(words), under: \(title), \(manual)}")
+            drills[drills.count - 1].stepRules.append("- {prose: \(words), under: \(title), \(manual)}")
         } else {
             notes.append(
                 "\"\(section.title)\" has no [HUMAN] step that switches the machine on; name your sentence under "

@@ -8,9 +8,20 @@ struct GitOpsDraft {
     let reading: ApplicationsReading
     var base = BuiltInBase.oneNode
 
+    private static let applicationsFile = "applications.yaml"
+
+    private var roots: [String] { reading.roots + applications.map { "\(folder)/\($0.name)" } }
+
+    /// The file that stands in for production's Applications, if the repository has only charts.
+    var applications: [(name: String, text: String)] {
+        let head =
+            "# How the lab deploys your charts. Put the values that production sets under `valuesObject`.\n"
+        return reading.ofCharts.isEmpty ? [] : [(Self.applicationsFile, head + reading.ofCharts)]
+    }
+
     var manifest: String {
         var gitOps = Self.mapping("repositories", Self.entries(reading.repositories))
-        gitOps.append("roots: \(ProjectDraft.list(reading.roots))")
+        gitOps.append("roots: \(ProjectDraft.list(roots))")
         if reading.namespace != "argocd" {
             gitOps.append("namespace: \(ProjectDraft.quoted(reading.namespace))")
         }
@@ -84,7 +95,7 @@ struct GitOpsDraft {
             names.isEmpty ? [] : ["\(words): \(names.joined(separator: ", "))"]
         }
         let choices: [[String]] = [
-            line("roots", reading.roots), line("  or, under gitops.roots", reading.otherRoots),
+            line("roots", roots), line("  or, under gitops.roots", reading.otherRoots),
             reading.repositories.sorted(by: <).map { "repository: \($0) is \($1)" },
             line("to deploy", reading.deployed),
             reading.skip.sorted(by: <).map { "skipped: \($0), because \($1)" },

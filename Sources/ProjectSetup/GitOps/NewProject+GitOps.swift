@@ -17,6 +17,8 @@ extension NewProject {
         }
     }
 
+    package var hasCharts: Bool { tree.paths.contains { $0.fileName == "Chart.yaml" } }
+
     /// Whether there is an Ansible inventory, from which a lab of the user's own machines can be made.
     package func hasInventory() throws -> Bool { try !RepositoryContents(of: tree).inventories.isEmpty }
 
@@ -28,9 +30,9 @@ extension NewProject {
         let tools = try await GitOps.tools(progress: BringUp(timings: Cache.standard().timings, say: say))
         say("rendering the Applications …")
         let reading = try await ApplicationsReading.of(tree, tools: tools.folder)
-        guard !reading.roots.isEmpty else {
+        guard !reading.roots.isEmpty || !reading.ofCharts.isEmpty else {
             throw DrillError(
-                "no Argo CD Application could be rendered in \(tree.folder)",
+                "no Argo CD Application and no Helm chart could be rendered in \(tree.folder)",
                 lastSeen: reading.problems.isEmpty ? nil : reading.problems.joined(separator: "\n"),
                 next: reading.problems.isEmpty
                     ? "add a file with the root Application that you apply in production, and run this again"
@@ -49,7 +51,7 @@ extension NewProject {
             .replacing("classes: [ansible]", with: "classes: [gitops]")
         try removeDraft()
         return try write(
-            files.map { ("\(folder)/\($0)", $1) } + [(".gate/rules.yml", rules)],
+            (files + draft.applications).map { ("\(folder)/\($0)", $1) } + [(".gate/rules.yml", rules)],
             map: ProjectDraft.map(rows: []),
             runbook: runbook,
             adding: draft.result)

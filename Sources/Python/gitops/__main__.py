@@ -1,17 +1,21 @@
 """The commands that drillctl runs.
 
-deploy                 reads the project's settings as JSON, and gives the lab the project as it is now
+deploy [restored]      reads the project's settings as JSON, and gives the lab the project as it is now
 follow GRACE SECONDS   follows the rollout, and prints the findings as JSON
 save                   leaves on the machines what a later `deploy` needs to go on from here
 check                  the probe: fails unless all is healthy now, and changes nothing
 logs                   prints the last lines of the pods that are not ready
+explain SECONDS        reads the error of a section that began so long ago, and prints what may have caused it
+breakable              prints each Application that can get a bad commit, with the path of its repository
+break NAME             pushes a bad commit for an Application, and has Argo CD deploy it
+broken NAME            prints where the cluster has that commit's mistake, if it has it
 """
 
 import json
 import sys
 import time
 
-from . import access, images, ingress, leases, node, saved, servers, status, sync, tofu, volumes
+from . import access, bad_commit, causes, images, ingress, leases, node, saved, servers, status, sync, tofu, volumes
 from .kube import Failure, Kube, Object, dig, eventually, path_of
 from .project import ARGO, Project, if_changed, recall, remembered
 
@@ -54,8 +58,15 @@ def look(
         findings.failing = refusals + [line for line in findings.failing if not any(one in line for one in subjects)]
     if not findings.problems:
         findings.failing, notes = ingress.check(kube)
-        findings.notes += notes
+        findings.notes += not_yet_said(notes) if helps and not findings.failing else []
     return findings
+
+
+def not_yet_said(notes: list[str]) -> list[str]:
+    with remembered("said") as said:
+        new = [note for note in notes if note not in said]
+        said.update(dict.fromkeys(new))
+    return new
 
 
 def follow(kube: Kube, project: Project, grace: float, seconds: float) -> None:
@@ -67,7 +78,8 @@ def follow(kube: Kube, project: Project, grace: float, seconds: float) -> None:
         outdated = {uid: last["outdated"] for uid, last in recall("refreshed").items()}
         findings = look(kube, project, items, outdated, helps=True)
         now = time.monotonic()
-        if not findings.failing:
+        # Until Argo CD has applied this save, an error belongs to the one before.
+        if not findings.failing or findings.is_incomplete or findings.awaits_sync:
             last_good = now
         has_failed = bool(findings.rejected and not findings.is_incomplete) or now - last_good > grace
         if not findings.problems or has_failed or last_good - began >= seconds:
@@ -120,13 +132,22 @@ def main(command: str, *arguments: str) -> None:
         with remembered("project") as settings:
             settings.clear()
             settings.update(json.load(sys.stdin))
-        deploy(Kube(), Project(settings))
+        deploy(Kube(), Project(settings), is_restore="restored" in arguments)
     elif command == "follow":
         follow(Kube(), Project(recall("project")), *map(float, arguments))
     elif command == "save":
-        saved.save(Kube())
+        saved.save(Kube(), Project(recall("project")))
     elif command == "check":
         check(Kube(), Project(recall("project")))
+    elif command == "explain":
+        print(*causes.of_failure(Kube(), Project(recall("project")), sys.stdin.read(), float(arguments[0])), sep="\n")
+    elif command == "breakable":
+        for target in bad_commit.targets(Kube(), Project(recall("project"))):
+            print(target.name, target.repository.remote.path)
+    elif command == "break":
+        bad_commit.deliver(Kube(), Project(recall("project")), *arguments)
+    elif command == "broken":
+        print(bad_commit.confirm(Kube(), Project(recall("project")), *arguments))
     else:
         logs(Kube())
 

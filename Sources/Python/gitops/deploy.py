@@ -10,7 +10,7 @@ from .project import LAB, Project, if_changed
 BUCKETS_AUTHORITY = Path("/etc/ssl/certs/sandbox-buckets.pem")
 
 
-def deploy(kube: Kube, project: Project) -> None:
+def deploy(kube: Kube, project: Project, is_restore: bool) -> None:
     roots = list(objects.roots(project))
     if_changed("pulled images", None, lambda: images.restore(project))
     loaded = images.load_own(project)
@@ -33,6 +33,6 @@ def deploy(kube: Kube, project: Project) -> None:
     if_changed("Git", of_node, node.wait)
     sync.begin_save(kube)
     images.restart_pods(kube, loaded)
-    repositories.push_all(project)
+    repositories.push_all(project, is_restore)
     objects.apply_changed(kube, "roots", roots)
     sync.advance(kube, project)

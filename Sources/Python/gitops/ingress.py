@@ -9,13 +9,28 @@ from collections.abc import Iterator
 
 from .kube import NODE, Kube, dig
 
+MATCHER = "traefik.ingress.kubernetes.io/router.pathmatcher"
+
+
+def example(pattern: str) -> str:
+    """A path that a regular expression matches; empty if none of a few tries does."""
+    start = re.split(r"[^\w/-]", pattern.removeprefix("^"))[0] or "/"
+    endings = ["", "/", "drill", "1", "/drill", *re.findall(r"[\w/-]+", pattern)]
+    try:
+        return next((start + end for end in endings if re.search(pattern, start + end)), "")
+    except re.error:
+        return ""
+
 
 def named_pages(kube: Kube) -> Iterator[tuple[str, str]]:
     """The host and a path of each route."""
     for ingress in kube.all("networking.k8s.io/v1", "Ingress"):
+        has_patterns = dig(ingress, "metadata", "annotations", MATCHER) == "PathRegexp"
         for rule in ingress["spec"].get("rules", []):
             for route in dig(rule, "http", "paths") or []:
-                yield rule.get("host", "pi1"), route.get("path") or "/"
+                path = route.get("path") or "/"
+                is_pattern = has_patterns and route["pathType"] == "ImplementationSpecific"
+                yield rule.get("host", "pi1"), example(path) if is_pattern else path
     for item in kube.all("traefik.io/v1alpha1", "IngressRoute"):
         for route in dig(item, "spec", "routes") or []:
             rule = str(dig(route, "match"))
@@ -60,16 +75,19 @@ def why_no_route(host: str) -> str:
 
 
 def check(kube: Kube) -> tuple[list[str], list[str]]:
-    """The pages that fail, and those that the app itself does not know."""
-    failures, notes = [], []
+    """The pages that fail, and notes on the hosts whose app knows none of the pages that were requested."""
+    failures, notes, answers = [], [], dict[str, set[int]]()
     for host, path in sorted({(host.replace("*", "any"), path) for host, path in named_pages(kube)}):
         try:
-            if (code := status(host, path)) is None:
+            if not path:
+                notes.append(f"a route of {host} was not requested, since no path was found for its regular expression")
+            elif (code := status(host, path)) is None:
                 failures.append(f"{host}{path} answers 404: {why_no_route(host)}")
             elif code >= 500:
                 failures.append(f"{host}{path} answers {code}")
-            elif code == 404:
-                notes.append(f"{host}{path} reaches its app, which answers 404")
+            else:
+                answers.setdefault(host, set()).add(code)
         except (OSError, http.client.HTTPException) as error:
             failures.append(f"{host}{path} does not answer: {error}")
+    notes += [f"{host} reaches its app, which answers 404" for host, codes in answers.items() if codes == {404}]
     return failures, notes

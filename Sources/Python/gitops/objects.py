@@ -110,17 +110,18 @@ def roots(project: Project) -> Iterator[Object]:
     """The objects in each root that is a file, and a new Application for each that is a folder."""
     for root in project.roots:
         place = LAB / root
-        items = [application_for(place, project)] if place.is_dir() else documents.load(place, root)
+        items = [application_for(root, project)] if place.is_dir() else documents.load(place, root)
         if not (found := list(argo_objects(items))):
             raise Failure(f"{root} is under `gitops.roots`, but has no Application, ApplicationSet or AppProject")
         for item in found:
             yield item | {"metadata": item["metadata"] | {"namespace": project.namespace}}
 
 
-def application_for(folder: Path, project: Project) -> Object:
+def application_for(root: str, project: Project) -> Object:
+    folder = LAB / root
     around = [own for own in project.repositories if folder.is_relative_to(own.folder)]
     if not around:
-        raise Failure(f"the root {folder.relative_to(LAB)} is in no folder of `gitops.repositories`")
+        raise Failure(f"the root {root} is in no folder of `gitops.repositories`")
     own = max(around, key=lambda own: len(own.folder.parts))
     spec = {
         "project": "default",
@@ -128,5 +129,4 @@ def application_for(folder: Path, project: Project) -> Object:
         "destination": {"server": "https://kubernetes.default.svc", "namespace": project.namespace},
         "syncPolicy": {"automated": {"prune": True, "selfHeal": True}},
     }
-    name = re.sub(r"[^a-z0-9]+", "-", f"root-{folder.relative_to(LAB)}".lower())[:53].strip("-")
-    return new(ARGO, "Application", name, spec=spec)
+    return new(ARGO, "Application", project.name_of(root), spec=spec)

@@ -96,6 +96,7 @@ class Project:
         settings = json.loads(self.in_lab(json.dumps(settings)))
         self.namespace: str = settings["namespace"]
         self.roots: list[str] = settings["roots"]
+        self.root_names: dict[str, str] = settings["rootNames"]
         self.skip: dict[str, str] = settings["skip"]
         self.authorities: list[str] = settings["authorities"]
         self.vault_service: str = settings["vaultService"]
@@ -119,6 +120,10 @@ class Project:
     def in_lab(self, text: str) -> str:
         """A text with the lab's addresses in place of production's, as the lab's copy of each file has them."""
         return re.sub(r"[0-9]+(?:\.[0-9]+)+", lambda match: self.addresses.get(match[0], match[0]), text)
+
+    def name_of(self, root: str) -> str:
+        """The name of the Application that the lab makes for a root which is a folder."""
+        return self.root_names.get(root) or re.sub(r"[^a-z0-9]+", "-", f"root-{root}".lower())[:53].strip("-")
 
     def skips(self, item: Object) -> bool:
         name = item["metadata"]["name"]

@@ -3,12 +3,13 @@
 import os
 from pathlib import Path
 
+from .kube import Failure
 from .project import LAB, STATE, Project, Repository, digest, remembered, run
 
 
-def git(repository: Repository, *arguments: str) -> str:
+def git(repository: Repository, *arguments: str, text: str = "") -> str:
     variables = {"GIT_DIR": str(STATE / digest(repository.remote.path)), "GIT_WORK_TREE": str(repository.folder)}
-    return run("git", *arguments, cwd=repository.folder, env=os.environ | variables)
+    return run("git", *arguments, cwd=repository.folder, env=os.environ | variables, input=text)
 
 
 def configure(project: Project) -> None:
@@ -19,8 +20,11 @@ def configure(project: Project) -> None:
     (Path.home() / ".gitconfig").write_text("\n".join(lines) + "\n")
 
 
-def push_all(project: Project) -> None:
-    """Commits and pushes each working tree that has changed."""
+def push_all(project: Project, is_restore: bool = False) -> None:
+    """Commits and pushes each working tree that has changed.
+
+    A restored lab lacks only the files of the drills, and those get a commit only if Argo CD may need them.
+    """
     has_clones = any(own.folder.is_relative_to(LAB / "clones") for own in project.repositories)
     with remembered("pushed") as pushed:
         for own in project.repositories:
@@ -29,11 +33,35 @@ def push_all(project: Project) -> None:
                 git(own, "init", "--quiet")
             git(own, "add", "--all", "--force", ".", *([":!clones"] if has_clones and own.folder == LAB else []))
             tree = git(own, "write-tree")
-            if tree != last.get("tree"):
-                parent = ["-p", last["commit"]] if "commit" in last else []
-                commit = git(own, "commit-tree", *parent, "-m", "The working tree", tree)
-                push(own, commit, last["branches"])
-                pushed[own.remote.path] = last | {"tree": tree, "commit": commit}
+            if "tree" not in last:
+                last["commit"] = last["first"] = earlier_commit(own, tree)
+            elif tree == last["tree"] or (is_restore and not may_be_deployed(own, last["tree"], tree)):
+                continue
+            commit = git(own, "commit-tree", "-p", last["commit"], "-m", "The working tree", tree)
+            push(own, commit, last["branches"])
+            pushed[own.remote.path] = last | {"tree": tree, "commit": commit}
+
+
+def earlier_commit(repository: Repository, tree: str) -> str:
+    """A commit that stands for production's history. It has one more file, so the next commit can be reverted."""
+    note = git(repository, "hash-object", "-w", "--stdin", text="The lab has this commit in place of your history.\n")
+    entries = f"{git(repository, 'ls-tree', tree)}\n100644 blob {note}\t.drill-history\n".lstrip()
+    return git(repository, "commit-tree", "-m", "Earlier commits", git(repository, "mktree", text=entries))
+
+
+def may_be_deployed(repository: Repository, old: str, new: str) -> bool:
+    """Whether a file in which two trees differ is a manifest, or is named in a chart or a kustomization."""
+    changed = git(repository, "diff", "--name-only", "-z", old, new).split("\0")[:-1]
+
+    def finds(*arguments: str) -> bool:
+        try:
+            return bool(git(repository, "grep", "--files-with-matches", *arguments))
+        except Failure:
+            return False
+
+    names = [f"-e{Path(file).name}" for file in changed]
+    is_named = finds("--fixed-strings", *names, old, "--", "*.y*ml", "*.tpl", ":!drills", ":!.*")
+    return is_named or finds("apiVersion", new, "--", *changed, ":!*.md")
 
 
 def push(repository: Repository, commit: str, branches: list[str]) -> None:

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from .kube import Kube, Object, dig
-from .project import STATE, recall, remembered, run
+from .project import ARGO, LAB, STATE, Project, recall, remembered, run
 
 ARCHIVE = "/var/cache/gitops.tar"
 
@@ -17,7 +17,22 @@ def in_home(script: str) -> None:
     run("bash", "-euo", "pipefail", "-c", script, cwd=Path.home(), input="")
 
 
-def save(kube: Kube) -> None:
+def date_syncs_back(kube: Kube, project: Project) -> None:
+    """Has each last sync from the project's repository be one commit old, as it is after an edit of the runbook.
+
+    Argo CD then undoes a change by hand also without `selfHeal`, and a section must be ready for that.
+    """
+    own = [recall("pushed")[one.remote.path] for one in project.repositories if one.folder == LAB]
+    earlier = {one["commit"]: one["first"] for one in own}
+    for item in kube.all(ARGO, "Application"):
+        if result := dig(item, "status", "operationState", "syncResult"):
+            older = {"revision": earlier.get(result["revision"], result["revision"])}
+            older["revisions"] = [earlier.get(one, one) for one in result.get("revisions", [])] or None
+            kube.patch(item, {"status": {"operationState": {"syncResult": older}}})
+
+
+def save(kube: Kube, project: Project) -> None:
+    date_syncs_back(kube, project)
     with remembered("saved") as saved:
         saved["containers"] = running_containers(kube.all("v1", "Pod"))
     # Argo CD's status is from before the boot until it has refreshed each Application.

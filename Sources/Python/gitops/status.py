@@ -23,6 +23,8 @@ class Findings:
     notes: list[str] = field(default_factory=list)
     #: Whether an Application has not been compared with Git yet.
     is_incomplete: bool = False
+    #: Whether an Application differs from Git, and its sync has not applied anything yet.
+    awaits_sync: bool = False
 
     @property
     def problems(self) -> list[str]:
@@ -50,10 +52,14 @@ def resources(item: Object) -> list[Object]:
     return dig(item, "status", "resources") or []
 
 
+def prunes(item: Object) -> bool:
+    return bool(dig(item, "spec", "syncPolicy", "automated", "prune"))
+
+
 def is_synced(item: Object) -> bool:
     """Whether the cluster has all that is in Git. What is left over counts only if Argo CD is to prune it."""
     state = dig(item, "status", "sync", "status")
-    if state == "OutOfSync" and not dig(item, "spec", "syncPolicy", "automated", "prune"):
+    if state == "OutOfSync" and not prunes(item):
         return all(one.get("requiresPruning") for one in resources(item) if one.get("status") == "OutOfSync")
     return bool(state == "Synced")
 
@@ -119,7 +125,10 @@ def pod_error(pod: Object) -> str | None:
         if ended and container["restartCount"] and not container["ready"]:
             return f"{container['name']} exited with {ended['exitCode']}"
         if waiting.get("reason") in ("ErrImagePull", "ImagePullBackOff"):
-            return f"{container['image']} cannot be pulled: {waiting.get('message', '').rpartition(': ')[2]}"
+            return (
+                f"{container['image']} cannot be pulled: {waiting.get('message', '').rpartition(': ')[2]}; "
+                "if it is your own image, write it with `docker save` to images/NAME.tar beside profile.yml"
+            )
         if waiting.get("reason") not in (None, "ContainerCreating", "PodInitializing"):
             return shortened(waiting.get("message") or waiting["reason"])
     return None
@@ -134,7 +143,7 @@ def is_pod_of(resource: Object, pod: Object) -> bool:
 
 
 def judge(item: Object, operation: Object, pods: list[Object], findings: Findings) -> None:
-    """Adds what there is to say about one Application or ApplicationSet."""
+    """Adds the errors and the notes of one Application or ApplicationSet to the findings."""
     name = item["metadata"]["name"]
     if is_refreshing(item):
         findings.is_incomplete = True
@@ -145,7 +154,9 @@ def judge(item: Object, operation: Object, pods: list[Object], findings: Finding
         results = dig(operation, "syncResult", "resources") or []
         if pruned := [label(one) for one in results if one.get("status") == "Pruned"]:
             findings.notes.append(f"{name}: pruned {', '.join(pruned)}")
-        if left := [label(one) for one in resources(item) if one.get("requiresPruning") and not one.get("hook")]:
+        findings.awaits_sync |= not results and not is_synced(item)
+        left = [label(one) for one in resources(item) if one.get("requiresPruning") and not one.get("hook")]
+        if left and not prunes(item):
             findings.notes.append(f"{name}: a sync with pruning would delete {', '.join(left)}")
         judge_health(item, pods, findings)
 
@@ -154,7 +165,7 @@ def judge_health(item: Object, pods: list[Object], findings: Findings) -> None:
     name, health = item["metadata"]["name"], dig(item, "status", "health", "status")
     unready = [pod for pod in pods if is_starting(pod)]
     errors = [(pod, error) for pod in unready if (error := pod_error(pod))]
-    for one in resources(item):
+    for one in (one for one in resources(item) if not (one.get("requiresPruning") and prunes(item))):
         reasons = [error for pod, error in errors if is_pod_of(one, pod)]
         if reasons or dig(one, "health", "status") == "Degraded":
             reason = reasons[0] if reasons else shortened(dig(one, "health", "message") or "Degraded")

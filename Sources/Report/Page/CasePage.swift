@@ -110,7 +110,7 @@ struct CasePage {
             let text = seconds.map { $0 == 0 ? "none" : $0.asTime } ?? "not back"
             return OutageCell(store: store, outage: text, kind: seconds == nil ? "bad" : "")
         }
-        outageShort = hasClients ? Self.short(verdict.outageSeconds) : "-"
+        outageShort = hasClients ? verdict.longestOutage ?? "not measured" : "-"
         gaps = Self.list(
             (timeline?.lanes ?? []).compactMap { lane in lane.longestGap.map { (lane.store, $0) } })
         failedProbes = Self.list(
@@ -150,16 +150,6 @@ struct CasePage {
         guard let fault else { return "none was injected" }
         let seen = fault.seen.map { ": \($0)" } ?? ""
         return "\(fault.kind) on \(fault.target), \(fault.confirmed ? "confirmed" : "not confirmed")\(seen)"
-    }
-
-    /// The longest outage, with its store.
-    private static func short(_ outages: [String: Double?]) -> String {
-        let gone = outages.filter { $0.value == nil }.keys.sorted()
-        if !gone.isEmpty { return "\(gone.joined(separator: ", ")) not back" }
-        guard let worst = outages.max(by: { ($0.value ?? 0, $1.key) < ($1.value ?? 0, $0.key) }),
-            let seconds = worst.value
-        else { return "not measured" }
-        return seconds == 0 ? "none" : "\(worst.key) \(seconds.asTime)"
     }
 
     /// Names with their times; nil if there are none.

@@ -20,8 +20,8 @@ struct Init: AsyncParsableCommand {
             all data of the service that the section restores. At the end, a table shows which job saves each \
             database, volume and data folder. Ctrl-C keeps what is drafted.
 
-            In a repository with Argo CD Applications and no inventory, or with --from one-node or three-nodes, \
-            it describes a cluster for `drillctl watch`. It first downloads that cluster's tools, to render your \
+            In a repository with Argo CD Applications or Helm charts and no inventory, or with --from one-node or \
+            three-nodes, it describes a cluster for `drillctl watch`. It first downloads that cluster's tools, to render your \
             charts.
 
             With --package and --sha256 it also writes the gate's workflow for Gitea or GitHub Actions, here \
@@ -111,7 +111,8 @@ struct Init: AsyncParsableCommand {
             }
         }
         let base = from.flatMap { BuiltInBase.machines[$0] == nil ? nil : $0 }
-        let isGitOps = from == nil && !describesLab && !refresh && project.hasApplications
+        let isGitOps =
+            from == nil && !describesLab && !refresh && (project.hasApplications || project.hasCharts)
         if try base != nil || (isGitOps && !project.hasInventory()) {
             let earlier =
                 (try? Checkout()).flatMap { $0.kind == .repository ? $0.chosenProfile() : nil } ?? name
@@ -126,7 +127,7 @@ struct Init: AsyncParsableCommand {
         }
         if isGitOps {
             tell(
-                "there are also Argo CD Applications; for a cluster with only those: drillctl init --from \(BuiltInBase.oneNode)"
+                "there are also Argo CD Applications or charts; for a cluster with only those: drillctl init --from \(BuiltInBase.oneNode)"
             )
         }
         let result = try await Interrupt.guarding("the reading of the lab") { [self] in

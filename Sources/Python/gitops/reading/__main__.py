@@ -9,10 +9,13 @@ import sys
 from fnmatch import fnmatchcase
 from pathlib import Path
 
+import yaml
+
+from ..images import repository
 from ..kube import Object, dig
 from ..objects import is_argo
 from ..project import Remote
-from . import needs, skipping
+from . import charts, needs, skipping
 from .beside import Surroundings, is_lan
 from .roots import Roots
 from .tree import Application, Repositories, Tree
@@ -29,15 +32,24 @@ def argo_namespace(found: list[Application]) -> str:
     return next((name for name in (*written, *parents) if name and "{{" not in name), "argocd")
 
 
+def images_of(application: Application) -> set[str]:
+    """Values may name what could not be rendered, but they may lack the tag that a template adds."""
+    rendered = set(skipping.images(application.rendered.objects))
+    named = skipping.images(application.rendered.values)
+    return rendered | {image for image in named if repository(image) not in map(repository, rendered)}
+
+
 def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Object:
     repositories = Repositories(top, remotes, name)
     tree = Tree(repositories)
     roots, others = tree.roots()
     first = [item for root in roots for item in tree.objects_of(root)]
-    found = list(tree.follow(first, {}).values())
+    own_url = next(filter(Remote.parse, remotes["."]), f"https://git.invalid/{name}")
+    made = [] if roots or tree.files.problems else charts.applications(tree.files, own_url)
+    found = list(tree.follow(first + made, {}).values())
     deployed = [one for one in found if not one.skipped]
     if not any(folder == "." for _, folder in repositories.used.values()):
-        repositories.locate(next(filter(Remote.parse, remotes["."]), f"https://git.invalid/{name}"))
+        repositories.locate(own_url)
 
     tofu = Roots(repositories)
     beside = Surroundings(deployed, found, tofu.blocks)
@@ -52,7 +64,7 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
         return is_lan(host) or any(fnmatchcase(host, pattern) for pattern in production)
 
     production |= {remote.host for remote in repositories.used if not is_productions(remote.host)} - PUBLIC_FORGES
-    images = set(skipping.images([[one.rendered.objects, one.rendered.values] for one in deployed]))
+    images = {image for one in deployed for image in images_of(one)}
     upstream = {url for one in deployed for url in one.rendered.upstream.values()}
     hosts = {host for host in map(needs.host_of, images | upstream) if host and not is_productions(host)}
     # GitHub Pages has only the index of a chart repository.
@@ -62,6 +74,7 @@ def read_repository(top: Path, remotes: dict[str, list[str]], name: str) -> Obje
     secrets, in_vault = needs.secrets(deployed, has_roles=tofu.has_roles)
     return {
         "roots": [str(root.relative_to(top)) for root in roots],
+        "ofCharts": yaml.safe_dump_all(made, sort_keys=False),
         "otherRoots": [str(root.relative_to(top)) for root in others],
         "namespace": argo_namespace(found),
         "repositories": dict(repositories.used.values()),

@@ -1,0 +1,142 @@
+import DrillComponents
+import DrillEngine
+import Runbooks
+import Surveys
+
+/// Finds a store for each database and each data folder of a survey, on machines and in pods, and tries it.
+struct StoreSearch {
+    /// A running pod; names are `NAMESPACE/NAME`.
+    struct Pod: Decodable {
+        let name: String
+        /// What `kubectl exec` takes also after the pod was replaced.
+        let workload: String
+        let containers: [String]
+        let claims: [String]
+    }
+
+    let survey: LabSurvey
+    let machines: [String]
+    var pods: [Pod] = []
+
+    /// Adds the stores that work, and names the data that has none.
+    func fill(_ contents: inout LabContents, tryingIn lab: RunningLab) async throws {
+        contents.gaps += survey.unread.map { "\($0) could not be read" }
+        contents.gaps += databases.filter { !machines.contains($0.place) && home(of: $0) == nil }.map {
+            "\($0.label) has no store"
+        }
+        for var found in candidates {
+            let (store, path) = (found.store, found.store.settings["path", default: ""])
+            guard !path.hasPrefix("/proc/") else {
+                contents.gaps.append(
+                    "\(found.name) on \(store.whereabouts) is in a container, and on no volume")
+                continue
+            }
+            if store.kind == .folder, let machine = store.machine,
+                try await lab.succeeds(LabCommand(Self.findingServer(in: path), on: machine))
+            {
+                continue
+            }
+            do {
+                found.store = try await lab.firstThatWorks(of: variants(of: store))
+                contents.data.append(found)
+            } catch let error as NotYet {
+                contents.gaps.append("\(found.label) has no store: \(error)")
+            }
+        }
+    }
+
+    /// All stores that may work, each with a name of its own.
+    var candidates: [FoundData] {
+        let served = databases.compactMap(database) + redisServers
+        let ofServers = Set(served.filter { $0.store.kind != .sqlite }.flatMap(\.claims))
+        return FoundData.namedApart(served + folders.filter { ofServers.isDisjoint(with: $0.claims) })
+    }
+
+    private var databases: [LabSurvey.Item] { survey.items(.database).filter { !$0.isExtra } }
+
+    /// Where a client reaches a database, a server or a folder.
+    private func home(of item: LabSurvey.Item) -> MachineStore.Place? {
+        if machines.contains(item.place) { return .machine(item.place) }
+        if let claim = item.name.firstMatch(of: /of claim (\S+)$/).map({ String($0.1) }) {
+            return pods.contains { $0.claims.contains(claim) } ? .claim(claim) : nil
+        }
+        guard let name = item.about["where"]?.firstMatch(of: /in pod (\S+)/)?.1 else { return nil }
+        // The survey leaves out the part of a pod's name that changes.
+        return pods.first { $0.name == name || $0.workload.replacing("/deployment/", with: "/") == name }
+            .map { .pod($0.workload) }
+    }
+
+    private func found(
+        _ kind: MachineStore.Kind, _ name: String, at item: LabSurvey.Item,
+        _ settings: [String: String?] = [:]
+    ) -> FoundData? {
+        guard let place = home(of: item) else { return nil }
+        var data = FoundData(kind, name, in: place, settings)
+        data.claims = if case .claim(let claim) = place { [claim] } else { pod(at: place)?.claims ?? [] }
+        return data
+    }
+
+    private func pod(at place: MachineStore.Place) -> Pod? { pods.first { place == .pod($0.workload) } }
+
+    private func database(_ item: LabSurvey.Item) -> FoundData? {
+        guard let kind = item.about["engine"].flatMap(MachineStore.Kind.init), item.about["standbyOf"] == nil
+        else { return nil }
+        guard let name = item.about["database"] else {
+            let inClaim = item.name.wholeMatch(of: /(.+) in volume of claim \S+/).map { String($0.1) }
+            return (inClaim ?? item.about["path"]).flatMap {
+                found(kind, $0.fileName, at: item, ["path": $0])
+            }
+        }
+        // The survey has a table for the large objects of every database.
+        let hasTables = survey.items(.table).contains {
+            $0.place == item.place && $0.within == "database \(item.name)" && $0.name != "of large objects"
+        }
+        guard name != "postgres" || hasTables else { return nil }
+        let container = item.about["where"]?.firstMatch(of: /in container (\S+)/).map { String($0.1) }
+        let port = item.about["port"] == "5432" ? nil : item.about["port"]
+        return found(kind, name, at: item, ["container": container, "port": port, "database": name])
+    }
+
+    private var redisServers: [FoundData] {
+        let ofUnits = survey.items(.port).filter { $0.about["program"] == "redis-server" }.compactMap {
+            found(.redis, "redis", at: $0, ["port": $0.name == "6379" ? nil : $0.name])
+        }
+        let ofContainers = survey.items(.container)
+            .filter { $0.about["image"]?.contains(/(^|\/)(redis|valkey)(:|$)/) == true }
+            .compactMap { found(.redis, $0.name, at: $0, ["container": $0.name]) }
+        let ofPods = survey.items(.server).filter { $0.name.hasPrefix("Redis") }.compactMap { server in
+            home(of: server).flatMap(pod).flatMap { found(.redis, $0.workload.fileName, at: server) }
+        }
+        return ofUnits + ofContainers + ofPods.filter { !$0.claims.isEmpty }
+    }
+
+    private var folders: [FoundData] {
+        (survey.items(.volume) + survey.items(.folder))
+            .filter { $0.within.isEmpty && !$0.isExtra && !hasOnlyDatabases($0) }
+            .compactMap { item in
+                let path = machines.contains(item.place) ? item.about["path"] : nil
+                return found(.folder, item.name.fileName, at: item, ["path": path])
+            }
+    }
+
+    /// A dump restores a database, and no file that a store would put beside it.
+    private func hasOnlyDatabases(_ folder: LabSurvey.Item) -> Bool {
+        let (root, name) = (folder.about["path", default: ""], "\(folder.kind.rawValue) \(folder.name)")
+        return databases.contains { $0.place == folder.place && $0.about["path"]?.isAt(root) == true }
+            && folder.about["summed"] == nil
+            && !survey.items(.file).contains { $0.place == folder.place && $0.within == name && !$0.isExtra }
+    }
+
+    private static func findingServer(in folder: String) -> String {
+        let names = "-name PG_VERSION -o -name ibdata1 -o -name dump.rdb -o -name appendonlydir"
+        return "find \(folder.asShellWord) -maxdepth 3 \(names) | grep ."
+    }
+
+    /// A server may be in any container of its pod, and Redis may listen on its machine's address alone.
+    private func variants(of store: MachineStore) -> [MachineStore] {
+        var more = (pod(at: store.place)?.containers ?? []).map { ["container": $0] }
+        if store.kind == .redis, let machine = store.machine { more.append(["host": machine]) }
+        return [store]
+            + more.map { MachineStore(store.kind, in: store.place, store.settings.merging($0) { $1 }) }
+    }
+}
