@@ -89,13 +89,14 @@ let package = Package(
             embedding: ["Words/languages.yml", "Check/operator-programs.txt"]),
         module("Ledger", []),
         module(
-            "Surveys", [], embedding: ["../Python/survey/programs.toml"],
+            "Surveys", [], embedding: ["../Python/survey/programs.toml", "../Python/survey/layouts.toml"],
             python: [
                 "survey": [
                     "start", "survey", "place", "processes", "configuration", "rows", "system", "firewall",
                     "kubernetes", "vault", "postgres", "mariadb", "sqlite", "redis", "etcd", "roots",
                     "lasting", "dumps", "manifests", "folders", "files", "repositories", "rewritten",
-                    "texts", "accounts", "packages", "resident", "layers", "memory",
+                    "texts", "accounts", "packages", "resident", "layers", "memory", "layouts",
+                    "certificates",
                 ]
             ]),
         module("Evidence", ["Basics", "Ledger", "StrictYAML", "CCrypto"]),

@@ -104,6 +104,7 @@ package struct SurveyComparison: Sendable {
                         : Finding(item: old, changes: [Change(missing: old)]))
             }
         }
+        churning += before.items.filter { $0.about["managed"] != nil }.map(\.id)
         for (finding, fails) in impact.lostCachesAndBackups {
             if fails || allowed.cover(finding.item) { add(finding) } else { tolerated.append(finding) }
         }

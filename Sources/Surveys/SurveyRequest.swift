@@ -80,7 +80,8 @@ package struct SurveyRequest: Encodable, Sendable {
         "manifests": PackageResources.manifests_py, "texts": PackageResources.texts_py,
         "accounts": PackageResources.accounts_py, "packages": PackageResources.packages_py,
         "resident": PackageResources.resident_py, "layers": PackageResources.layers_py,
-        "memory": PackageResources.memory_py,
+        "memory": PackageResources.memory_py, "certificates": PackageResources.certificates_py,
+        "layouts": PackageResources.layouts_py, "layouts.toml": PackageResources.layouts_toml,
     ].mapValues(text)
 
     /// The standard input of ``command``.

@@ -325,6 +325,15 @@ struct ImpactTests {
         #expect(compare(lab(key), lab(newKey)).differences.count == 1)
     }
 
+    @Test func `a folder that its program manages is named, and warns only if it is gone`() {
+        var queue = folder(like: .cache)
+        queue.about = ["managed": "yes"]
+        let found = compare(lab(queue), atFault: lab(), lab(queue))
+        #expect(!found.hasFindings && found.tolerated.isEmpty)
+        #expect(found.churning == [queue.id])
+        #expect(compare(lab(queue), lab()).tolerated.count == 1)
+    }
+
     @Test func `new times are a warning, and a link that became a file is called that`() {
         let found = compare(
             lab(file("/srv/app/a")), atFault: lab(), lab(file("/srv/app/a", born: 2, modified: 200)))

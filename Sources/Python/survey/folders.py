@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 import files
+import layouts
 import repositories
 import rewritten
 import sqlite
@@ -27,15 +28,8 @@ from rows import digest, packed
 PASSING = re.compile(
     r"\.(log(\.\d+)?(\.gz)?|pid|lock|tmp|cache)$|^(\.?cache|tmp|logs?|lock|pid|lost\+found|__pycache__)$|^\.nfs[0-9a-f]+$"
 )
-# A container's own files end with it. Other readers have the containers, their volumes, and the claims.
-OF_CONTAINERS = re.compile(
-    r"/var/(log/(pods|containers)|lib/(cni|kubelet|longhorn|docker/(?!image$)[^/]+|containerd/(?!.*content)[^/]+))$"
-    r"|.*/(containers/storage|share/docker|rancher/k3s/agent/containerd|systemd-private-[^/]+)$"
-)
 # What a server only reads of the files in its own folder.
 SETTINGS = re.compile(r"\.(conf|cnf)$")
-# Each restore from an archive leaves this among PostgreSQL's settings, where it does nothing afterwards.
-OF_A_RESTORE = re.compile(rb"(?m)^(#.*|restore_command\b.*)?\n")
 
 
 class Entry(NamedTuple):
@@ -46,6 +40,8 @@ class Entry(NamedTuple):
     whole: Json | None = None
     # `cache` or `backup`, if its name says so. Then only the names of its files are compared.
     looks_like: str | None = None
+    # Whether it is a cache in which even the names mean nothing, as layouts.toml explains.
+    is_managed: bool = False
 
 
 class Folder:
@@ -74,7 +70,7 @@ class Folder:
         return False
 
     def looks_like(self, path: str, is_folder: bool) -> str | None:
-        return "cache" if not self.is_data and path != self.root and PASSING.search(os.path.basename(path)) else None
+        return "cache" if not self.is_data and path != self.root and is_passing(path) else None
 
     def listing(self, folder: str) -> list[os.DirEntry[str]]:
         with contextlib.suppress(FileNotFoundError, NotADirectoryError):
@@ -99,6 +95,9 @@ class Folder:
     def walk(self, folder: str, status: os.stat_result) -> Iterator[Entry]:
         """All that is below a folder. That is the folder itself, if it can only be judged as a whole."""
         dumped = self.dumped.get(inode(status))
+        if not dumped and folder in layouts.MANAGED:
+            yield Entry("folder", folder, status, looks_like="cache", is_managed=True)
+            return
         is_whole = dumped or self.earlier("folder", folder).get("isWhole")
         if not is_whole and (looks_like := self.looks_like(folder, True)):
             yield Entry("folder", folder, status, looks_like=looks_like)
@@ -135,13 +134,15 @@ class Folder:
                 yield Entry("folder" if is_folder else "file", path, status, of_server)
             elif is_folder:
                 yield from self.walk(path, status)
+            elif path in layouts.MANAGED:
+                yield Entry("file", path, status, looks_like="cache", is_managed=True)
             elif stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode):
                 if not sqlite.is_companion(name, names):
                     yield Entry("file", path, status, looks_like=self.looks_like(path, False))
 
     def as_a_whole(self, folder: str, statuses: dict[str, os.stat_result]) -> Json | None:
         names = set(statuses)
-        if (keys := rewritten.by_its_signs(folder, names)) is not None:
+        if (keys := layouts.rewritten_folder(folder, names)) is not None:
             return keys
         if not self.place.is_first:
             return {} if self.earlier("folder", folder).get("isWhole") else None
@@ -185,16 +186,15 @@ class Folder:
                     place.add_within(self.item, entry.kind, self.name(entry.path), trace=trace, **keys)
 
     def schema_of(self, entry: Entry) -> Json:
-        """Before `schema: 4`, such names were left out under `data` too."""
+        """Before `schema: 4`, such names were left out even where they are data."""
         names = entry.path[len(self.root) :].split("/")
-        return {"isExtra": True} if self.is_data and any(map(PASSING.search, names)) else {}
+        is_data = self.is_data or entry.path in layouts.DATA
+        return {"isExtra": True} if is_data and any(map(PASSING.search, names)) else {}
 
     def describe(self, entry: Entry) -> Json:
         keys = files.describe(self.place, entry.path, entry.status)
-        if entry.path.endswith("/postgresql.auto.conf") and "content" in keys["facts"]:
-            with open(entry.path, "rb") as file:
-                settings = OF_A_RESTORE.sub(b"", file.read())
-            keys["facts"] |= {"content": digest(settings), "size": str(len(settings))}
+        if "content" in keys["facts"] and (content := layouts.lasting_content(entry.path)) is not None:
+            keys["facts"] |= {"content": digest(content), "size": str(len(content))}
         # A log that has only grown has lost nothing.
         if "content" in keys["facts"] and self.schema_of(entry):
             keys["about"] = self.earlier("file", entry.path).get("about", {"size": keys["facts"]["size"]})
@@ -211,7 +211,8 @@ class Folder:
                 item = place.add_within(self.item, entry.kind, name, about={"path": path}, **keys)
             if entry.whole is None:
                 item["looksLike"], item["about"]["named"] = entry.looks_like, entry.looks_like
-                item["trace"] = {"born": 0, "files": dict.fromkeys(names_in(path), ())}
+                item["trace"] = {"born": 0, "files": {} if entry.is_managed else dict.fromkeys(names_in(path), ())}
+                item["about"] |= {"managed": "yes"} if entry.is_managed else {}
                 return True
             item |= {
                 "isWhole": True,
@@ -266,12 +267,16 @@ class Folder:
         return row
 
 
+def is_passing(path: str) -> bool:
+    return bool(PASSING.search(os.path.basename(path))) and path not in layouts.DATA
+
+
 def names_in(path: str) -> Iterator[str]:
     """The names of all that is in a folder, but empty files. A file that is not empty has the name ``."""
     if not os.path.isdir(path):
         yield from [""] * bool(os.lstat(path).st_size)
     for folder, folders, names in os.walk(path):
-        folders[:] = [name for name in folders if not OF_CONTAINERS.match(f"{folder}/{name}")]
+        folders[:] = [name for name in folders if f"{folder}/{name}" not in layouts.LEFT_OUT]
         for name in folders + names:
             with contextlib.suppress(FileNotFoundError):
                 if name in folders or os.lstat(f"{folder}/{name}").st_size:

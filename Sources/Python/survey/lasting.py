@@ -9,7 +9,8 @@ from collections.abc import Iterator
 import accounts
 import files
 import layers
-from folders import OF_CONTAINERS, PASSING, Entry, Folder
+import layouts
+from folders import Entry, Folder, is_passing
 from packages import PackageFiles, defaults, md5, packaged
 from place import Json, Place
 
@@ -20,19 +21,8 @@ LEFT_OUT = re.compile(r"/(dev|proc|run|sys|etc/(cron\.d|crontab|systemd/system/[
 # In these folders, the system makes only links and a few indexes. Any other file is a package's or the user's.
 INDEXED = re.compile(r"/(etc/(alternatives|rc.\.d|ssl/certs)|usr/share/(doc|info|man|mime))$")
 INDEXES = re.compile(r"/etc/ssl/certs/(ca-certificates\.crt|java/cacerts)$|/usr/share/(info/dir|mime/(?!packages/))")
-# What the system makes again for itself. Like a cache, it may be lost with a warning.
-OF_THE_SYSTEM = re.compile(
-    rf"{INDEXED.pattern}|/(swapfile|boot/initrd.*|var/(crash|spool/(anacron|rsyslog)))$"
-    r"|.*/(node_modules|\.ansible|\.gnupg/random_seed|\.lesshst|\.npm|\.viminfo|\.\w+_history|known_hosts(\.old)?)$"
-    r"|/etc/(\.updated|adjtime|mtab|resolv\.conf|\w+-)$"
-    r"|/var/lib/(NetworkManager|PackageKit|apt|chrony|cloud|command-not-found|dbus|dhcp\w*|dpkg|fail2ban|lastlog)$"
-    r"|/var/lib/(logrotate|man-db|ntp\w*|pam|php/sessions|sudo|systemd|ucf|wtmpdb)$"
-    r"|/var/lib/(containerd|containers|docker|rancher/k3s/(agent|data))$|.*/\.local/share/containers$"
-)
 # A folder of copies. Settings and programs are none, whatever their name.
 BACKUPS = re.compile(r"(?!/(etc|usr)/).*[/_.-]backups?$", re.IGNORECASE)
-# A new machine makes these for itself.
-IDENTITY = re.compile(r"/etc/(machine-id|ssh/ssh_host_|ssl/\w+/ssl-cert-snakeoil|docker/key\.json|rancher/node/)")
 # Their files are in memory, or belong to a container or to another machine.
 FOREIGN = re.compile(r"tmpfs|ramfs|overlay|nsfs|squashfs|autofs|nfs\d?|cifs|smb3|ceph|9p|virtiofs|fuse\..*")
 
@@ -116,7 +106,9 @@ class LastingFolder(Folder):
             if is_edited := not stat.S_ISREG(entry.status.st_mode) or self.is_edited(entry.path):
                 self.shipped.edited.add(entry.path)
             return is_edited
-        return entry.kind == "file" or bool(entry.looks_like) or entry.whole is not None or entry.path not in packaged()
+        if entry.kind == "file" or entry.looks_like or entry.whole is not None:
+            return True
+        return entry.path not in packaged() and entry.path not in layouts.OPTIONAL
 
     def is_edited(self, path: str) -> bool:
         if self.earlier("file", path) or not self.has_content:
@@ -133,18 +125,18 @@ class LastingFolder(Folder):
             keys = {"facts": {"mode": keys["facts"]["mode"]}} | accounts.describe(self.place, entry.path)
         if entry.path in packaged():
             keys["about"] = {"edited": "yes"}
-        if IDENTITY.match(entry.path):
+        if entry.path in layouts.IDENTITY:
             keys["about"] = {"identity": "yes"}
         return keys
 
 
 def is_cache(path: str) -> bool:
-    return bool(PASSING.search(os.path.basename(path)) or OF_THE_SYSTEM.match(path))
+    return is_passing(path) or bool(INDEXED.match(path)) or path in layouts.CACHES
 
 
 def has_only_caches(folder: str) -> bool:
     with contextlib.suppress(OSError):
-        return bool(names := os.listdir(folder)) and all(map(PASSING.search, names))
+        return bool(names := os.listdir(folder)) and all(is_passing(f"{folder}/{name}") for name in names)
     return False
 
 
@@ -158,7 +150,7 @@ def is_compiled_from_package(folder: str) -> bool:
 
 
 def is_left_out(path: str, elsewhere: set[str]) -> bool:
-    return path in elsewhere or bool(LEFT_OUT.match(path) or OF_CONTAINERS.match(path))
+    return path in elsewhere or bool(LEFT_OUT.match(path)) or path in layouts.LEFT_OUT
 
 
 def roots(folder: str, elsewhere: set[str]) -> Iterator[str]:

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from certificates import issued_to
 from place import Json
 from rows import digest
 
@@ -45,8 +46,6 @@ MAY_GROW = re.compile(r"|data|binaryData|(.*\.)?metadata(\.labels|\.annotations)
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*")
 # The taints that follow a node's conditions.
 OF_CONDITIONS = re.compile(r"node\.kubernetes\.io/(?!out-of-service)")
-CERTIFICATE = re.compile(rb"\s*-----BEGIN CERTIFICATE-----([^-]+)")
-EXTENSIONS, ALTERNATIVE_NAMES = 0xA3, b"\x55\x1d\x11"
 
 
 def name_of(one: Json) -> str:
@@ -150,26 +149,3 @@ def renewable(data: dict[str, str]) -> Json:
     stems = {key.rpartition(".")[0] for key in issued}
     keys = [key for key, value in values.items() if key.rpartition(".")[0] in stems and b"PRIVATE KEY-----" in value]
     return data | dict.fromkeys(keys, "a private key") | issued
-
-
-def issued_to(text: bytes) -> str | None:
-    """The issuer and the names of a certificate. Nothing for one that signs itself, since no other can replace it."""
-    with contextlib.suppress(ValueError, IndexError):
-        if found := CERTIFICATE.match(text):
-            signed = elements(elements(elements(base64.b64decode(found[1]))[0][1])[0][1])
-            _, _, issuer, _, subject, *_ = (content for tag, content in signed if tag < 0x80)
-            extensions = elements(elements(signed[-1][1])[0][1]) if signed[-1][0] == EXTENSIONS else []
-            names = [content for _, content in extensions if elements(content)[0][1] == ALTERNATIVE_NAMES]
-            return str([issuer, subject, names]) if issuer != subject else None
-    return None
-
-
-def elements(encoded: bytes) -> list[tuple[int, bytes]]:
-    """The tags and contents of values in DER. Python's own library decodes only the certificate of a peer."""
-    found = []
-    while encoded:
-        start = 2 + max(0, encoded[1] - 0x80)
-        end = start + (int.from_bytes(encoded[2:start]) or encoded[1])
-        found.append((encoded[0], encoded[start:end]))
-        encoded = encoded[end:]
-    return found

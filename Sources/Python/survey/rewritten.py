@@ -10,32 +10,11 @@ import files
 from place import KUBERNETES, Json, Place
 from rows import digest
 
-VAULT, API = "vault: server Vault", f"{KUBERNETES}: server Kubernetes"
-# The names that show such a folder even while its program is stopped, and the server whose reader sees its data.
-SIGNS = [
-    ({"PG_VERSION", "global"}, None),
-    ({"ibdata1"}, None),
-    ({"CURRENT", "LOCK"}, None),
-    ({"snap", "wal"}, None),
-    ({"chunks_head", "wal"}, None),
-    ({"metadata", "store"}, None),
-    ({"metadata", "data", "flags"}, None),
-    ({"vault.db", "raft"}, VAULT),
-    ({"core", "sys", "logical"}, VAULT),
-    ({"core", "sys", "auth"}, VAULT),
-]
-KUBERNETES_DATA = "/var/lib/rancher/k3s/server/db"
+API = f"{KUBERNETES}: server Kubernetes"
 # A segment of a log or of a table, such as 000002.ldb.
 NUMBERED = re.compile(r"_?000[0-9a-fA-F_-]*(\.\w+)?$")
 # These come and go with the process.
 OF_THE_PROCESS = re.compile(r"(?i)\.(pid|lock|tmp)$|^(lock|log)(\.old)?$")
-
-
-def by_its_signs(folder: str, names: set[str]) -> Json | None:
-    """The keys of its item, if it is such a folder."""
-    if folder == KUBERNETES_DATA:
-        return {"server": API}
-    return next(({"server": server} if server else {} for signs, server in SIGNS if signs <= names), None)
 
 
 def is_in_use(names: set[str], written: list[str]) -> bool:

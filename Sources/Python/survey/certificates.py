@@ -1,0 +1,41 @@
+"""What stays of a certificate when its authority issues it again."""
+
+import base64
+import contextlib
+import re
+
+CERTIFICATE = re.compile(rb"\s*-----BEGIN CERTIFICATE-----([^-]+)")
+EXTENSIONS, ALTERNATIVE_NAMES = 0xA3, b"\x55\x1d\x11"
+IN_KUBECONFIG = re.compile(rb"(?<=client-certificate-data: )\S+")
+
+
+def by_names(text: bytes) -> bytes:
+    """A PEM file or a kubeconfig, with the issuer and the names in place of its own certificate. The chain stays."""
+    if names := issued_to(text):
+        return names.encode() + CERTIFICATE.sub(b"", text, count=1)
+    with contextlib.suppress(ValueError):
+        return IN_KUBECONFIG.sub(lambda found: by_names(base64.b64decode(found[0])), text)
+    return text
+
+
+def issued_to(text: bytes) -> str | None:
+    """The issuer and the names of a certificate. Nothing for one that signs itself, since no other can replace it."""
+    with contextlib.suppress(ValueError, IndexError):
+        if found := CERTIFICATE.match(text):
+            signed = elements(elements(elements(base64.b64decode(found[1]))[0][1])[0][1])
+            _, _, issuer, _, subject, *_ = (content for tag, content in signed if tag < 0x80)
+            extensions = elements(elements(signed[-1][1])[0][1]) if signed[-1][0] == EXTENSIONS else []
+            names = [content for _, content in extensions if elements(content)[0][1] == ALTERNATIVE_NAMES]
+            return str([issuer, subject, names]) if issuer != subject else None
+    return None
+
+
+def elements(encoded: bytes) -> list[tuple[int, bytes]]:
+    """The tags and contents of values in DER. Python's own library decodes only the certificate of a peer."""
+    found = []
+    while encoded:
+        start = 2 + max(0, encoded[1] - 0x80)
+        end = start + (int.from_bytes(encoded[2:start]) or encoded[1])
+        found.append((encoded[0], encoded[start:end]))
+        encoded = encoded[end:]
+    return found
