@@ -157,6 +157,14 @@ struct Impact {
     }
 
     func hasAnswered(for item: LabSurvey.Item, in traces: [String: LabSurvey.Item]) -> Bool {
-        traces[machineID(of: item)] != nil
+        traces[machineID(of: item)] != nil && !isBetweenPods(item, in: traces)
+    }
+
+    /// Whether it is in a claim that no pod had mounted at that time, and that has the same volume in the end.
+    private func isBetweenPods(_ item: LabSurvey.Item, in traces: [String: LabSurvey.Item]) -> Bool {
+        let about = root(of: item).about
+        guard let uid = about["volumeUID"], let claim = about["claim"] else { return false }
+        let id = LabSurvey.Item(.volume, "of claim \(claim)", in: item.place).id
+        return traces[id] == nil && last[id]?.about["volumeUID"] == uid
     }
 }

@@ -334,6 +334,24 @@ struct ImpactTests {
         #expect(compare(lab(queue), lab()).tolerated.count == 1)
     }
 
+    @Test func `a claim that no pod mounts is destroyed only if it ends with another volume`() {
+        func mounted(_ uid: String, _ content: Item) -> LabSurvey {
+            var volume = Item(.volume, "of claim shop/data", in: "kubernetes")
+            volume.about = ["machine": "box", "claim": "shop/data", "volumeUID": uid]
+            volume.trace = Trace(born: 1)
+            var content = content
+            (content.place, content.within) = (volume.place, "volume \(volume.name)")
+            return lab(volume, content)
+        }
+        let before = mounted("a", log(1))
+        let moved = compare(before, atFault: lab(), mounted("a", log(1, 2)))
+        #expect(!moved.hasFindings && moved.destroyed.isEmpty)
+        let replaced = compare(before, atFault: lab(), mounted("b", log(1, 2)))
+        #expect(replaced.unseen.count == 1)
+        #expect(replaced.destroyed.count == 2)
+        #expect(compare(before, atFault: lab(), mounted("a", log(3, born: 2))).unseen.count == 1)
+    }
+
     @Test func `new times are a warning, and a link that became a file is called that`() {
         let found = compare(
             lab(file("/srv/app/a")), atFault: lab(), lab(file("/srv/app/a", born: 2, modified: 200)))

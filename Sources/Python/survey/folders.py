@@ -51,6 +51,8 @@ class Folder:
         self.place, self.root = place, root
         self.item: Json = {"place": home, "kind": kind, "name": name} | ({"isExtra": True} if is_extra else {})
         self.within = f"{kind} {name}"
+        # For a claim that is only seen while a pod mounts it, what its item and its databases are found by again.
+        self.mounted: dict[str, str] = {}
         self.is_data = root in {folder.rstrip("/") for folder in place.request["folders"]}
         self.has_content = "traces" not in place.request["readers"]
         reported = [one for one in place.survey["items"] if one["kind"] == "server"]
@@ -167,7 +169,7 @@ class Folder:
         if not os.path.isdir(self.root):
             return
         place, status = self.place, os.stat(self.root)
-        about = {"path": self.root, "machine": place.name}
+        about = {"path": self.root, "machine": place.name} | self.mounted
         self.item = place.add(**self.item, about=about, trace={"born": files.birth(self.root, status)})
         self.item |= files.describe(place, self.root, status)
         listed, others = self.entries
@@ -229,7 +231,7 @@ class Folder:
             where = "" if name.startswith("/") else f" in {self.within}"
             is_extra = bool(keys) or (self.item.get("isExtra", False) and not sqlite.has_usual_name(path))
             if self.has_content:
-                sqlite.read_database(place, path, name + where, self.item["place"], is_extra)
+                sqlite.read_database(place, path, name + where, self.item["place"], is_extra, self.mounted)
         else:
             return False
         return True

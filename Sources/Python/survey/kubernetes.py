@@ -89,11 +89,11 @@ def connected(kubectl: list[str]) -> Iterator[Api]:
 
 def whereabouts(volume: Json) -> dict[str, str]:
     """What a machine needs to find a volume's files."""
-    spec = volume["spec"]
+    spec, meta = volume["spec"], volume["metadata"]
     terms = spec.get("nodeAffinity", {}).get("required", {}).get("nodeSelectorTerms", [])
     nodes = [node for term in terms for one in term.get("matchExpressions", []) for node in one.get("values", [])]
     path = (spec.get("local") or spec.get("hostPath") or {}).get("path", "")
-    return {"volume": volume["metadata"]["name"], "path": path, "node": nodes[0] if nodes else ""}
+    return {"volume": meta["name"], "uid": meta["uid"], "path": path, "node": nodes[0] if nodes else ""}
 
 
 def add_application(place: Place, name: str, spec: Json) -> Json:

@@ -8,20 +8,28 @@ import re
 import files
 import lasting
 from folders import Folder
-from place import KUBERNETES, Place
+from place import KUBERNETES, Json, Place
 
 # What a container mounts of the machine itself.
 OF_THE_SYSTEM = re.compile(r"/(etc|var|var/lib)?$|/(dev|proc|sys|run|tmp|usr|lib|var/(run|log|lib/docker))(/|$)")
+MOUNT = re.compile(r"^/var/lib/kubelet/pods/[^/]+/volumes/([^/]*~csi/[^/]+/mount|[^/]+/[^/]+)")
+
+
+def folder_of_claim(place: Place, volume: Json) -> str | None:
+    """Where this machine has a claim's files now. The path of a mount is new for each pod."""
+    mounts = sorted(glob.glob(f"/var/lib/kubelet/pods/*/volumes/*/{volume['volume']}"))
+    if volume["path"] and (mounts or volume["node"] in (place.name, os.uname().nodename, "")):
+        return str(volume["path"])
+    return next(filter(os.path.ismount, (mount + ("/mount" if "~csi/" in mount else "") for mount in mounts)), None)
 
 
 def read_claims(place: Place) -> None:
     for name, volume in sorted(place.request["claims"].items()):
-        mounts = glob.glob(f"/var/lib/kubelet/pods/*/volumes/*/{volume['volume']}")
-        roots = [root for mount in mounts if os.path.ismount(root := mount + ("/mount" if "~csi/" in mount else ""))]
-        if volume["path"] and (mounts or volume["node"] in (place.name, os.uname().nodename, "")):
-            roots = [volume["path"]]
-        for root in roots[:1]:
-            Folder(place, "volume", f"of claim {name}", root, KUBERNETES).read()
+        if root := folder_of_claim(place, volume):
+            folder = Folder(place, "volume", f"of claim {name}", root, KUBERNETES)
+            if not volume["path"]:
+                folder.mounted = {"claim": name, "volume": volume["volume"], "volumeUID": volume["uid"]}
+            folder.read()
 
 
 def read_data(place: Place) -> None:
@@ -39,17 +47,24 @@ def read_data(place: Place) -> None:
             Folder(place, kind, name, root, place.name, is_extra).read()
 
 
+def present_path(place: Place, about: dict[str, str]) -> str | None:
+    """Where this machine has a folder or a database of the first survey. A claim may have come from another one."""
+    if "volumeUID" not in about:
+        return about["path"] if about.get("machine") == place.name else None
+    root = folder_of_claim(place, about | {"path": ""})
+    return root and root + MOUNT.sub("", about["path"])
+
+
 def read_traces(place: Place) -> None:
     """Reports only the traces of files, and so shows what has changed since the first survey. It asks no program."""
     place.room["files"] *= 2
     for item in place.earlier.values():
-        kind, name, about = item["kind"], item["name"], item["about"]
-        if about.get("machine") != place.name:
+        kind, name = item["kind"], item["name"]
+        if not (path := present_path(place, item["about"])):
             continue
         if kind == "database":
             with contextlib.suppress(OSError):
-                trace = files.trace(place, about["path"], os.stat(about["path"]))
-                place.add(kind, name, place=item["place"], trace=trace)
+                place.add(kind, name, place=item["place"], trace=files.trace(place, path, os.stat(path)))
         elif kind != "folder" or not item["isExtra"]:
-            Folder(place, kind, name, about["path"], item["place"]).read()
+            Folder(place, kind, name, path, item["place"]).read()
     lasting.read(place)

@@ -123,13 +123,15 @@ def read_file(item: Json, database: sqlite3.Connection) -> None:
             add_extras(item, ["passes SQLite's quick_check"])
 
 
-def read_database(place: Place, path: str, name: str, home: str, is_extra: bool = False) -> None:
+def read_database(
+    place: Place, path: str, name: str, home: str, is_extra: bool = False, about: Json | None = None
+) -> None:
     """Reads a database, unless it has been read under another name."""
     status = os.stat(path)
     if inode(status) in place.databases:
         return
     place.databases.add(inode(status))
-    about = {"engine": "sqlite", "path": path, "machine": place.name}
+    about = {"engine": "sqlite", "path": path, "machine": place.name} | (about or {})
     keys: Json = {"facts": files.ownership(status), "trace": files.trace(place, path, status), "isExtra": is_extra}
     item = place.add("database", name, place=home, about=about, **keys)
     with place.reading(item, "table", "view", "sequence"):
