@@ -253,3 +253,80 @@ def test_what_controllers_and_a_right_recovery_change_is_no_loss(cluster):
     machine.run(f"{certificate('other.test')} kubectl delete pvc pg-4")
     lost = before.lost_in(machine.read("kubernetes"))
     assert lost == {"secret shop/web": ["data.tls.crt"], "claim shop/pg-2": ["all"]}
+
+
+def install_longhorn(cluster, number):
+    """Writes objects as Longhorn's manager does. `number` is in all that differs in a new installation."""
+    volume, group = f"pvc-{UUID(int=number)}", {"recurring-job-group.longhorn.io/nightly": "enabled"}
+    target = {"backupTargetURL": "s3://backups@eu/", "syncRequestedAt": str(number)}
+    spec = {"numberOfReplicas": 3, "nodeID": f"pi{number}", "fromBackup": str(number)}
+    for kind, name, labels, body in [
+        ("Setting", "default-replica-count", {}, {"value": "3"}),
+        ("Setting", "latest-longhorn-version", {}, {"value": str(number)}),
+        ("BackupTarget", "default", {}, {"spec": target}),
+        ("RecurringJob", "backup", {}, {"spec": {"groups": ["nightly"]}}),
+        ("Volume", volume, group | {"longhornvolume": volume}, {"spec": spec}),
+    ]:
+        url, manager = f"/apis/longhorn.io/v1beta2/namespaces/shop/{kind.lower()}s", "?fieldManager=longhorn-manager"
+        one = {"apiVersion": "longhorn.io/v1beta2", "kind": kind, "metadata": {"name": name, "labels": labels}}
+        made = cluster.ask("POST", url + manager, one | body)
+        assert cluster.ask("PUT", f"{url}/{name}/status{manager}", made | {"status": {"ownerID": "a"}})["kind"] == kind
+    cluster.machine.run(f"""kubectl create -f - <<END
+apiVersion: v1
+kind: PersistentVolume
+metadata: {{name: {volume}}}
+spec:
+  {{accessModes: [ReadWriteOnce], capacity: {{storage: 1Gi}}, csi: {{driver: longhorn.io, volumeHandle: {volume}}}}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {{name: erp}}
+spec: {{volumeName: {volume}, accessModes: [ReadWriteOnce], resources: {{requests: {{storage: 1Gi}}}}}}
+END""")
+    return volume
+
+
+def test_longhorn_keeps_its_settings_and_those_of_each_claim_s_volume(cluster):
+    machine = cluster.machine
+    for kind in ("Setting", "BackupTarget", "RecurringJob", "Volume"):
+        one = definition("longhorn.io", "v1beta2", kind)
+        one["spec"]["versions"][0]["subresources"] = {"status": {}}
+        cluster.ask("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", one)
+    machine.run("kubectl wait crd --all --for=condition=Established")
+    install_longhorn(cluster, 1)
+    before = machine.read("kubernetes")
+    # The old volume stays, as it does with the policy Retain.
+    machine.run("kubectl delete settings,backuptargets,recurringjobs --all; kubectl delete pvc erp")
+    volume = install_longhorn(cluster, 2)
+    assert before.lost_in(machine.read("kubernetes")) == {}
+
+    machine.run(f"""set_to() {{ kubectl patch $1 --field-manager=longhorn-manager --type=merge -p "$2"; }}
+        set_to setting/default-replica-count 'value: "1"'; set_to backuptarget/default 'spec: {{backupTargetURL: ""}}'
+        set_to recurringjob/backup 'spec: {{groups: []}}'; set_to volume/{volume} 'spec: {{numberOfReplicas: 1}}'
+        kubectl label volume/{volume} recurring-job-group.longhorn.io/nightly-""")
+    assert before.lost_in(machine.read("kubernetes")) == {
+        "definition of Setting.longhorn.io shop/default-replica-count": ["value"],
+        "definition of BackupTarget.longhorn.io shop/default": ["spec.backupTargetURL"],
+        "definition of RecurringJob.longhorn.io shop/backup": ["spec.groups"],
+        "definition of Volume.longhorn.io of claim shop/erp": [
+            "metadata.labels.recurring-job-group.longhorn.io/nightly",
+            "spec.numberOfReplicas",
+        ],
+    }
+
+
+def test_only_the_secrets_that_a_program_makes_for_itself_may_be_new(cluster):
+    install = """for name in longhorn-webhook-{ca,tls} vso-cc-kubernetes-$SRANDOM longhorn-backup-login; do
+    kubectl create secret generic $name --from-literal=key=$SRANDOM --output=name
+done >/tmp/made
+kubectl create --output=name -f - >>/tmp/made <<END
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: longhorn-webhook-validator}
+webhooks:
+  - {name: validator.longhorn.io, sideEffects: None, admissionReviewVersions: [v1],
+     clientConfig: {service: {namespace: shop, name: hook}, caBundle: "$(base64 <<<$SRANDOM)"}}
+END"""
+    cluster.machine.run(install)
+    lost = cluster.machine.losses(f"xargs kubectl delete </tmp/made; {install}", "kubernetes")
+    assert lost == {"secret shop/longhorn-backup-login": ["data.key"]}

@@ -12,6 +12,7 @@ import tempfile
 import time
 from collections.abc import Iterator
 
+import layouts
 import manifests
 from place import KUBERNETES, POD_SUFFIX, Json, Place, Unreadable, predecessors
 
@@ -166,6 +167,29 @@ def add_fields(place: Place, one: Json, main: Json | None) -> None:
         place.add_within(main, "definition", name, parts=parts, isExtra=True)
 
 
+def claims_by_handle(objects: list[Json], old_names: dict[str, str]) -> dict[str, str]:
+    """The names of the claims, by the names that a CSI driver has for their volumes."""
+    drivers = {manifests.name_of(one): one["spec"].get("csi") for one in objects if one["kind"] == "PersistentVolume"}
+    found = {}
+    for claim in (one for one in objects if one["kind"] == "PersistentVolumeClaim"):
+        if driver := drivers.get(claim["spec"].get("volumeName")):
+            name = manifests.name_of(claim)
+            found[driver["volumeHandle"]] = old_names.get(name, name)
+    return found
+
+
+def add_listed_fields(place: Place, one: Json, claim: str | None) -> bool:
+    """Reports the fields that layouts.toml lists for an object, and returns whether it lists any."""
+    for name in [manifests.name_of(one)] + [f"of claim {claim}"] * bool(claim):
+        title = f"{one['kind']} {name}"
+        if (listed := layouts.lasting_fields(title)) and not one["metadata"].get("deletionTimestamp"):
+            parts = manifests.parts(one, place.is_first)
+            parts = {path: value for path, value in parts.items() if re.fullmatch(listed, path)}
+            place.add("definition", f"of {title}", place=KUBERNETES, parts=parts, isExtra=True)
+            return True
+    return False
+
+
 def read(place: Place) -> None:
     if not (kubectl := find_kubectl()):
         return
@@ -184,9 +208,12 @@ def read(place: Place) -> None:
                 server["doubt"] = f"its objects of the kind {kind} could not be read"
     volumes = {one["metadata"]["name"]: whereabouts(one) for one in objects if one["kind"] == "PersistentVolume"}
     claims, delivered = claim_names(place, objects), set(manifests.delivered_secrets(objects))
+    handles = claims_by_handle(objects, claims)
     for one in objects:
         main = add_main_item(place, one, volumes, claims)
         if main and main["kind"] == "claim" and main["about"]:
             main["about"] |= {"workloads": workloads_of(one, objects)}
+        if add_listed_fields(place, one, handles.get(one["metadata"]["name"])):
+            continue
         if manifests.must_stay(one) and not (one["kind"] == "Secret" and manifests.name_of(one) in delivered):
             add_fields(place, one, main)

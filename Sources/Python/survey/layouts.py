@@ -35,6 +35,8 @@ class Paths:
 
 DATA, MANAGED, REISSUED, PARTLY_IGNORED = map(Paths, ("data", "managed", "reissued", "ignore"))
 CACHES, IDENTITY, LEFT_OUT, OPTIONAL = map(Paths, ("cache", "identity", "leftOut", "optional"))
+OWN_OBJECTS = any_of(pattern for program in PROGRAMS for pattern in program.get("ownObjects", ()))
+FIELDS: dict[str, str] = {name: paths for program in PROGRAMS for name, paths in program.get("fields", {}).items()}
 REWRITERS = [
     (program, list(map(set, program.get("signs", ()))), any_of(program.get("rewritten", ())))
     for program in PROGRAMS
@@ -48,6 +50,11 @@ def rewritten_folder(folder: str, names: set[str]) -> Json | None:
         if any(map(names.issuperset, signs)) or paths.fullmatch(folder):
             return {"server": program["server"]} if "server" in program else {}
     return None
+
+
+def lasting_fields(title: str) -> str | None:
+    """An expression for the fields that must stay of a Kubernetes object, if its program lists them."""
+    return next((paths for name, paths in FIELDS.items() if re.fullmatch(name, title)), None)
 
 
 def lasting_content(path: str) -> bytes | None:

@@ -7,18 +7,14 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+import layouts
 from certificates import issued_to
 from place import Json
 from rows import digest
 
 CONTROL_PLANE = re.compile(r"kube-(apiserver|controller-manager|scheduler)|kubelet|k3s.*|api-priority-and-fairness.*")
-# By `KIND NAME`, the objects that are left out although no controller owns them.
-PASSING = re.compile(
-    # What a provisioner has named after the UID of a claim or a snapshot cannot come back under that name.
-    r".*(pvc|snapcontent)-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}.*"
-    # Helm keeps only its last releases, and a token for new nodes expires.
-    r"|Secret (.*/sh\.helm\.release\.|kube-system/bootstrap-token-).*"
-)
+# What a provisioner has named after the UID of a claim or a snapshot cannot come back under that name.
+PROVISIONED = re.compile(r"(pvc|snapcontent)-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 # By `KIND PATH`, the fields that are left out.
 LEFT_OUT = re.compile(
     # These describe one life of an object.
@@ -64,7 +60,8 @@ def must_stay(one: Json) -> bool:
         or meta.get("deletionTimestamp")
         or (writers and all(map(CONTROL_PLANE.fullmatch, writers - controllers)))
         or (one["kind"] == "Pod" and one["spec"].get("restartPolicy") != "Always")
-        or PASSING.fullmatch(f"{one['kind']} {name_of(one)}")
+        or PROVISIONED.search(name_of(one))
+        or layouts.OWN_OBJECTS.fullmatch(f"{one['kind']} {name_of(one)}")
     )
 
 

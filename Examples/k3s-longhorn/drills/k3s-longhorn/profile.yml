@@ -85,6 +85,8 @@ drills:
       - name: checked every minute
         backup: *snapshot
         prepare: {script: faults/check-every-minute.sh, timeout: 6m}
+        # The preparation changes this setting.
+        mayDiffer: ["kubernetes: definition of Setting.longhorn.io longhorn-system/snapshot-data-integrity-cronjob"]
         inject: *corrupt
         confirm: *differ
         healsItself: Longhorn compares the snapshots' checksums, and rebuilds the replica that differs
