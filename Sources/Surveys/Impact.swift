@@ -124,6 +124,15 @@ struct Impact {
             || (isDestroyed(item) && item.about["identity"] != nil)
     }
 
+    /// The ids of the servers and databases that had their data in an `emptyDir`, and are in a new pod now.
+    var endedWithTheirPods: Set<String> {
+        let ended = first.filter { id, old in
+            guard let pod = old.about["endsWithPod"], let new = last[id] else { return false }
+            return new.about["endsWithPod"] != pod && new.doubt == nil
+        }
+        return Set(ended.keys)
+    }
+
     /// How many Git repositories have more commits than at first.
     var grownRepositories: Int {
         first.count { id, old in old.kind == .repository && last[id]?.count ?? 0 > old.count ?? 0 }

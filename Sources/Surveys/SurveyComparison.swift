@@ -6,7 +6,7 @@ package struct SurveyComparison: Sendable {
     package private(set) var unseen: [Finding] = []
     /// What is not as it was or was not seen, and the case has declared.
     package private(set) var declared: [Finding] = []
-    /// The logs, caches and backups that are gone, and do not fail the case.
+    /// The logs, caches, backups and data of an `emptyDir` that are gone, and do not fail the case.
     package private(set) var tolerated: [Finding] = []
     /// What was hit and is gone, and does not fail the case since it also goes in a quiet run.
     package private(set) var excused: [Finding] = []
@@ -44,6 +44,8 @@ package struct SurveyComparison: Sendable {
     private var declaredServers: Set<String> = []
     /// The items that were read before and could not be read now, so that they may be lost.
     private var unreadable: [LabSurvey.Item] = []
+    /// The ids of the servers and databases whose data was not meant to outlast a pod that has ended.
+    private var ephemeral: Set<String> = []
     private let allowed: Declarations
     private let baselines: Declarations
     private let churn: Churn
@@ -63,6 +65,7 @@ package struct SurveyComparison: Sendable {
         failedDumps = before.unread.filter { $0.paths != nil }
         let (then, now) = (before.itemsByID, after.itemsByID)
         let impact = Impact(of: history, from: then, to: now, churn: churn)
+        ephemeral = impact.endedWithTheirPods
         let stopped = Set(before.items(.machine).filter { now[$0.id] == nil }.map(\.place))
         let newContents = impact.newContents
         let byKind = Dictionary(grouping: before.items, by: \.kind)
@@ -323,10 +326,17 @@ package struct SurveyComparison: Sendable {
         return !entries.isEmpty
     }
 
+    private func isEphemeral(_ item: LabSurvey.Item) -> Bool {
+        let ids: [String?] = [item.id, item.parentID, item.server]
+        return !ephemeral.isDisjoint(with: ids.compactMap(\.self))
+    }
+
     private mutating func add(_ finding: Finding) {
         let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
         if allows(finding.item) || aspects.allSatisfy({ allows($0, of: finding.item) }) {
             declared.append(finding)
+        } else if isEphemeral(finding.item) {
+            tolerated.append(finding)
         } else if finding.doubt == nil {
             differences.append(finding)
         } else if finding.changes.isEmpty, baselines.cover(finding.item) {

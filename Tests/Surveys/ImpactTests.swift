@@ -352,6 +352,21 @@ struct ImpactTests {
         #expect(compare(before, atFault: lab(), mounted("a", log(3, born: 2))).unseen.count == 1)
     }
 
+    @Test func `the rows in an emptyDir may end with their pod, with a warning`() {
+        func pod(_ uid: String?, rows: Int) -> LabSurvey {
+            var database = Item(.database, "app.db", in: "kubernetes")
+            database.about["endsWithPod"] = uid
+            var table = Item(.table, "users", in: "kubernetes")
+            (table.within, table.count) = ("database app.db", rows)
+            return lab(database, table)
+        }
+        let moved = compare(pod("a", rows: 2), pod("b", rows: 0))
+        #expect(!moved.hasFindings)
+        #expect(moved.tolerated.count == 1)
+        #expect(compare(pod("a", rows: 2), pod("a", rows: 0)).differences.count == 1)
+        #expect(compare(pod(nil, rows: 2), pod("b", rows: 0)).differences.count == 1)
+    }
+
     @Test func `new times are a warning, and a link that became a file is called that`() {
         let found = compare(
             lab(file("/srv/app/a")), atFault: lab(), lab(file("/srv/app/a", born: 2, modified: 200)))

@@ -75,3 +75,30 @@ def test_a_dump_that_fails_after_the_recovery_is_in_doubt(diary):
 def test_a_refusal_has_its_reason(machine, name, before, reason):
     start(machine, name, before)
     assert machine.read("programs").unread == [reason]
+
+
+def start_without_shell(machine, name, client, files):
+    """Starts a program in a root that has only itself, a link to its client, and libraries."""
+    machine.run(f"""mkdir -p /opt/image/{{usr/bin,usr/lib,srv/diary,wal}}; cd /opt/image; ln -s usr/{{bin,lib}} .
+        mount --bind /usr/lib usr/lib; [ ! -d /lib64 ] || cp -rL /lib64 .; cp /bin/sleep bin/{name}
+        {files}; ln -s /client bin/{client}""")
+    machine.serve(f"exec chroot /opt/image {name} 600 4>/opt/image/wal/1", until=f"pgrep -x {name}")
+
+
+def test_a_built_in_dump_needs_no_shell_beside_its_program(machine):
+    start_without_shell(machine, "prometheus", "promtool", "cp /bin/echo client; mkdir -p opt/image")
+    reading = machine.read("programs")
+    assert reading.unread == [] and reading["dump of Prometheus, samples"]["count"] == 1
+    machine.run("rm /opt/image/client")
+    assert machine.read("programs").unread == ["Prometheus: promtool is not installed where it runs"]
+
+
+def test_one_plain_command_needs_no_shell_and_any_other_says_that_it_does(machine):
+    start_without_shell(machine, "diary", "cat", "cp /bin/cat client; seq 2 >'srv/diary/a; b'")
+    entry = DIARY | {"run": "cat '/srv/diary/a; b'\n"}
+    lost = machine.losses("sed -i 1d /opt/image/srv/diary/a*", "programs", programs=[entry])
+    assert lost == {"dump of diary": ["1 rows"]}
+    for run in ("cat /srv/diary/*", "cat a | cat", 'cat "$FILE"', "cat a\ncat b", "A=1 cat"):
+        assert machine.read("programs", programs=[DIARY | {"run": run}]).unread == [
+            "diary: sh is not installed where it runs, so `run` must be one command without pipes, variables or `*`"
+        ]

@@ -13,7 +13,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from configuration import Configuration
-from place import Json, Place, Unreadable, label
+from place import Json, Place, Unreadable, label, lifetime
 from processes import Process, inode
 from rows import packed
 
@@ -23,12 +23,20 @@ with open(f"{os.path.dirname(__file__)}/programs.toml", "rb") as table:
 NAME_LENGTH = 15
 # A program's variables that would disturb the machine's own commands, and text that is no variable.
 DISTURBING = re.compile(r"LD_|BASH|TMPDIR$|.*\W|$")
+# A command in which a shell only splits words and removes quotes, so that the machine's shell can do that.
+PLAIN_COMMAND = re.compile(r"""[\w./-]+( ([\w ./:=,@%+-]|'[^']*'|"[^"$`\\]*")*)?""")
+NO_SHELL = "sh is not installed where it runs, so `run` must be one command without pipes, variables or `*`"
 # What an entry's commands can use. programs.toml explains it.
 PRELUDE = r"""
 shopt -s inherit_errexit nullglob
 refuse() { echo "$*" >&3; exit 1; }
 inside() { $INSIDE "$@" 3>&-; }
-needs() { for one; do inside sh -c 'command -v "$0"' "$one" >&2 || refuse "$one is not installed where it runs"; done; }
+rooted() { python3 -IS -c "import glob, os, shutil, sys; os.chdir('/proc/$PID/cwd'); os.chroot('$ROOT'); $1" "${@:2}"; }
+missing() { rooted 'print(next((name for name in sys.argv[1:] if not shutil.which(name)), ""))' "$@"; }
+needs() { local name; name=$(missing "$@"); [ -z "$name" ] || refuse "$name is not installed where it runs"; }
+contents() { rooted '
+for path in sorted(glob.glob(sys.argv[1])) if "*" in sys.argv[1] else sys.argv[1:]:
+    sys.stdout.buffer.write(open(path, "rb").read() + b"\n")' "$1"; }
 opened() { find "/proc/$PID/fd" -type l -printf '%l\n' | grep -E "$1" | sort -u || true; }
 option() { sed -zEn "/^--?($1)\$/ {n;p;q}; s/^--?($1)=//p" "/proc/$PID/cmdline" | tr -d '\0' | grep . || echo "${2-}"; }
 fits() { [ -z "$IS_FIRST" ] || [[ $(du -sm "$ROOT$1" | cut -f 1) -le 32 ]] || refuse "$1 has more than 32 MB"; }
@@ -90,6 +98,7 @@ class Program:
     def __init__(self, place: Place, server: Json, entry: Json, processes: list[Process]) -> None:
         self.place, self.server, self.entry, self.processes = place, server, entry, processes
         self.files: dict[str, str] = {}
+        self.lifetime: dict[str, str] = {}
         self.rows: dict[str, array[int]] = defaultdict(lambda: array("I"))
 
     def dump(self) -> None:
@@ -98,6 +107,8 @@ class Program:
             for process in self.processes:
                 shell = Shell(place, self.entry, process)
                 self.files.update(shell.files())
+                # What the user has written a reader for is meant to last.
+                self.lifetime = {} if "run" in self.entry else lifetime(process, *self.files)
                 for count, (name, checksum) in enumerate(shell.records()):
                     # To go on would take the time of the other readers.
                     if place.is_first and count == room:
@@ -113,7 +124,7 @@ class Program:
             unread = next(one for one in place.survey["unread"] if one["what"] == self.server["name"])
             unread["paths"] = sorted(self.files)
             return
-        about = {"owns": " ".join(self.files.values()), "process": str(self.processes[0].pid)}
+        about = {"owns": " ".join(self.files.values()), "process": str(self.processes[0].pid)} | self.lifetime
         server = place.add(**self.server, states=["runs"], about=about)
         for name, rows in [] if has_failed else sorted(self.rows.items()):
             title = f"of {server['name']}" + (f", {name}" if name else "")
@@ -123,9 +134,12 @@ class Program:
 
 def of_manifest(entry: Json) -> Json:
     """An entry of `baseline`, in the form of those in programs.toml."""
-    dump = "inside sh -ec" if entry["process"] else "3>&- bash -euo pipefail -c"
-    folders = shlex.join(["printf", r"%s\n", *entry["folders"]])
-    return entry | {"folders": folders, "dump": f"{dump} {shlex.quote(entry['run'])}"}
+    run = entry["run"].strip()
+    dump = f"3>&- bash -euo pipefail -c {shlex.quote(run)}"
+    if entry["process"]:
+        plain = f"needs {run.split()[0]}; inside {run}" if PLAIN_COMMAND.fullmatch(run) else f"refuse '{NO_SHELL}'"
+        dump = f'if [ -z "$(missing sh)" ]; then inside sh -ec {shlex.quote(run)}; else {plain}; fi'
+    return entry | {"folders": shlex.join(["printf", r"%s\n", *entry["folders"]]), "dump": dump}
 
 
 def running(place: Place, name: str, entry: Json) -> Iterator[Program]:

@@ -23,6 +23,9 @@ Json = dict[str, Any]
 KUBERNETES = "kubernetes"
 # The part of a pod's name that is new whenever the pod is.
 POD_SUFFIX = re.compile(r"(-[b-df-hj-np-tv-xz24-9]{6,10})?-[b-df-hj-np-tv-xz24-9]{5}$")
+# The kubelet gives this mount to each container.
+POD_UID = re.compile(r"/pods/([0-9a-f-]{32,36})/etc-hosts /etc/hosts ")
+EMPTY_DIRS = "volumes/kubernetes.io~empty-dir"
 # An operator such as CloudNativePG counts its instances from 1, and gives a replaced one the next number.
 SERIAL = re.compile(r"-[1-9]\d*(?=(-[a-z]+)*$)")
 
@@ -48,11 +51,27 @@ def predecessors(new: Iterable[str], gone: Iterable[str]) -> dict[str, str]:
 
 def pod_of(process: Process) -> str | None:
     """Its pod as NAMESPACE/NAME, without the part that is always new."""
-    if pod := re.search(r"/pods/([0-9a-f-]{32,36})/etc-hosts /etc/hosts ", process.read("mountinfo")):
+    if pod := POD_UID.search(process.read("mountinfo")):
         for namespace, name, uid in (folder.split("_") for folder in os.listdir("/var/log/pods")):
             if uid == pod[1]:
                 return f"{namespace}/{POD_SUFFIX.sub('', name)}"
     return None
+
+
+def lifetime(process: Process, *paths: str) -> dict[str, str]:
+    """For an item's `about`, the UID of the process's pod, if each of these paths of it is in an emptyDir."""
+    table = process.read("mountinfo")
+    if not paths or not (pod := POD_UID.search(table)):
+        return {}
+    # One in memory is a file system of its own, and so its mount does not show the kubelet's folder.
+    in_memory = map(os.stat, filter(os.path.ismount, glob.glob(f"/var/lib/kubelet/pods/{pod[1]}/{EMPTY_DIRS}/*")))
+    devices = {f"{os.major(one.st_dev)}:{os.minor(one.st_dev)}" for one in in_memory}
+    is_empty_dir = {
+        f"{point.rstrip('/')}/": device in devices or f"/{pod[1]}/{EMPTY_DIRS}/" in source
+        for _, _, device, source, point, *_ in map(str.split, table.splitlines())
+    }
+    nearest = (max(filter(f"{path}/".startswith, is_empty_dir), key=len, default="") for path in paths)
+    return {"endsWithPod": pod[1]} if all(map(is_empty_dir.get, nearest)) else {}
 
 
 class Place:
@@ -100,6 +119,7 @@ class Place:
         home, where = self.home(process)
         about = {"folder": inode(process.status(data)), "where": where.strip()}
         about |= {"node": self.name, "process": str(process.pid)}
+        about |= lifetime(process, process.link(data) if data == "cwd" else data.removeprefix("root"))
         return self.add("server", name.format(where=where), ["runs"], place=home, about=about, **more)
 
     def take(self, what: str, amount: int) -> bool:

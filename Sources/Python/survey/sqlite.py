@@ -9,7 +9,7 @@ import tempfile
 from collections import defaultdict
 
 import files
-from place import Json, Place, Unreadable
+from place import Json, Place, Unreadable, lifetime
 from processes import inode
 from rows import add_extras, add_statement, checksums, definition, parse
 
@@ -155,4 +155,4 @@ def read(place: Place) -> None:
             with contextlib.suppress(OSError):
                 if re.match("/(?!proc/|sys/)", name) and not NO_DATA.search(name) and is_database(path):
                     home, where = place.home(process)
-                    read_database(place, path if where else name, name + where, home)
+                    read_database(place, path if where else name, name + where, home, about=lifetime(process, name))
