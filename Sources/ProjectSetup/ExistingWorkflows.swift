@@ -81,7 +81,7 @@ struct ExistingWorkflows {
         let command =
             #/
             (?:tofu|terraform|terragrunt) (?:\s+(?:-\S+|run-all))* [\s-]+ (?:apply|destroy) | ansible-playbook | pulumi\s+up
-            | kubectl\s (?:.*\s)? (?:apply|delete|patch|replace) | helm(?:file)?\s (?:.*\s)? (?:install|upgrade|apply|sync)
+            | kubectl\s (?:.*\s)? (?:apply|delete|patch|replace) | helm(?:file)?\s (?!plugin) (?:.*\s)? (?:install|upgrade|apply|sync)
             | argocd\s+app\s+sync | (?:vault|bao)\s+ (?:policy\s+)? write
             /#
         return script.replacing("\\\n", with: " ").split(whereSeparator: \.isNewline)

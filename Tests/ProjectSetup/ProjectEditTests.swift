@@ -41,6 +41,12 @@ struct ProjectEditTests {
         #expect(edit.manifest == "runbook:\n  path: R.md\n\(steps)settle: 5s\n")
     }
 
+    @Test func `a mapping of one line takes a rule, and takes it only once`() throws {
+        var (edit, _) = try open("runbook: {path: R.md, reading: wide}  # Mine.\n")
+        for _ in 1...2 { try edit.add(stepRules: ["- new"]) }
+        #expect(edit.manifest == "runbook:  # Mine.\n  path: R.md\n  reading: wide\n  steps:\n    - new\n")
+    }
+
     @Test(arguments: ["drills:\n", "drills: {}\n", "schema: 4"])
     func `a row of the user's gives the drill its names, and stays`(manifest: String) throws {
         var (edit, _) = try open(manifest, rows: [MapDraft.row("box", "Restore", drill: "Own", case: "gone")])

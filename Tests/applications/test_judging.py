@@ -4,7 +4,7 @@ import time
 from unittest.mock import Mock
 
 import pytest
-from gitops import images, large_ids, provisioner, status, sync
+from gitops import bad_commit, causes, images, ingress, large_ids, provisioner, status, sync
 from gitops.project import Remote
 
 WEB = {"kind": "Deployment", "name": "web", "namespace": "shop", "status": "Synced"}
@@ -107,3 +107,54 @@ def test_a_digest_replaces_the_tag():
 
 def test_only_large_ids_change():
     assert large_ids.in_text("app:x:100000:65534:room 70000:/:/bin/sh\n") == "app:x:65533:65534:room 70000:/:/bin/sh\n"
+
+
+def test_a_workload_that_is_being_pruned_has_no_error_and_is_not_announced():
+    old = [WEB | {"status": "OutOfSync", "requiresPruning": True}]
+    item = application(state="OutOfSync", automated={"prune": True}, resources=old)
+    findings = judged(item, pods=[pod("web", "InvalidImageName")])
+    assert (findings.failing, findings.notes, findings.awaits_sync) == ([], [], True)
+
+
+@pytest.mark.parametrize(("pattern", "path"), [("/.+", "/drill"), ("^/item/[0-9]+$", "/item/1"), ("^/[A-Z]{9}", "")])
+def test_a_regular_expression_is_requested_by_an_example(pattern, path):
+    assert ingress.example(pattern) == path
+
+
+def test_a_host_gets_a_note_only_if_its_app_knows_no_page(monkeypatch):
+    answers = {("a.test", "/"): 200, ("a.test", "/api/"): 404, ("b.test", "/x"): 404, ("b.test", "/y"): 404}
+    monkeypatch.setattr(ingress, "named_pages", lambda _: answers)
+    monkeypatch.setattr(ingress, "status", lambda *page: answers[page])
+    assert ingress.check(None) == ([], ["b.test reaches its app, which answers 404"])
+
+
+@pytest.mark.parametrize(
+    ("revision", "is_automated", "since", "undone"),
+    [("a", True, 60, ["Deployment web"]), ("new", True, 60, []), ("a", False, 60, []), ("a", True, 61, [])],
+)
+def test_only_a_sync_without_a_new_commit_has_undone_a_step(revision, is_automated, since, undone):
+    results = [WEB | {"message": "deployment.apps/web configured"}, WEB | {"name": "b", "message": "b unchanged"}]
+    state = {
+        "startedAt": "1970-01-01T00:01:00Z",
+        "operation": {"initiatedBy": {"automated": is_automated}},
+        "syncResult": {"revision": revision, "resources": results},
+    }
+    assert causes.set_back(application(operationState=state, history=[{"revision": "a"}]), since) == undone
+
+
+@pytest.mark.parametrize(
+    ("key", "line", "broken"),
+    [
+        ("targetPort", "  - {port: 80, targetPort: {{ .Values.port }}}", "  - {port: 80, targetPort: 59999}"),
+        ("image", '  image: "{{ .repo }}:{{ .tag | default "1" }}" # Own', "  image: bad-commit.invalid/app # Own"),
+        ("image", "image: {repository: web}\n# image: old\nimage:\n  tag: 1", None),
+    ],
+)
+def test_a_bad_commit_changes_only_plain_values(key, line, broken):
+    assert bad_commit.with_mistake(line, key) == (broken or line)
+
+
+def test_what_was_there_before_the_save_and_is_gone_was_pruned():
+    findings = status.Findings()
+    status.judge(application(), {}, [], findings, had=["Deployment web", "PersistentVolumeClaim data"])
+    assert findings.notes == ["web: pruned PersistentVolumeClaim data"]

@@ -151,3 +151,19 @@ def test_a_repository_in_production_must_be_cloned(read):
     apps = [application(f"app{index}", repoURL=url, path=".") for index, url in enumerate(urls)]
     found = read({"apps.yaml": apps})
     assert (found["toClone"], found["foreign"]) == ([urls[1]], [urls[2]])
+
+
+def test_each_chart_that_can_be_installed_gets_an_application(read):
+    files = {f"{folder}/Chart.yaml": f"name: {folder[-3:]}" for folder in ("web", "web/charts/sub", "tests/any")}
+    found = read(files | {"lib/Chart.yaml": "{name: lib, type: library}"})
+    assert (found["roots"], found["deployed"]) == ([], ["web"])
+    assert "path: web" in found["ofCharts"]
+    assert read({"root.yaml": [application("own", path="web")]})["ofCharts"] == ""
+
+
+def test_values_do_not_add_a_tag_that_no_pod_uses(read):
+    ingress = item("Ingress", "web", "networking.k8s.io/v1", rules=[{"host": "www.example.org"}])
+    helm = {"valuesObject": {"image": {"repository": "registry.example.org/web", "tag": ""}}}
+    web = workload("web", image="registry.example.org/web:1")
+    found = read({"web.yaml": [application("web", path="web", helm=helm)], "web/all.yaml": [ingress, web]})
+    assert found["ownImages"] == ["registry.example.org/web:1"]

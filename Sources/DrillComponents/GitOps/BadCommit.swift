@@ -1,4 +1,5 @@
 import DrillEngine
+import DrillManifest
 import StrictYAML
 
 /// `git.bad-commit`: pushes a commit with a wrong port or a wrong image, which Argo CD then deploys.

@@ -18,7 +18,6 @@ struct LabContents: Sendable {
     var firstDrills: [DraftedDrill] = []
     /// A drill for a service that starts again by itself, in case that no section starts one.
     var crash: DraftedDrill?
-    var badCommits = BadCommitDraft()
     /// What was found and is not covered, in sentences.
     var gaps: [String] = []
 
@@ -104,11 +103,11 @@ struct DraftCompletion {
     private func table(from coverage: DataCoverage?, in environment: DrillEnvironment) async throws
         -> DataTable?
     {
-        let (store, cases) = (environment.evidence, try Self.profile(profile.name, of: project).caseOutlines)
+        let (store, profile) = (environment.evidence, try Self.profile(profile.name, of: project))
         let all = ((try? store.endedCases(of: store.runs())) ?? []).map(\.verdict).filter {
             $0.sandbox.profile == profile.name && $0.mutation == nil
         }
-        let verdicts = cases.compactMap { one -> Verdict? in
+        let verdicts = profile.caseOutlines.compactMap { one -> Verdict? in
             guard !all.isEmpty, let plan = try? environment.plan(drill: one.drill, case: one.name) else {
                 return nil
             }
@@ -119,7 +118,7 @@ struct DraftCompletion {
             }
         }
         guard let coverage else { return try await DataTable.seen(in: environment, verdicts: verdicts) }
-        return coverage.table(of: profile.name, cases: cases, verdicts: verdicts)
+        return coverage.table(of: profile, verdicts: verdicts)
     }
 
     private mutating func readMachines(isFirst: Bool) async throws -> LabContents {
@@ -160,7 +159,7 @@ struct DraftCompletion {
             try edit.add(["path: \(ProjectDraft.quoted(found.path))", "reading: wide"], under: "runbook")
             result.choices.append("runbook: \(found.path)")
         }
-        let sections = draft.sections.filter { profile.manifest.runbook.sections[$0.key] == nil }
+        let sections = draft.sections.filter { !profile.manifest.runbook.namesSections(of: $0.key) }
         if !sections.isEmpty { try edit.add(sections.values.sorted(), under: "sections", in: "runbook") }
         if isFirst { result.notes += draft.notes }
         var contents = tried.contents

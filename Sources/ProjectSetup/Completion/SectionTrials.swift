@@ -140,7 +140,7 @@ struct SectionTrials {
             }
             if !draft.subjects.isEmpty { return .restore(seen) }
         }
-        if seen.backups.isEmpty, let drill = contents.badCommits.drill(following: section) {
+        if seen.backups.isEmpty, let drill = lab.badCommits?.drill(following: section) {
             return .outcome(.drill(drill))
         }
         let withoutJob = Outcome.none(

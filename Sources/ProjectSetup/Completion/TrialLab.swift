@@ -18,6 +18,8 @@ struct TrialLab {
     }
 
     let backups: BackupJobs
+    /// Nil unless the lab is on a built-in base.
+    let badCommits: BadCommitDraft?
     /// Whether it is no longer fit for another section.
     private(set) var isSpoiled = false
     private let scratch: ScratchLab, lab: RunningLab, stores: [FoundData], services: [FoundService]
@@ -33,6 +35,7 @@ struct TrialLab {
         (self.scratch, lab, self.playsTime) = (scratch, RunningLab(testbed, of: profile), playsTime)
         (stores, services) = (contents.data, contents.services.filter { !$0.isStock })
         timeout = profile.manifest.settle * testbed.slowdown
+        badCommits = profile.gitOps == nil ? nil : try await BadCommitDraft(in: lab)
         backups = try await BackupJobs(in: scratch, of: profile, stores: stores)
         _ = try await scratch.system.becomesHealthy(within: timeout)
         survey = try await scratch.survey()

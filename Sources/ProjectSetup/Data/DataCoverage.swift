@@ -19,6 +19,12 @@ struct DataCoverage {
     /// The job from whose backup a section has put a part back, by the label of that part.
     var restoredFrom: [String: Int] = [:]
 
+    /// The folders of a built-in base's own programs, which say nothing about production.
+    private static let ofTheBase = [
+        "/opt/gitops", "/srv/git", "/srv/www", "/var/lib/build-images", "/var/lib/etcd",
+        "/var/lib/postgresql", "/var/lib/redis",
+    ]
+
     /// The jobs that have read a part and made a copy, and whether they have read all of it.
     func savers(of part: LabData.Part) -> (jobs: [Int], isWhole: Bool) {
         let members = members(of: part)
@@ -50,9 +56,10 @@ struct DataCoverage {
     }
 
     /// - Parameter verdicts: The newest of each case.
-    func table(of profile: String, cases: [ManifestProfile.CaseOutline], verdicts: [Verdict]) -> DataTable {
+    func table(of profile: ManifestProfile, verdicts: [Verdict]) -> DataTable {
+        let (cases, leftOut) = (profile.caseOutlines, profile.manifest.base == nil ? [] : Self.ofTheBase)
         var (rows, unused) = ([DataTable.Row](), [String]())
-        for part in data.parts {
+        for part in data.parts where !leftOut.contains(where: { part.label.hasSuffix(": \($0)") }) {
             let restores = cases.compactMap { one in
                 Restore(
                     of: part, in: one, verdict: verdicts.last { ($0.drill, $0.case) == (one.drill, one.name) }
@@ -70,7 +77,8 @@ struct DataCoverage {
         }
         let others =
             "These folders have files too, but no service was seen to use them: \(unused.joined(separator: ", "))."
-        return DataTable(profile: profile, rows: rows, remarks: remarks + (unused.isEmpty ? [] : [others]))
+        return DataTable(
+            profile: profile.name, rows: rows, remarks: remarks + (unused.isEmpty ? [] : [others]))
     }
 
     private func row(of part: LabData.Part, restore: Restore?) -> DataTable.Row {
@@ -184,6 +192,6 @@ extension DataTable {
                     "The lab's data is not known, since no scratch sandbox could be read. Try `drillctl up`."
                 ])
         }
-        return coverage?.table(of: profile.name, cases: profile.caseOutlines, verdicts: verdicts)
+        return coverage?.table(of: profile, verdicts: verdicts)
     }
 }

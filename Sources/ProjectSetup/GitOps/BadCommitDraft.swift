@@ -4,7 +4,7 @@ import Runbooks
 /// The drill for a section that reverts a commit.
 struct BadCommitDraft: Sendable {
     /// The Applications that a commit can break, the best first, each with the path in its repository's URL.
-    var applications: [(name: String, repository: String)] = []
+    let applications: [(name: String, repository: String)]
 
     /// Nil if the section reverts nothing, or if there is nothing to break.
     func drill(following section: Section) -> DraftedDrill? {

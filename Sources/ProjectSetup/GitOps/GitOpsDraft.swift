@@ -7,6 +7,7 @@ struct GitOpsDraft {
     let folder: String
     let reading: ApplicationsReading
     var base = BuiltInBase.oneNode
+    var runbook: String?
 
     private static let applicationsFile = "applications.yaml"
 
@@ -40,6 +41,7 @@ struct GitOpsDraft {
                 "schema: 4", "root: ../..", "base: \(base)  # one-node or three-nodes",
             ],
             Self.mapping("gitops", gitOps),
+            Self.mapping("runbook", runbook.map { ["path: \($0)", "reading: wide"] } ?? []),
             reading.buckets.isEmpty
                 ? []
                 : ["# The sandbox has a bucket of its own under each URL."]
@@ -102,7 +104,7 @@ struct GitOpsDraft {
             line("PostgreSQL", reading.postgresHosts), line("applied to PostgreSQL", reading.postgresFolders),
             line("applied to Vault", reading.vaultFolders),
             reading.leftOut.sorted(by: <).map { "not applied: \($0), because \($1)" },
-            line("buckets", reading.buckets),
+            line("buckets", reading.buckets), line("runbook", [runbook].compactMap(\.self)),
         ]
         let notes: [[String]] = [
             reading.problems,

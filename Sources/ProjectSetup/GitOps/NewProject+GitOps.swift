@@ -2,6 +2,7 @@ import DrillComponents
 import DrillManifest
 import Foundation
 import Machines
+import Runbooks
 
 extension NewProject {
     /// Whether a file of the repository looks like an Argo CD Application or ApplicationSet, in whatever encoding.
@@ -38,7 +39,13 @@ extension NewProject {
                     ? "add a file with the root Application that you apply in production, and run this again"
                     : "correct that, and run this again")
         }
-        let draft = GitOpsDraft(folder: folder, reading: reading, base: base)
+        // A page with the default name is the runbook at once, so `validate` asks about each of its sections.
+        let (found, skipped) = try runbooks(
+            named: nil, among: tree.paths.filter { $0 == RunbookSettings().path })
+        let draft = GitOpsDraft(folder: folder, reading: reading, base: base, runbook: found.first?.path)
+        let waivers = found.flatMap(\.procedures).map { MapDraft.waiver(name, $0.title) }
+        var result = draft.result
+        result.notes += skipped
         let parity = "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/parity.yml"
         let files = [
             (ProfileManifest.fileName, draft.manifest), (GitOps.standInsFile, draft.standIns),
@@ -46,14 +53,14 @@ extension NewProject {
             (".gitignore", "/\(GitOps.imagesFolder)/\n"),
         ]
         // Here no file is a play, and the clones' files are part of the lab from the start.
-        let runbook = "\(folder)/RECOVERY.md"
+        let runbook = draft.runbook ?? "\(folder)/RECOVERY.md"
         let rules = GateDraft.rules(for: tree.paths + [SeededClone.place(of: "any")], runbook: runbook)
             .replacing("classes: [ansible]", with: "classes: [gitops]")
         try removeDraft()
         return try write(
             (files + draft.applications).map { ("\(folder)/\($0)", $1) } + [(".gate/rules.yml", rules)],
-            map: ProjectDraft.map(rows: []),
+            map: ProjectDraft.map(rows: [], waivers: waivers),
             runbook: runbook,
-            adding: draft.result)
+            adding: result)
     }
 }

@@ -40,7 +40,6 @@ struct TriedCluster {
         let survey = try await lab.survey(with: [.postgres, .mariadb, .redis, .claims])
         try await StoreSearch(survey: survey, machines: lab.machines, pods: objects.pods).fill(
             &contents, tryingIn: lab)
-        contents.badCommits = try await BadCommitDraft(in: lab)
     }
 
     private mutating func addProbe(of host: String) async throws {

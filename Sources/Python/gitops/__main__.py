@@ -40,12 +40,13 @@ def look(
     findings.failing += stuck
     findings.notes += empty
     judged = [item for item in items if not project.skips(item)]
+    before = recall("deployed")
     for item in judged:
         name, namespace, uid = (item["metadata"][key] for key in ("name", "namespace", "uid"))
         if namespace != project.namespace:
             findings.rejected.append(f"{name} is in namespace {namespace}; set `gitops.namespace`")
         else:
-            status.judge(item, status.last_operation(item, outdated.get(uid)), pods, findings)
+            status.judge(item, status.last_operation(item, outdated.get(uid)), pods, findings, before.get(uid, []))
     present = {path_of(item) for item in items}
     gone = [url for url in recall("roots") if "/application" in url and url not in present]
     findings.failing += [f"{url.rpartition('/')[2]} does not exist" for url in gone]

@@ -15,7 +15,7 @@ MATCHER = "traefik.ingress.kubernetes.io/router.pathmatcher"
 def example(pattern: str) -> str:
     """A path that a regular expression matches; empty if none of a few tries does."""
     start = re.split(r"[^\w/-]", pattern.removeprefix("^"))[0] or "/"
-    endings = ["", "/", "drill", "1", "/drill", *re.findall(r"[\w/-]+", pattern)]
+    endings = ["", "drill", "1", "/", "/drill", *re.findall(r"[\w/-]+", pattern)]
     try:
         return next((start + end for end in endings if re.search(pattern, start + end)), "")
     except re.error:

@@ -1,6 +1,7 @@
 """Reads what Argo CD and the kubelet say, and tells a rollout that takes its time from one that has failed."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from .kube import Object, dig
@@ -66,6 +67,12 @@ def is_synced(item: Object) -> bool:
 
 def label(resource: Object) -> str:
     return f"{resource['kind']} {resource['name']}"
+
+
+def deployed(item: Object) -> list[str]:
+    """The objects of an Application that the cluster has."""
+    own = (one for one in resources(item) if not one.get("hook"))
+    return [label(one) for one in own if dig(one, "health", "status") != "Missing"]
 
 
 def shortened(message: str) -> str:
@@ -142,8 +149,8 @@ def is_pod_of(resource: Object, pod: Object) -> bool:
     return is_named and resource.get("namespace") == metadata["namespace"]
 
 
-def judge(item: Object, operation: Object, pods: list[Object], findings: Findings) -> None:
-    """Adds the errors and the notes of one Application or ApplicationSet to the findings."""
+def judge(item: Object, operation: Object, pods: list[Object], findings: Findings, had: Sequence[str] = ()) -> None:
+    """Adds the errors and the notes of one Application or ApplicationSet, which `had` some objects before the save."""
     name = item["metadata"]["name"]
     if is_refreshing(item):
         findings.is_incomplete = True
@@ -152,7 +159,7 @@ def judge(item: Object, operation: Object, pods: list[Object], findings: Finding
         findings.rejected.append(f"{name}: {error}")
     elif item["kind"] == "Application":
         results = dig(operation, "syncResult", "resources") or []
-        if pruned := [label(one) for one in results if one.get("status") == "Pruned"]:
+        if pruned := sorted({*had} - {*map(label, resources(item))}):
             findings.notes.append(f"{name}: pruned {', '.join(pruned)}")
         findings.awaits_sync |= not results and not is_synced(item)
         left = [label(one) for one in resources(item) if one.get("requiresPruning") and not one.get("hook")]

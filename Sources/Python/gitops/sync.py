@@ -5,7 +5,7 @@ import time
 from . import repositories
 from .kube import Kube, Object, dig, mappings
 from .project import ARGO, Project, digest, remembered
-from .status import REFRESH, attempt, is_refreshing, is_synced, last_operation
+from .status import REFRESH, attempt, deployed, is_refreshing, is_synced, last_operation
 
 
 def wanted(item: Object, project: Project) -> str:
@@ -81,11 +81,12 @@ def start_sync(kube: Kube, item: Object) -> None:
 
 def begin_save(kube: Kube) -> None:
     """Has all that is not synced begin again: the save may have listed a host, or added a stand-in."""
-    with remembered("refreshed") as refreshed:
+    with remembered("refreshed") as refreshed, remembered("deployed") as before:
         for item in kube.all(ARGO, "Application"):
+            before[item["metadata"]["uid"]] = deployed(item)
             last = refreshed.get(item["metadata"]["uid"], {})
             if not is_synced(item):
                 last["wanted"] = None
             elif dig(item, "status", "operationState", "phase") == "Succeeded":
-                # What it has pruned belongs to an earlier save.
+                # That sync belongs to an earlier save.
                 last["outdated"] = attempt(item)

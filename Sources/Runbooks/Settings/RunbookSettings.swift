@@ -97,6 +97,8 @@ public struct RunbookSettings: Sendable, Hashable {
     /// Whether `sections` says which headings a drill plays.
     package var namesSections: Bool { !played.isEmpty }
 
+    package func namesSections(of title: String) -> Bool { played.contains { $0.name == title } }
+
     /// Takes over what the profile's own settings say about the lab, which holds for any runbook.
     package mutating func inheritLab(from own: RunbookSettings) {
         networks += own.networks

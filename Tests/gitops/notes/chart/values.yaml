@@ -1,0 +1,1 @@
+image: gitea.acme.test/acme-org/notes:1
