@@ -184,7 +184,7 @@ let package = Package(
         tests("Surveys", ["compare-surveys"]),
         .testTarget(
             name: "JudgesTests", dependencies: ["Judges", subprocess, yams], path: "Tests/Judges",
-            exclude: ["Recordings"],
+            exclude: ["Golden", "Recordings"],
             swiftSettings: strict),
         .testTarget(
             name: "ReportTests", dependencies: ["Report", "Evidence", "Ledger", subprocess, system],

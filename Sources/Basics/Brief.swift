@@ -1,30 +1,33 @@
 extension String {
-    /// This reason in at most three lines of a terminal.
-    ///
-    /// Its parts, which semicolons separate, share the room, so that one long error does not hide the next one. The
-    /// first is the likeliest cause, and may take half.
-    package var brief: String {
-        let (width, mostParts) = (360, 5)
-        let line = split(whereSeparator: \.isNewline).joined(separator: " ")
-        guard line.count > width else { return line }
-        let all = line.split(separator: "; ")
-        guard let first = all.first else { return String(line.prefix(width)) }
-        let others = all.dropFirst().prefix(mostParts - 1) + (all.count > mostParts ? ["…"] : [])
-        let needed = others.reduce(0) { $0 + $1.count + 2 }
-        let head = first.clipped(to: Swift.max(width / 2, width - needed))
-        var (room, share) = (width - head.count - 2 * others.count, width)
-        for (done, length) in others.map(\.count).sorted().enumerated() {
-            share = room / (others.count - done)
-            guard length <= share else { break }
-            room -= length
+    /// The parts of a reason, which semicolons separate; a semicolon in `code` or in brackets separates nothing.
+    package var clauses: [String] {
+        var (found, open) = ([String](), [String]())
+        for piece in split(whereSeparator: \.isNewline).joined(separator: " ").split(separator: "; ") {
+            open.append(String(piece))
+            let clause = open.joined(separator: "; ")
+            func number(of sign: Character) -> Int { clause.count { $0 == sign } }
+            if number(of: "`").isMultiple(of: 2), number(of: "(") <= number(of: ")") {
+                found.append(clause)
+                open = []
+            }
         }
-        return ([head] + others.map { $0.clipped(to: share) }).joined(separator: "; ")
+        return found + open
     }
-}
 
-extension Substring {
-    /// Without its middle if it is too long; its end stays, since a program often names the cause last.
-    fileprivate func clipped(to width: Int) -> String {
-        count > width ? "\(prefix(width - width / 4 - 3)) … \(suffix(width / 4))" : String(self)
+    /// This reason in a few lines of a terminal: its first parts, and its next step.
+    package var brief: String {
+        let all = clauses
+        let facts = all.prefix { !$0.hasPrefix("next: ") }.map(\.withoutItsMiddle)
+        var kept = Array(facts.prefix(5))
+        while kept.count > 2, kept.joined().count > 500 { kept.removeLast() }
+        let more = kept.count < facts.count ? ["and \(facts.count - kept.count) more"] : []
+        return (kept + more + all.dropFirst(facts.count)).joined(separator: "; ")
+    }
+
+    /// Only the output of a program is so long; its end stays, since a program often names the cause last.
+    private var withoutItsMiddle: String {
+        guard count > 500 else { return self }
+        let (head, tail) = (prefix(200), suffix(100))
+        return head[..<(head.lastIndex(of: " ") ?? head.endIndex)] + " …" + tail.drop { $0 != " " }
     }
 }

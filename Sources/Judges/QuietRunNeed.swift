@@ -4,8 +4,8 @@ import Surveys
 ///
 /// It follows from the case's record alone. So the cache, other cases and the host decide only how long it takes to get.
 package struct QuietRunNeed: Sendable {
-    /// The number of the reading in which something differs, and what that is.
-    package let reading: Int, unexplained: String
+    /// The number of the reading in which something differs.
+    package let reading: Int
     /// The plainest one that the case has not used; nil if it has used them all, and needs a fresh one.
     package let next: QuietRun.Plan?
     /// How far a new sandbox may have to go.
@@ -30,7 +30,7 @@ package struct QuietRunNeed: Sendable {
             // asked even if the first was not cached, or else a full cache would give a case more chances.
             let wantsFresh = rules.areEnforced && failing.mayBeChance && used.count { $0.plan == own } < 2
             if reading.quietRuns.last?.doubt == nil, next != nil || wantsFresh {
-                (self.reading, unexplained) = (index, (all.differences + all.unseen).summary)
+                self.reading = index
                 (self.next, goal) = (next, next.map(own.stages.contains) == false ? plain : own)
                 return
             }

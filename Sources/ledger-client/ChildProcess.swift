@@ -16,8 +16,9 @@ struct ChildProcess {
         var output: String
         /// The last of it, for a person.
         var words: String {
-            let lines = output.split(whereSeparator: \.isNewline).suffix(4).joined(separator: " | ")
-            return (exit.map { "exit \($0): " } ?? "timed out: ") + lines
+            let count = output.contains("Traceback (most recent call last)") ? 1 : 4
+            let lines = output.split(whereSeparator: \.isNewline).suffix(count).joined(separator: " | ")
+            return (exit.map { "exit \($0)" } ?? "timed out") + (lines.isEmpty ? "" : ": \(lines)")
         }
     }
 

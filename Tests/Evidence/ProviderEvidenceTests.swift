@@ -55,8 +55,7 @@ import Testing
                 not run: PowerCut / clocks long past: needs clock; run it with: make drill PROVIDER=qemu
                 note: VaultSeal / sealed: At prod's schedule that is a day of writes.
 
-                provider containers, with these limits:
-                  A killed machine loses no unflushed write.
+                provider containers: `drillctl report` shows its limits, and what was compared
 
                 run \(run.id): 1 passed, 0 failed, 0 unproven, 1 not run
 

@@ -36,7 +36,11 @@ import Testing
                 Zone / x         passed    postgres not back  12.3 s of 5 min 00 s  3 of 120, 3 allowed
 
                 failed: Seal / killed: CLUSTER_RECOVERY.md:52 exited 1 [2J
+                  in the section "Vault is sealed", which begins at line 41
+                  next: Run `drillctl report` for the details.
+
                 unproven: Seal / restart: no verdict yet: the case still runs, or its run was cut off
+                  next: Run `drillctl report` for the details.
 
                 run \(list.run): 2 passed, 1 failed, 1 unproven
 

@@ -11,10 +11,10 @@ struct BriefTests {
         let noise = String(repeating: "rpc error ", count: 180)
         let brief = "applications: \(noise)no such host; pods: coredns is in a crash loop; erp: \(noise)"
             .brief
-        #expect(brief.count <= 360)
+        #expect(brief.count <= 400)
         #expect(
             brief.hasPrefix("applications: rpc error")
-                && brief.contains("no such host; pods: coredns is in a crash loop; erp: "))
+                && brief.contains("no such host; pods: coredns is in a crash loop; and 1 more"))
     }
 
     @Test func `the first part is kept whole beside long ones`() {
@@ -25,6 +25,15 @@ struct BriefTests {
 
     @Test func `of many parts the first are kept`() {
         let brief = (1...40).map { "probe \($0): no answer" }.joined(separator: "; ").brief
-        #expect(brief.hasPrefix("probe 1: no answer; ") && brief.hasSuffix("probe 5: no answer; …"))
+        #expect(brief.hasPrefix("probe 1: no answer; ") && brief.hasSuffix("probe 5: no answer; and 35 more"))
+    }
+
+    @Test func `the next step is never left out`() {
+        let reason = String(repeating: "no answer; ", count: 40) + "next: start it; then run this again"
+        #expect(reason.brief.hasSuffix("and 35 more; next: start it; then run this again"))
+    }
+
+    @Test func `a command stays in one part`() {
+        #expect("`a; b` failed (c; d); e `; f".clauses == ["`a; b` failed (c; d)", "e `", "f"])
     }
 }

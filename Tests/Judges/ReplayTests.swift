@@ -45,6 +45,20 @@ struct ReplayTests {
         for words in expected.says ?? [] { #expect(found.reason.contains(words)) }
     }
 
+    /// A pass, and the most common ways not to pass.
+    ///
+    /// With GOLDEN=write, it first writes what is printed today.
+    @Test(arguments: [
+        "right-database", "step-fails", "step-missing", "older-dump", "sequence-behind", "until-next-boot",
+        "log-not-seen",
+    ])
+    func `a run prints what its golden file has`(name: String) async throws {
+        let printed = try await VerdictList(run: "RUN", with: replay(name)).table()
+        let file = Self.folder.deletingLastPathComponent().appending(path: "Golden/\(name).txt")
+        if ProcessInfo.processInfo.environment["GOLDEN"] == "write" { try Data(printed.utf8).write(to: file) }
+        #expect(try printed == String(contentsOf: file, encoding: .utf8))
+    }
+
     @Test func `each recording is listed`() throws {
         let files = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path)
         #expect(try Set(files) == Set(Self.cases().keys.map { "\($0).json.zst" } + ["cases.yml"]))

@@ -20,7 +20,7 @@ def test_what_was_not_seen_is_unproven_and_what_came_back_different_fails(new_pr
     project = new_project(LAB)
     project.drillctl("run")
     log, key = project.cases()["log deleted"], project.cases()["key deleted"]
-    assert log.said.startswith(f"unproven: not seen: {LOG} was hit")
+    assert log.said.startswith(f"unproven: {LOG} was destroyed or changed")
     assert log.notes.index("baseline: {") < log.notes.index('mayDiffer: ["box: only content of folder')
     assert states(log) == {"box: folder /var/lib/diary": "not seen", "box: folder /etc/diary": "back"}
     assert key.said.startswith("failed: box: file /etc/diary/key has different content")

@@ -63,7 +63,7 @@ struct AnsiblePlaybook: Provisioner {
 
     /// Runs it, and reports each play when it begins.
     func provision(_ testbed: Testbed, progress: BringUp) async throws {
-        let (exit, output, file) = try await run(in: testbed) { progress.note("  \($0)") }
+        let (exit, output, file) = try await run(in: testbed) { progress.detail($0) }
         let secrets = (try? Redactor(SecretStore(folder: testbed.sandbox.safe).secrets())) ?? .none
         let (log, results) = (secrets.redact(output), PlaybookResults(file, without: secrets))
         let full = testbed.sandbox.log(Self.fullLog)

@@ -49,10 +49,6 @@ struct Attempt: Sendable {
         lab.quietRuns = draft.quietRuns(plan)
         let drill = CaseRun(plan, in: lab)
         try await self.init(in: lab, phases: { try await body(drill) }, record: { await drill.record })
-        if let survey = verdict.survey {
-            say("compared with the lab before the fault: \(survey.scope)")
-            if let tally = survey.tally { say("what was hit: \(tally)") }
-        }
         guard let folder = plan.recordings, verdict.backups == nil else { return }
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let name = "\(plan.drill), \(plan.caseName)".replacing("/", with: "-")

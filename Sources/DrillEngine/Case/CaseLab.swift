@@ -82,6 +82,12 @@ struct CaseLab: Sendable {
     /// Reports progress; what a probe saw may hold a secret.
     @Sendable func say(_ line: String) { label.say("\(label.title): \(evidence.journal.redact(line))") }
 
+    /// Reports a phase; what it has seen is printed only with `--verbose`.
+    func say(_ line: String, seen: String) {
+        say(line)
+        Reporter.shared.quote(evidence.journal.redact(seen), of: label.title)
+    }
+
     /// Has the journal redact the secrets that the sandbox has by now.
     @Sendable func learnSecrets() {
         guard unlearnedSecrets.hasChanged() else { return }

@@ -70,7 +70,7 @@ struct SectionPlayer: Sendable {
                     unwritten.withLock { $0 = $0 ?? error }
                 }
                 if case .stepStarted(let line, _, let item, _) = event {
-                    say("\(section.file):\(line) \(item.prefix(80))")
+                    say("\(section.file):\(line) \(item.firstSentence)")
                 } else if case .stepFinished(let step) = event, !withholdsOutput {
                     Reporter.shared.quote(journal.redact("\(step.stdout)\n\(step.stderr)"), of: title)
                 }
@@ -110,16 +110,22 @@ struct SectionPlayer: Sendable {
     private func ending(of outcome: SectionOutcome) -> Objection? {
         guard let message = outcome.message else { return nil }
         let now = journal.elapsed.seconds
+        let mayNeedTime = outcome.steps.last?.hasExpired == true && system is any ProbedSystem
+        let next = mayNeedTime ? "; next: If the step needs more time, set the drill's `stepTimeout`." : ""
         return switch outcome.end {
         case .followed: nil
         case .failed, .notRun:
             .failed(
-                .section, message, withoutOutput: outcome.failureWithoutOutput,
+                .section, message + next, withoutOutput: outcome.failureWithoutOutput,
                 after: outcome.secondsOfExpiredStep.map { .init(from: now - $0, to: now) })
         case .unplayed: .unproven(.section, message)
         case .interrupted(let line): .unproven(.cutOff, "\(Verdict.wasCutOff) at \(outcome.file):\(line)")
         }
     }
+}
+
+extension String {
+    fileprivate var firstSentence: Substring { prefixMatch(of: /.{20,}?[.?!](?= [A-Z`]|$)/)?.0 ?? self[...] }
 }
 
 extension SectionOutcome {

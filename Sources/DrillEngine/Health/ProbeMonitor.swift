@@ -9,6 +9,7 @@ struct ProbeMonitor: Sendable {
     let now: @Sendable () -> Double
     /// The shortest and the longest pause between two checks of a probe, in seconds.
     var pauses = 1.0...20
+    var isFaultConfirmed: @Sendable () -> Bool = { true }
 
     /// Asks until it is cancelled.
     func failures() async -> [ProbeFailure] {
@@ -23,7 +24,7 @@ struct ProbeMonitor: Sendable {
     private func failures(of name: String, _ check: () async throws -> Void) async -> [ProbeFailure] {
         var (ended, open) = ([ProbeFailure](), ProbeFailure?.none)
         while !Task.isCancelled {
-            let asked = now()
+            let (asked, isEarly) = (now(), !isFaultConfirmed())
             do {
                 try await check()
                 open?.to = asked
@@ -32,9 +33,15 @@ struct ProbeMonitor: Sendable {
                 guard !Task.isCancelled else { break }
                 open = open ?? .init(probe: name, from: asked, to: asked, seen: "\(error)")
             }
-            // Together the probes then run for a quarter of the time, and much of that they wait.
-            let pause = (now() - asked) * Double(4 * probes.count)
-            try? await Task.sleep(for: .seconds(min(max(pause, pauses.lowerBound), pauses.upperBound)))
+            // Together the probes then run for a quarter of the time, and much of that they wait. One that fails is asked
+            // more often, since its pause counts as outage.
+            let pause = (now() - asked) * Double(open == nil ? 4 * probes.count : 4)
+            let until = ContinuousClock.now + .seconds(min(pause, pauses.upperBound))
+            // A fault may take a while to act. A probe that has held until then is asked again at once, or it could miss
+            // the whole outage.
+            repeat {
+                try? await Task.sleep(for: .seconds(pauses.lowerBound))
+            } while .now < until && !Task.isCancelled && !(isEarly && open == nil && isFaultConfirmed())
         }
         open?.to = now()
         return ended + [open].compactMap(\.self)

@@ -5,13 +5,19 @@ import Synchronization
 /// Asks a lab's probes now and then, from the fault until the lab is healthy.
 final class Probing: Sendable {
     private let task = Mutex<Task<[ProbeFailure], Never>?>(nil)
+    private let isFaultConfirmed = Atomic(false)
 
     func start(in lab: CaseLab) {
         guard let system = lab.system as? any ProbedSystem else { return }
         let slowdown = Double(lab.slowdown)
-        let monitor = ProbeMonitor(probes: system.probes, now: { lab.now }, pauses: slowdown...20 * slowdown)
+        isFaultConfirmed.store(false, ordering: .relaxed)
+        let monitor = ProbeMonitor(
+            probes: system.probes, now: { lab.now }, pauses: slowdown...20 * slowdown,
+            isFaultConfirmed: { self.isFaultConfirmed.load(ordering: .relaxed) })
         task.withLock { $0 = $0 ?? Task { await monitor.failures() } }
     }
+
+    func faultIsConfirmed() { isFaultConfirmed.store(true, ordering: .relaxed) }
 
     /// Records for how long each probe has failed.
     func stop(in lab: CaseLab, _ record: inout CaseRecord) async {

@@ -54,7 +54,8 @@ struct Confirm: Phase {
         }
         let moment = try lab.mark(
             .confirmed(.init(fault: fault.kind, target: fault.target, vantage: fault.vantage, seen: seen)))
-        lab.say("confirmed: \(seen)")
+        lab.probing.faultIsConfirmed()
+        lab.say("the fault is confirmed", seen: seen)
         guard !isRelapse else { return }
         record.confirmed = moment
         record.draft.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)

@@ -19,7 +19,7 @@ struct Reboot: Phase {
                 "\(skipped), since only the data of their servers and volumes has changed.")
         }
         lab.say(
-            "restarting the machines, to check that the recovery survives a boot, since \(record.shown(reason))"
+            "restarting the machines, to check that the recovery survives a boot", seen: record.shown(reason)
         )
         do {
             try await demanding(of: lab) {

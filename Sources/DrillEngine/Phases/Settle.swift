@@ -16,7 +16,6 @@ struct Settle: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         if !plan.isByHand { lab.say("waiting until the lab is healthy") }
         var served = try await recover(in: lab, &record)
-        if fault is any RecheckedFault, !plan.isByHand { lab.say("checking that the fault is gone") }
         if try await awaitEndOfFault(in: lab, &record) == .goneLate {
             served = try await recover(in: lab, &record)
         }
@@ -74,7 +73,9 @@ struct Settle: Phase {
         }
         seen = seen.mapValues(record.shown)
         let healthy = try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
-        lab.say("healthy again: \(seen.inOneLine)")
+        lab.say(
+            "healthy again" + (fault is any RecheckedFault ? "; checking that the fault is gone" : ""),
+            seen: seen.inOneLine)
         record.healthy = healthy
         record.draft.recoverySeconds =
             healthy - (record.injected ?? 0) - (record.draft.waitedSeconds ?? 0) + record.section.humanSeconds

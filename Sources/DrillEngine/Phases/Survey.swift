@@ -14,6 +14,7 @@ struct Survey: Phase {
         else {
             return
         }
+        lab.say("comparing the lab with its state before the fault")
         let (began, length) = (lab.now, lab.draft.age)
         // A warning is not worth a long wait, and a person has said that he is done.
         let timeout = min(plan.settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)

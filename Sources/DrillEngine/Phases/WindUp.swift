@@ -12,10 +12,10 @@ struct WindUp: Phase {
         record.ending = ending(of: record, isRefused: lab.draft.refusal != nil)
         await lab.probing.stop(in: lab, &record)
         if let ending = record.ending, ending.result == .failed, let began = record.confirmed,
-            let system = lab.system as? any ProbedSystem
+            !record.mayQuoteBackup, let system = lab.system as? any ProbedSystem
         {
             for cause in await system.likelyCauses(of: ending.reason, since: lab.now - began) {
-                record.note(quoting: cause)
+                record.draft.advise(cause)
             }
         }
         let wasStruck = record.isDrill ? record.confirmed != nil && error != nil : record.injected != nil

@@ -20,7 +20,7 @@ package final class Reporter: Sendable {
     package static let shared = Reporter(on: Screen(for: .current))
 
     /// The longest time without a line during a run; the next tick may be a second later.
-    static let longestSilence = Duration.seconds(14)
+    static let longestSilence = Duration.seconds(65)
 
     /// The case that a task works for.
     @TaskLocal private static var currentCase: Int?
@@ -127,7 +127,7 @@ package final class Reporter: Sendable {
             guard state.screen.size() == nil else { return Self.show([], in: &state) }
             guard isOverdue else { return }
             let lines = state.board.running(at: now).map {
-                "\($0.title): \($0.phase.prefix(100)) … \($0.time) so far"
+                "\($0.title): \($0.phase) … \($0.time) so far"
             }
             Self.show(
                 lines.isEmpty ? ["\(state.program): waiting for a slot; \(state.board.tally)"] : lines,

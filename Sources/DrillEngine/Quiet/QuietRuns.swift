@@ -82,7 +82,7 @@ struct QuietRuns: Sendable {
                 continue
             }
             say(
-                "quiet run of \(need.goal.words), to see whether this changes by itself: \(record.shown(need.unexplained))"
+                "quiet run of \(need.goal.words), to see what changes without a fault"
             )
             try await make(need.goal, in: place) { run in
                 add(run)

@@ -36,7 +36,7 @@ struct RestoredQuietLab: QuietLab {
             let backup = plan.takesBackup ? try one.map(system.scenario)?.backup : nil
             var (booted, running, lacksRequest) = (ContinuousClock.now, first, false)
             for (turn, stage) in plan.stages.enumerated() {
-                drill.say("\(drill.title): quiet run: \(stage.words)")
+                Reporter.shared.quote("quiet run: \(stage.words)", of: drill.title)
                 if stage.restarts, stage.seconds == 0 {
                     _ = try await system.restart()
                     booted = .now

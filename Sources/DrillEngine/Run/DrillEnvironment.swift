@@ -53,7 +53,7 @@ public struct DrillEnvironment: Sendable {
         try await builder(reportingTo: BringUp(timings: timings, say: say))
     }
 
-    private func builder(reportingTo progress: BringUp) async throws -> CheckpointBuilder {
+    package func builder(reportingTo progress: BringUp) async throws -> CheckpointBuilder {
         var builder = try await profile.builder(on: provider, cache: cache, runs: runs, progress: progress)
         // Not `checkout`, which may be a temporary copy of another revision.
         builder.project = SandboxRoll.currentProject
@@ -72,7 +72,8 @@ public struct DrillEnvironment: Sendable {
         let commit = await Commit(of: checkout)
         let log = BuildLog(in: cache)
         defer { log.close() }
-        let progress = BringUp(timings: timings) { [say] line in
+        let progress = BringUp(timings: timings, log: log.add) { [say] line in
+            if log.isEmpty { say("the details of this build go to \(log.path)") }
             log.add(line)
             say(line)
         }

@@ -25,7 +25,7 @@ struct Plays {
             ].merging(Lab.authority) { $1 }, log: log)
         let told = TaskLines()
         let status = try await eventually("the plays are done", within: .seconds(3600), every: .seconds(1)) {
-            for task in told.new(in: log) { progress.note("  \(task)") }
+            for task in told.new(in: log) { progress.detail(task) }
             return process.exit
         }
         guard status == 0 else {

@@ -61,6 +61,8 @@ public struct Verdict: Codable, Sendable, Equatable {
     package var cause: Cause?
     /// What a reader should know besides, one sentence each, such as what a loss means at prod's backup schedule.
     public var notes: [String]?
+    /// Those of the notes that say what to do, the most important first.
+    package var advice: [String]?
     /// What production would not achieve although this drill does, one sentence each.
     public var warnings: [String]?
     /// How the drill was altered on purpose, such as `step 3 removed`; absent in a drill of the runbook as written.

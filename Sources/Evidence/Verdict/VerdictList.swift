@@ -29,6 +29,11 @@ public struct VerdictList: Sendable, Equatable {
         }
     }
 
+    /// A list of one verdict that is in no folder.
+    package init(run: String, with verdict: Verdict) {
+        (self.run, cases, skipped) = (run, [Case(folder: URL(filePath: run), verdict: verdict)], [])
+    }
+
     /// The verdict of one case; one that cannot be read still counts, as unproven.
     private static func verdict(suite: URL, case folder: URL) -> Verdict {
         do {

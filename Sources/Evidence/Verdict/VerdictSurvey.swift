@@ -63,15 +63,6 @@ extension Verdict {
             list.prefix(100) + (list.count > 100 ? ["and \(list.count - 100) more"] : [])
         }
 
-        /// How many things that were hit are in each state, such as `1 not seen, 5 back`; nil if none was hit.
-        package var tally: String? {
-            guard let hit, !hit.isEmpty else { return nil }
-            return Hit.State.allCases.compactMap { state in
-                let count = hit.count { $0.state == state }
-                return count == 0 ? nil : "\(count) \(state.rawValue)"
-            }.joined(separator: ", ")
-        }
-
         /// How much of what was hit is not shown to be back and is allowed by `mayDiffer`, such as `1 of 6`; nil if none is.
         package var declaredShare: String? {
             guard !declared.isEmpty else { return nil }

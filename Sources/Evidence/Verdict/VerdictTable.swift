@@ -1,8 +1,8 @@
 extension VerdictList {
     /// The verdicts as a table for a terminal, in colour only if asked for.
     ///
-    /// There is one row for each case, then the reason of each case that has not passed or was not run, the notes, what
-    /// the provider cannot represent, and the counts.
+    /// There is one row for each case, then a block for each case that has not passed, the cases that were not run, the
+    /// notes, and the counts.
     public func table(color: Bool = false) -> String {
         guard !verdicts.isEmpty || !skipped.isEmpty else { return "run \(run): no case was started\n" }
         let header = ["CASE", "VERDICT", "LONGEST OUTAGE", "RECOVERY", "LOST"]
@@ -11,7 +11,7 @@ extension VerdictList {
             + notRun.map { [Self.name($0).withoutControls, "not run", "-", "-", "-"] }
         let widths = Self.widths(of: rows)
         var lines = rows.flatMap { Self.lines($0, widths: widths, color: color) }
-        for paragraph in [remarks, providers] where !paragraph.isEmpty {
+        for paragraph in verdicts.map(Self.block) + [remarks, pointerToReport] where !paragraph.isEmpty {
             lines += [""] + paragraph.map(\.withoutControls)
         }
         var counts = Verdict.Result.allCases.map { result in
@@ -41,10 +41,15 @@ extension VerdictList {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// Why cases did not pass or were not run, and the verdicts' notes and warnings, each once.
+    /// Why a case did not pass; empty if it did.
+    private static func block(_ verdict: Verdict) -> [String] {
+        guard let found = Diagnosis(verdict) else { return [] }
+        return ["\(verdict.result.rawValue): \(name(verdict)): \(found.headline)"]
+            + (found.details + found.differences + ["next: \(found.next)"]).map { "  \($0)" }
+    }
+
+    /// Why cases were not run, and the verdicts' notes and warnings, each once.
     private var remarks: [String] {
-        let reasons = verdicts.filter { $0.result != .passed }
-            .map { "\($0.result.rawValue): \(Self.name($0)): \($0.reason)" }
         let needs = notRun.map {
             "not run: \(Self.name($0)): needs \($0.missingCapabilities.joined(separator: ", ")); "
                 + "run it with: \($0.command)"
@@ -53,12 +58,13 @@ extension VerdictList {
         let warnings = verdicts.flatMap { verdict in
             (verdict.warnings ?? []).map { "warning: \(verdict.drill): \($0)" }
         }
-        let notes = verdicts.flatMap { $0.notes ?? [] }.map { note in
+        let advice = verdicts.flatMap { $0.result == .passed ? [] : $0.advice ?? [] }
+        let notes = verdicts.flatMap { $0.notes ?? [] }.filter { !advice.contains($0) }.map { note in
             let own = verdicts.filter { $0.notes?.contains(note) == true }
             let drills = Set(own.map(\.drill)).sorted().joined(separator: ", ")
             return "note: \(own.count == 1 ? Self.name(own[0]) : "\(own.count) cases of \(drills)"): \(note)"
         }
-        return reasons + needs + inapplicable + (notes + warnings).filter { seen.insert($0).inserted }
+        return needs + inapplicable + (notes + warnings).filter { seen.insert($0).inserted }
     }
 
     /// The cases that another provider could run.
@@ -74,17 +80,11 @@ extension VerdictList {
         }.sorted()
     }
 
-    /// Each provider that names limits, with them.
-    private var providers: [String] {
-        var seen: Set<String> = []
-        return verdicts.map(\.sandbox).flatMap { sandbox -> [String] in
-            guard let limits = sandbox.providerLimits, seen.insert(sandbox.provider).inserted else {
-                return []
+    private var pointerToReport: [String] {
+        Set(verdicts.map(\.sandbox).filter { $0.providerLimits != nil }.map(\.providerDescription)).sorted()
+            .map {
+                "provider \($0): `drillctl report` shows its limits, and what was compared"
             }
-            let heading =
-                "provider \(sandbox.providerDescription)" + (limits.isEmpty ? "" : ", with these limits:")
-            return [heading] + limits.map { "  \($0)" }
-        }
     }
 
     private static func name(_ skipped: SkippedCase) -> String { "\(skipped.drill) / \(skipped.case)" }

@@ -26,7 +26,7 @@ enum DecisionText {
                 lines.append("  \(one.obstacles.isEmpty ? "passed " : "missing") \(one.name)")
                 lines += one.obstacles.map { "            \($0.words)" }
                 if let share = one.declared {
-                    lines.append("            only declared, and not shown to be back: \(share)")
+                    lines.append("            allowed by `mayDiffer`, and not shown to be restored: \(share)")
                 }
                 if let warning = one.warning { lines.append("            warning: \(warning)") }
             }

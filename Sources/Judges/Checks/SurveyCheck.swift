@@ -52,7 +52,7 @@ package struct SurveyCheck {
         return [
             found.isIncomplete ? .unproven(.survey, unread) : nil,
             rules.accountsForDamage ? timeout(in: [survey.before, reading.after] + traces) : nil,
-            found.unseen.isEmpty ? nil : .unproven(.notSeen, "not seen: \(found.unseen.summary)"),
+            found.unseen.isEmpty ? nil : .unproven(.notSeen, found.unseen.summary),
         ].compactMap(\.self)
     }
 
@@ -112,6 +112,7 @@ package struct SurveyCheck {
         verdict.survey = part
         if isFirst, !words.warnings.isEmpty { verdict.warnings = (verdict.warnings ?? []) + words.warnings }
         for note in words.notes(unread: unread, isFirst: isFirst) { verdict.noteOnce(note) }
+        for sentence in found.advice where rules.areEnforced { verdict.advise(sentence) }
     }
 }
 

@@ -10,16 +10,16 @@ struct SurveyWords {
     /// For each service that has lost data in the case, its data that no drill destroys.
     var neverDestroyed: [String: [String]] = [:]
 
-    /// What was not compared in full, and what the user can do about each finding.
+    /// What was not compared in full.
     func notes(unread: [String], isFirst: Bool) -> [String] {
         let limits =
             sentence("The survey did not read", unread)
             + sentence("These are so large that only counts or sizes were compared", found.onlyCounted)
         guard rules.areEnforced else { return limits }
         let empty = sentence(
-            "The fault hit only data that was empty before the case", all.emptyData,
+            "The fault destroyed only data that was empty before the case", all.emptyData,
             then: "To drill with old data, add a step that writes some to `provision`.")
-        return limits + (isFirst ? empty : []) + all.allowances + found.advice
+        return limits + (isFirst ? empty : []) + all.allowances
     }
 
     /// What only a newer schema would count, and the losses that do not fail the case.
@@ -38,7 +38,9 @@ struct SurveyWords {
         }
         warnings += sentence(
             "In case `\(caseName)`, logs, caches or backups are gone", all.tolerated.map(\.words),
-            then: "If you need them, restore them, and name their folder under `data`.")
+            then:
+                "If you need them, restore them, and name their folder under `data`. A pod needs a claim for them."
+        )
         warnings += sentence(
             "In case `\(caseName)`, these were destroyed and did not come back", all.excused.map(\.words),
             then: "That does not fail the case, since they also come and go without a fault.")

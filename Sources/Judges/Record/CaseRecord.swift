@@ -99,5 +99,11 @@ extension Verdict {
         if notes?.contains(sentence) != true { note(sentence) }
     }
 
+    /// Adds a note that says what to do.
+    package mutating func advise(_ sentence: String) {
+        noteOnce(sentence)
+        if advice?.contains(sentence) != true { advice = (advice ?? []) + [sentence] }
+    }
+
     package mutating func add(_ check: Check) { checks = (checks ?? []) + [check] }
 }

@@ -90,7 +90,7 @@ public struct Cache: Sendable {
             // Reading a VM's disks takes minutes on a slow host.
             let heartbeat = Task {
                 while true {
-                    try await Task.sleep(for: .seconds(14))
+                    try await Task.sleep(for: .seconds(60))
                     progress("computing the digests of \(place.title) …")
                 }
             }

@@ -61,7 +61,7 @@ package struct ImageRecipe {
             for try await line in execution.standardError.strings() {
                 let line = line.trimmingCharacters(in: .newlines)
                 last = (last + [line]).suffix(8)
-                if line.hasPrefix("image:") { progress.note("  \(line)") }
+                if line.hasPrefix("image:") { progress.detail("\(line)") }
             }
             return last
         }

@@ -5,20 +5,31 @@ import Synchronization
 public final class BringUp: Sendable {
     private let say: @Sendable (String) -> Void
     package let timings: Timings
+    package let log: @Sendable (String) -> Void
     /// The time between the reports of a step that still runs; less than a run may be silent.
     private let pause: Duration
 
     /// Reports each line to `say`; the durations of earlier bring-ups are read from and kept in `timings`.
     public init(timings: Timings, say: @escaping @Sendable (String) -> Void) {
-        (self.timings, pause, self.say) = (timings, .seconds(12), say)
+        (self.timings, pause, self.say, log) = (timings, .seconds(12), say, say)
     }
 
-    init(timings: Timings, every pause: Duration, say: @escaping @Sendable (String) -> Void) {
-        (self.timings, self.pause, self.say) = (timings, pause, say)
+    /// Reports to `say` only which step runs or has failed, and the rest to `log`.
+    package init(
+        timings: Timings, every pause: Duration = .seconds(60), log: @escaping @Sendable (String) -> Void,
+        say: @escaping @Sendable (String) -> Void
+    ) {
+        (self.timings, self.pause, self.say, self.log) = (timings, pause, say, log)
     }
 
     /// Reports one line as it is.
     public func note(_ line: String) { say(line) }
+
+    /// Reports a part of a step, such as a task of a play.
+    package func detail(_ words: String) {
+        log("  \(words)")
+        Self.noteObstacle(words)
+    }
 
     /// What the step that a task belongs to is waiting for.
     private final class Obstacle: Sendable { let words = Mutex<String?>(nil) }
@@ -34,7 +45,7 @@ public final class BringUp: Sendable {
         obstacle?.words.withLock { $0 = String(words.prefix { !$0.isNewline }.prefix(160)) }
     }
 
-    /// Runs one step, and reports when it begins, every twelve seconds while it runs, and how long it took.
+    /// Runs one step, and reports when it begins, from time to time while it runs, and how long it took.
     public func step<Result: Sendable>(
         _ name: String, _ body: @Sendable () async throws -> Result
     ) async throws -> Result {
@@ -57,7 +68,7 @@ public final class BringUp: Sendable {
             }
             let taken = start.duration(to: clock.now)
             timings.record(name, taken)
-            say("\(name): done in \(taken.inWords)")
+            log("\(name): done in \(taken.inWords)")
             return result
         } catch {
             say("\(name): failed after \(start.duration(to: clock.now).inWords)")

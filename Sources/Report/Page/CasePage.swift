@@ -9,6 +9,8 @@ struct CasePage {
     /// Whether another attempt at the same case counts instead of this one.
     let isRepeated: Bool
     let reason: String
+    let details: [String]
+    let next: String?
     var notes: [String]
     let warnings: [String]
     let provider: String
@@ -88,11 +90,14 @@ struct CasePage {
         anchor = "case-\(number)"
         self.name = name + (verdict.mutation.map { " [\($0)]" } ?? "")
         provider = verdict.sandbox.providerDescription
-        notes = verdict.notes ?? []
         warnings = verdict.warnings ?? []
         self.verdict = verdict.result.rawValue
         self.isRepeated = isRepeated
-        reason = verdict.reason
+        let diagnosis = Diagnosis(verdict)
+        (reason, details, next) = (
+            diagnosis?.headline ?? verdict.reason, diagnosis?.details ?? [], diagnosis?.next
+        )
+        notes = (verdict.notes ?? []).filter { $0 != diagnosis?.next }
         failing = point?.words
         failingTarget = point?.step.map { "case-\(number)-step-\($0 + 1)" } ?? "case-\(number)"
         section = verdict.section.map { "\u{201C}\($0.title)\u{201D}, line \($0.line)" } ?? "not known"

@@ -27,6 +27,23 @@ struct Markup: MustacheContentType {
         return String(safe)
     }
 
+    /// A rendered page with `code` in place of backticks, except in transcripts, drawings and its head.
+    ///
+    /// All evidence is escaped by then, so each `<` begins a tag of the templates.
+    static func markingCode(in page: String) -> String {
+        var depth = 0
+        return page.utf8.split(separator: UInt8(ascii: "<"), omittingEmptySubsequences: false).map { piece in
+            let tag = piece.prefix { $0 != UInt8(ascii: ">") }
+            let name = Substring(tag.prefix { $0 != UInt8(ascii: " ") })
+            if ["pre", "code", "svg", "head"].contains(name.trimmingPrefix("/")) {
+                depth += name.hasPrefix("/") ? -1 : 1
+            }
+            guard depth == 0, piece.contains(UInt8(ascii: "`")) else { return String(Substring(piece)) }
+            return String(Substring(tag))
+                + String(Substring(piece[tag.endIndex...])).replacing(/`([^`]+)`/) { "<code>\($0.1)</code>" }
+        }.joined(separator: "<")
+    }
+
     private static func entity(of scalar: Unicode.Scalar) -> String? {
         switch scalar {
         case "&": "&amp;"

@@ -33,7 +33,7 @@ package struct RunReport: Sendable {
         guard let html = try Self.library().render(page, withTemplate: "page") else {
             preconditionFailure("the library holds the template it was made with")
         }
-        return html
+        return Markup.markingCode(in: html)
     }
 
     /// The templates, each with the pragma that makes ``Markup`` escape its values; partials do not inherit it.

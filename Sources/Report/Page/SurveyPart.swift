@@ -18,6 +18,8 @@ struct SurveyPart {
         let detail: String
     }
 
+    /// The worst things that are not as they were, or that could not be checked.
+    let findings: [String]
     let scope: String
     let hasHits: Bool
     let hits: [Hit]
@@ -25,22 +27,26 @@ struct SurveyPart {
 
     init(_ survey: Verdict.Survey) {
         scope = survey.scope
-        hasHits = survey.tally != nil
         hits = (survey.hit ?? []).map { hit in
-            let style =
+            let (state, style) =
                 switch hit.state {
-                case .back: "passed"
-                case .different: "failed"
-                case .notSeen: "unproven"
-                case .declared: "not-run"
+                case .back: ("restored", "passed")
+                case .different: ("different", "failed")
+                case .notSeen: ("could not be checked", "unproven")
+                case .declared: ("declared", "not-run")
                 }
-            return Hit(what: hit.what, state: hit.state.rawValue, style: style, detail: hit.detail)
+            // Any other detail is a finding, which the page has already.
+            return Hit(
+                what: hit.what, state: state, style: style, detail: hit.state == .back ? hit.detail : "")
         }
+        hasHits = !hits.isEmpty
+        let all = survey.differences + (survey.notSeen ?? [])
+        findings = Array(all.prefix(5))
         lists = [
-            List(listTitle: "Not as before the fault", entries: survey.differences, isOpen: true),
-            List(listTitle: "Hit, and not seen", entries: survey.notSeen ?? [], isOpen: true),
+            List(listTitle: "More findings", entries: Array(all.dropFirst(findings.count)), isOpen: true),
             List(
-                listTitle: "Not shown to be back, but allowed by mayDiffer: \(survey.declaredShare ?? "")",
+                listTitle:
+                    "Not shown to be restored, but allowed by mayDiffer: \(survey.declaredShare ?? "")",
                 entries: survey.declared,
                 isOpen: true),
             List(listTitle: "Not read", entries: survey.notRead, isOpen: false),

@@ -65,7 +65,9 @@ struct Supervise: AsyncParsableCommand {
                 if caller?.isAlive == false, !Task.isCancelled { kill(getpid(), SIGTERM) }
             }
             defer { orphaned.cancel() }
-            _ = try await environment.builder().checkpoint()
+            let progress = BringUp(
+                timings: environment.timings, log: { report(.logs($0)) }, say: environment.say)
+            _ = try await environment.builder(reportingTo: progress).checkpoint()
             report(.built)
             return nil
         }

@@ -7,6 +7,8 @@ import Machines
 enum SupervisorReport: Codable, Sendable {
     /// What it is doing now.
     case says(String)
+    /// A detail of a build, which is only for the log.
+    case logs(String)
     /// The sandbox is healthy.
     case ready(LabUp)
     /// The lab did not come up, and why.
@@ -79,7 +81,8 @@ enum Supervisor {
             try await endKeptLab(of: environment)
             let log = "\(environment.runs.root)/\(own("build")).log"
             let report = try await run(
-                ["--only-build"], for: environment, log: log, say: builder.progress.note)
+                ["--only-build"], for: environment, log: log, say: builder.progress.note,
+                detail: builder.progress.log)
             if case .failed(let why) = report { throw DrillError(why) }
         }
         let fixture = try await BuildKeeper.$elsewhere.withValue(build) { try await environment.prepare() }
@@ -111,14 +114,14 @@ enum Supervisor {
     /// Starts a supervisor, and returns the report that follows its messages.
     private static func run(
         _ options: [String], for environment: DrillEnvironment, log: String,
-        say: @escaping @Sendable (String) -> Void
+        say: @escaping @Sendable (String) -> Void, detail: @escaping @Sendable (String) -> Void = { _ in }
     ) async throws -> SupervisorReport {
         let process = try DetachedProcess.start(
             ["supervise", "--profile", environment.profile.name, "--provider", environment.provider.name]
                 + options,
             log: log)
         // A separate task, which still sees the supervisor end if this one is cancelled.
-        let waiting = Task { try await outcome(of: process, log: log, say: say) }
+        let waiting = Task { try await outcome(of: process, log: log, say: say, detail: detail) }
         return try await withTaskCancellationHandler {
             try await waiting.value
         } onCancel: {
@@ -126,7 +129,9 @@ enum Supervisor {
         }
     }
 
-    private static func outcome(of process: DetachedProcess, log: String, say: (String) -> Void) async throws
+    private static func outcome(
+        of process: DetachedProcess, log: String, say: (String) -> Void, detail: (String) -> Void
+    ) async throws
         -> SupervisorReport
     {
         var last: String?
@@ -135,6 +140,8 @@ enum Supervisor {
             case .says(let words):
                 say(words)
                 last = words
+            case .logs(let words):
+                detail(words)
             case .kept(let lines):
                 throw BringUpFailure(lines: lines)
             case let report?:

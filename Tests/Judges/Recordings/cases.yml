@@ -7,9 +7,6 @@
 #   after      a drill that runs first, and leaves its quiet runs in the cache
 #   variables  set for the run
 #   result     the verdict that is right, and in `says` the words that its reason must have
-#
-# A recording whose `draft.commit` is `unknown` is converted from the format of 1.4.0. Its surveys and its ledger are as they
-# were read, but it has no steps, and its quiet runs are merged into one.
 
 sequence-behind:
   {lab: club, drill: DatabaseGone, runbook: docs/wrong/01-sequences.md, result: failed,
@@ -46,11 +43,17 @@ sqlite-without-its-log:
 two-primaries:
   {lab: club, drill: PrimaryDead, runbook: docs/wrong/13-two-primaries.md, result: failed,
    says: ["nas: server PostgreSQL was a standby, and is a second primary beside db"]}
+until-next-boot:
+  {lab: club, drill: NoStart, runbook: docs/wrong/12-until-next-boot.md, result: failed}
+step-fails:
+  {lab: club, drill: ReadOnly, runbook: docs/wrong/15-typo-in-psql.md, result: failed, says: [memebers]}
+step-missing:
+  {lab: club, drill: NoStart, runbook: docs/wrong/16-step-missing.md, result: failed, says: [not healthy]}
 writes-discarded:
   {lab: club, drill: BadUpgrade, edits: {"        discards: [rows]\n": ""}, result: failed,
    says: ["newer than the fault, and the case has no `discards: [rows]`"]}
 log-not-seen:
-  {lab: hit, drill: Restore, result: unproven, says: ["not seen: box: folder /var/lib/diary/wal was hit"]}
+  {lab: hit, drill: Restore, result: unproven, says: ["box: folder /var/lib/diary/wal was destroyed or changed"]}
 new-key:
   {lab: hit, drill: NewKey, result: failed, says: ["box: file /etc/diary/key has different content"]}
 

@@ -1,0 +1,68 @@
+import Basics
+
+/// Why a case has not passed, in the parts that a compiler would print.
+package struct Diagnosis: Sendable {
+    /// What is wrong, in one line.
+    package let headline: String
+    /// The runbook's line, and what was seen.
+    package let details: [String]
+    /// The worst things that are not as they were, or that could not be checked.
+    package let differences: [String]
+    package let next: String
+
+    private static let mostDifferences = 5
+
+    /// Nil for a pass.
+    package init?(_ verdict: Verdict) {
+        guard verdict.result != .passed else { return nil }
+        let clauses = verdict.reason.clauses
+        var facts = Array(clauses.prefix { !$0.hasPrefix("next: ") })
+        let own = clauses.dropFirst(facts.count).joined(separator: "; ").trimmingPrefix("next: ")
+        next = own.isEmpty ? verdict.advice?.first ?? Self.usualStep(after: verdict) : String(own)
+
+        let found = (verdict.cause == .notSeen ? verdict.survey?.notSeen : verdict.survey?.differences) ?? []
+        let more = found.count > Self.mostDifferences ? ["`drillctl report` lists more."] : []
+        differences = found.prefix(Self.mostDifferences) + more
+        // A reason that comes from these quotes the first few, each after its place, kind and name.
+        let labels = found.map { $0.split(separator: " ").prefix(3).joined(separator: " ") }
+        if let first = facts.first, let start = labels.first.flatMap({ first.firstRange(of: $0) }) {
+            let words =
+                verdict.cause == .notSeen
+                ? "it is not known whether all data is restored" : "the lab is not as it was before the fault"
+            facts =
+                [first[..<start.lowerBound] + words]
+                + facts.dropFirst().filter { fact in
+                    !(labels + ["the report has "]).contains(where: fact.hasPrefix)
+                }
+        }
+        facts = Self.namingCommandsOnce(facts)
+        headline = facts.first ?? verdict.reason
+        let place = verdict.section.map { "in the section \"\($0.title)\", which begins at line \($0.line)" }
+        details = (verdict.steps.isEmpty ? [] : [place].compactMap(\.self)) + facts.dropFirst()
+    }
+
+    private static func namingCommandsOnce(_ lines: [String]) -> [String] {
+        var seen: Set<Substring> = []
+        return lines.map { line in
+            line.replacing(/`[^`]*`/) {
+                seen.insert($0.0).inserted || !$0.0.contains(" ") ? $0.0 : "the same command"
+            }
+        }
+    }
+
+    private static func usualStep(after verdict: Verdict) -> String {
+        let keeping = "To enter the lab as it has failed, run the case again with KEEP=1."
+        return switch verdict.cause {
+        case .start:
+            "Run the case again on an idle host. If it still cannot begin, look at the lab with `drillctl up`."
+        case .fault, .notConfirmed: "Check the `inject` and `confirm` of the case. \(keeping)"
+        case .section: "Correct this step of the runbook. \(keeping)"
+        case .health, .faultRemains, .survey, .backup: "Add what is missing to the section. \(keeping)"
+        case .ledger: "Check which backup the section restores. `drillctl report` shows each lost write."
+        case .restart: "Make the section's changes permanent, for example with `systemctl enable`."
+        case .budget: "Make the section faster, or raise its budget in RECOVERY_MAP.md."
+        case .host, .cutOff: "Run the case again."
+        case .notSeen, .check, .memoryLimit, nil: "Run `drillctl report` for the details."
+        }
+    }
+}
