@@ -15,7 +15,8 @@ extension SurveyComparison {
             switch self {
             case .unread(let reason): "was destroyed or changed, and \(reason)"
             case .onlyCounted: "was destroyed or changed, and it is so large that it was only counted"
-            case .rewritten: "was destroyed or changed, and it cannot be compared, since its program rewrites it"
+            case .rewritten:
+                "was destroyed or changed, and it cannot be compared, since its program rewrites it"
             case .renamed: "has another name now, and it is not known whether its program finds it"
             case .unknown(let reason):
                 "has files that could not be read, so it is not known what was destroyed: \(reason)"

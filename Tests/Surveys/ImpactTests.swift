@@ -143,7 +143,9 @@ struct ImpactTests {
         let before = lab(locked, log(1, 2, of: label))
         #expect(compare(before, before).accounts.isEmpty)
         let dropped = compare(before, atFault: lab(log(2, of: label)), lab(locked, log(2, 3, of: label)))
-        #expect(dropped.unseen.summary == "\(label) was destroyed or changed, and it could not be read: no password")
+        #expect(
+            dropped.unseen.summary
+                == "\(label) was destroyed or changed, and it could not be read: no password")
         let read = compare(
             lab(server(), log(1, of: label)), atFault: lab(), lab(server(), log(5, born: 2, of: label)))
         #expect(read.accounts == [.init(subject: label, state: .back, detail: "by its reader")])

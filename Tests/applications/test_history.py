@@ -16,12 +16,13 @@ def push(tmp_path, monkeypatch):
     heads = []
     monkeypatch.setattr(repositories, "push", lambda _, commit, branches: heads.append(commit))
     own = project.Repository("", project.Remote.parse("https://forge.test/lab"), tmp_path / "lab")
-    own.folder.mkdir()
+    (own.folder / ".gate").mkdir(parents=True)
+    monkeypatch.setattr(repositories, "LAB", own.folder)
 
-    def of(files, is_restore=False):
+    def of(files, drill_files=()):
         for name, text in files.items():
             (own.folder / name).write_text(text)
-        repositories.push_all(SimpleNamespace(repositories=[own]), is_restore)
+        repositories.push_all(SimpleNamespace(repositories=[own]), drill_files)
         return int(repositories.git(own, "rev-list", "--count", heads[-1]))
 
     return of
@@ -34,11 +35,12 @@ def test_there_is_a_history_and_each_save_adds_to_it(push):
 @pytest.mark.parametrize(
     ("template", "withheld", "commits"),
     [
-        ("a: b", {"RECOVERY.md": "apiVersion"}, 2),
+        ("a: b", {"RECOVERY.md": "apiVersion", ".gate/rules.yml": "apiVersion"}, 2),
         ('a: {{ .Files.Get "RECOVERY.md" }}', {"RECOVERY.md": "text"}, 3),
         ("a: b", {"fault.yaml": "apiVersion: v1"}, 3),
+        ("a: b", {"a.yaml": "a: edited since"}, 3),
     ],
 )
 def test_a_restore_commits_only_what_may_be_deployed(push, template, withheld, commits):
     push({"a.yaml": template, "RECOVERY.md": ""})
-    assert push(withheld, is_restore=True) == commits
+    assert push(withheld, drill_files=["RECOVERY.md", "fault.yaml", ".gate"]) == commits

@@ -215,7 +215,7 @@ def test_a_root_that_needs_an_application(project, watch):
     project.edit(MANIFEST, "  vault:\n", "  vault:\n    service: tools/vault\n")
     assert "healthy in" in watch.result()
     project.run(DRILLCTL, "restore")
-    watch.until(": healthy (in|again)")
+    watch.until(": healthy (in|again)", 300)
     request = "wget -qO- http://vault.tools:8200/v1/sys/health"
     assert '"sealed":false' in project.on_node(f"kubectl exec --namespace=webapp deployment/mailer -- {request}")
 

@@ -11,7 +11,7 @@ OLD_DATA = """
 provision: {run: kubectl -n notes exec deployment/notes -- sqlite3 /data/notes.db "insert into notes values ('old')"}
 """
 
-pytestmark = pytest.mark.lab(minutes=5)
+pytestmark = pytest.mark.lab(minutes=6)
 
 
 @pytest.fixture(scope="module")
@@ -25,6 +25,8 @@ def drafted(new_folder, world):
     project.write(MANIFEST, (project.top / MANIFEST).read_text() + OLD_DATA)
     try:
         project.run(DRILLCTL, "up")
+        log = "git clone -q https://gitea.acme.test/acme-org/notes /tmp/notes && git -C /tmp/notes log --format=%s"
+        assert project.as_operator(log) == "The working tree\nEarlier commits"
         print(project.run(DRILLCTL, "init"))
     finally:
         project.run(DRILLCTL, "down", "--all")
@@ -41,3 +43,10 @@ def test_both_sections_pass_and_a_failing_probe_is_an_outage(drafted):
     said = drafted.run(DRILLCTL, "run", "ClaimLoss", "BadCommit")
     assert re.search(r"BadCommit / a commit breaks notes +passed +(applications|notes.acme.test) \d", said), said
     assert "2 passed" in said and "warning" not in said, said
+
+
+def test_the_bad_commit_stays_without_the_section(drafted):
+    drafted.write(MANIFEST, (drafted.top / MANIFEST).read_text() + "\nsettle: 45s\n")
+    drafted.run(DRILLCTL, "mutate", "BadCommit", "--only", "empty")
+    (verdict,) = drafted.top.glob("evidence/mutations/latest/*/*/verdict.json")
+    assert "notes.acme.test/ answers 502" in verdict.read_text()

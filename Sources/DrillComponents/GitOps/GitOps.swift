@@ -97,12 +97,12 @@ package struct GitOps: Sendable {
 
     /// Gives the lab the files of `~/lab`, and has Argo CD begin with them.
     ///
-    /// - Parameter isRestore: Whether a lab that has a deployment already has that of these files.
-    func deploy(in testbed: Testbed, isRestore: Bool) async throws {
+    /// - Parameter drillFiles: The paths that a saved lab lacks, and that alone are no reason for a commit.
+    func deploy(in testbed: Testbed, drillFiles: [String]) async throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = .sortedKeys
         _ = try await run(
-            ["deploy"] + (isRestore ? ["restored"] : []),
+            ["deploy"] + drillFiles,
             input: String(decoding: encoder.encode(settings), as: UTF8.self), in: testbed)
     }
 

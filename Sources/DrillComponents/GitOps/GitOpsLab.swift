@@ -43,8 +43,9 @@ struct GitOpsLab: ServedLab, DeployedLab {
         guard !GitOps.isWatched else { return }
         try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) { testbed in
             do {
-                try await Deployment(gitOps: gitOps, settle: settle, isRestore: true).provision(
-                    testbed, progress: progress)
+                try await Deployment(gitOps: gitOps, settle: settle, drillFiles: profile.drillFiles)
+                    .provision(
+                        testbed, progress: progress)
                 try await profile.provisionOnce(in: sandbox, progress: progress)
                 _ = try await HealthCheck(probes: profile.health.probes.filter { $0.name != GitOps.probe })
                     .wait(in: testbed, within: settle * testbed.slowdown)
@@ -75,12 +76,12 @@ struct Deployment: Provisioner {
     let gitOps: GitOps
     /// How long it waits for the rollout, which needs the downloads; nil if its caller waits.
     let settle: Duration?
-    var isRestore = false
+    var drillFiles: [String] = []
 
     var summary: String { "push and sync" }
 
     func provision(_ testbed: Testbed, progress: BringUp) async throws {
-        try await gitOps.deploy(in: testbed, isRestore: isRestore)
+        try await gitOps.deploy(in: testbed, drillFiles: drillFiles)
         guard let settle else { return }
         let findings = try await gitOps.follow(
             in: testbed, grace: nil, within: settle * testbed.slowdown, say: progress.note)

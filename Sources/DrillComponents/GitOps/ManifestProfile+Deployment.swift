@@ -51,7 +51,7 @@ extension ManifestProfile {
     private var ownSteps: String { afterDeployment.map(\.script).joined(separator: "\n") }
 
     /// The files and folders that describe drills, whose edits should cost no deployment.
-    private var drillFiles: [String] {
+    var drillFiles: [String] {
         ["RECOVERY_MAP.md", manifest.runbook.path, manifest.operatorSide.manualSteps].compactMap(\.self)
             + ProvisioningInputs.labFiles([], of: self).ofDrills(unlessIn: ownSteps)
     }

@@ -15,7 +15,8 @@ package struct Diagnosis: Sendable {
     /// Nil for a pass.
     package init?(_ verdict: Verdict) {
         guard verdict.result != .passed else { return nil }
-        let clauses = verdict.reason.clauses
+        // A probe quotes the answer of a web server, whose error page only repeats its status.
+        let clauses = verdict.reason.clauses.map { $0.replacing(/(?i) <(!doctype|html)\b[^`]*/, with: "") }
         var facts = Array(clauses.prefix { !$0.hasPrefix("next: ") })
         let own = clauses.dropFirst(facts.count).joined(separator: "; ").trimmingPrefix("next: ")
         next = own.isEmpty ? verdict.advice?.first ?? Self.usualStep(after: verdict) : String(own)

@@ -1,6 +1,6 @@
 """The commands that drillctl runs.
 
-deploy [restored]      reads the project's settings as JSON, and gives the lab the project as it is now
+deploy [DRILL-FILE...] reads the project's settings as JSON, and gives the lab the project as it is now
 follow GRACE SECONDS   follows the rollout, and prints the findings as JSON
 save                   leaves on the machines what a later `deploy` needs to go on from here
 check                  the probe: fails unless all is healthy now, and changes nothing
@@ -133,7 +133,7 @@ def main(command: str, *arguments: str) -> None:
         with remembered("project") as settings:
             settings.clear()
             settings.update(json.load(sys.stdin))
-        deploy(Kube(), Project(settings), is_restore="restored" in arguments)
+        deploy(Kube(), Project(settings), drill_files=arguments)
     elif command == "follow":
         follow(Kube(), Project(recall("project")), *map(float, arguments))
     elif command == "save":

@@ -32,11 +32,11 @@ def with_mistake(text: str, key: str) -> str:
 
 def files_of(folder: Path) -> list[Path]:
     """The YAML files in a folder, and in the bases of its kustomization."""
-    found = sorted(file for file in folder.rglob("*.y*ml") if file.is_file())
-    for file in folder.glob("kustomization.y*ml"):
-        bases = {(folder / path).resolve() for path in re.findall(r"\.\./[\w./-]+", read(file))} - {folder}
-        found += [one for base in sorted(bases) for one in files_of(base)]
-    return found
+    folders = [folder]
+    for one in folders:
+        for file in one.glob("kustomization.y*ml"):
+            folders += {(one / path).resolve() for path in re.findall(r"\.\./[\w./-]+", read(file))} - {*folders}
+    return sorted({file for one in folders for file in one.rglob("*.y*ml") if file.is_file()})
 
 
 def read(file: Path) -> str:

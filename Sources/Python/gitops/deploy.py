@@ -1,5 +1,6 @@
 """Gives the lab the project as it is now. Each part is done only if what it depends on has changed."""
 
+from collections.abc import Sequence
 from pathlib import Path
 
 from . import admission, images, node, objects, postgres, repositories, servers, sync, vault
@@ -10,7 +11,7 @@ from .project import LAB, Project, if_changed
 BUCKETS_AUTHORITY = Path("/etc/ssl/certs/sandbox-buckets.pem")
 
 
-def deploy(kube: Kube, project: Project, is_restore: bool) -> None:
+def deploy(kube: Kube, project: Project, drill_files: Sequence[str]) -> None:
     roots = list(objects.roots(project))
     if_changed("pulled images", None, lambda: images.restore(project))
     loaded = images.load_own(project)
@@ -33,6 +34,6 @@ def deploy(kube: Kube, project: Project, is_restore: bool) -> None:
     if_changed("Git", of_node, node.wait)
     sync.begin_save(kube)
     images.restart_pods(kube, loaded)
-    repositories.push_all(project, is_restore)
+    repositories.push_all(project, drill_files)
     objects.apply_changed(kube, "roots", roots)
     sync.advance(kube, project)

@@ -1,6 +1,7 @@
 """Pushes working trees to the node's Git server."""
 
 import os
+from collections.abc import Sequence
 from pathlib import Path
 
 from .kube import Failure
@@ -20,10 +21,10 @@ def configure(project: Project) -> None:
     (Path.home() / ".gitconfig").write_text("\n".join(lines) + "\n")
 
 
-def push_all(project: Project, is_restore: bool = False) -> None:
+def push_all(project: Project, drill_files: Sequence[str]) -> None:
     """Commits and pushes each working tree that has changed.
 
-    A restored lab lacks only the files of the drills, and those get a commit only if Argo CD may need them.
+    A saved lab lacks the `drill_files`. If nothing else differs, they get a commit only if Argo CD may need them.
     """
     has_clones = any(own.folder.is_relative_to(LAB / "clones") for own in project.repositories)
     with remembered("pushed") as pushed:
@@ -35,7 +36,7 @@ def push_all(project: Project, is_restore: bool = False) -> None:
             tree = git(own, "write-tree")
             if "tree" not in last:
                 last["commit"] = last["first"] = earlier_commit(own, tree)
-            elif tree == last["tree"] or (is_restore and not may_be_deployed(own, last["tree"], tree)):
+            elif tree == last["tree"] or not needs_commit(own, last["tree"], tree, drill_files):
                 continue
             commit = git(own, "commit-tree", "-p", last["commit"], "-m", "The working tree", tree)
             push(own, commit, last["branches"])
@@ -49,9 +50,11 @@ def earlier_commit(repository: Repository, tree: str) -> str:
     return git(repository, "commit-tree", "-m", "Earlier commits", git(repository, "mktree", text=entries))
 
 
-def may_be_deployed(repository: Repository, old: str, new: str) -> bool:
-    """Whether a file in which two trees differ is a manifest, or is named in a chart or a kustomization."""
+def needs_commit(repository: Repository, old: str, new: str, drill_files: Sequence[str]) -> bool:
+    """A file of the drills needs one only if it is a manifest, or is named in a chart or a kustomization."""
     changed = git(repository, "diff", "--name-only", "-z", old, new).split("\0")[:-1]
+    if not all(any((repository.folder / file).is_relative_to(LAB / one) for one in drill_files) for file in changed):
+        return True
 
     def finds(*arguments: str) -> bool:
         try:
@@ -61,7 +64,7 @@ def may_be_deployed(repository: Repository, old: str, new: str) -> bool:
 
     names = [f"-e{Path(file).name}" for file in changed]
     is_named = finds("--fixed-strings", *names, old, "--", "*.y*ml", "*.tpl", ":!drills", ":!.*")
-    return is_named or finds("apiVersion", new, "--", *changed, ":!*.md")
+    return is_named or finds("apiVersion", new, "--", *changed, ":!*.md", ":!.*")
 
 
 def push(repository: Repository, commit: str, branches: list[str]) -> None:

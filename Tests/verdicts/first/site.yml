@@ -16,7 +16,7 @@
         set -e
         cd /
         runuser -u postgres -- psql -c 'CREATE USER shop' -c 'CREATE DATABASE shop OWNER shop'
-        mariadb -e 'CREATE DATABASE wiki'
+        mariadb -e 'CREATE DATABASE wiki; CREATE TABLE wiki.pages AS SELECT 1 AS id'
         python3 -c 'import sqlite3; sqlite3.connect("/srv/notes.db").execute("CREATE TABLE notes (text)")'
         tar -c -C /bin busybox | docker import - busybox
         docker run -d --name pages --network host --restart always -v uploads:/www busybox /busybox httpd -f -p 8080
