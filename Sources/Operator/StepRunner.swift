@@ -166,11 +166,14 @@ struct StepRunner {
             let line = task.isStrict ? notes.last?.line : nil
             failure = StepFailure(line: line ?? step.position, reason: "on \(host): \(local.reason)")
         }
-        if let block = step.block, let line = PsqlError(in: StepFailure.said(result, turn))?.line(in: block) {
-            failure?.line = line
-        }
         var record = StepRecord(step, script: transcript(of: step), result, turn: turn, failure: failure)
-        if let block = step.block { record.account(for: step, block: block, notes: notes) }
+        if let block = step.block {
+            // The notes have the line of psql itself, so the line of its statement is put in only afterwards.
+            record.account(for: step, block: block, notes: notes)
+            if failure != nil, let line = PsqlError(in: StepFailure.said(result, turn))?.line(in: block) {
+                record.failedLine = line
+            }
+        }
         record.stdout = values.redacted(record.stdout)
         record.stderr = values.redacted(record.stderr)
         record.reason = record.reason.map(values.redacted)
