@@ -27,7 +27,15 @@ extension String {
     /// Only the output of a program is so long; its end stays, since a program often names the cause last.
     private var withoutItsMiddle: String {
         guard count > 500 else { return self }
-        let (head, tail) = (prefix(200), suffix(100))
-        return head[..<(head.lastIndex(of: " ") ?? head.endIndex)] + " …" + tail.drop { $0 != " " }
+        return shortened(to: 200) + suffix(100).drop { $0 != " " }
+    }
+}
+
+extension StringProtocol {
+    /// This text, or its first words within so many characters and an ellipsis.
+    package func shortened(to length: Int) -> String {
+        guard count > length else { return String(self) }
+        let head = prefix(length)
+        return "\(head[..<(head.lastIndex(of: " ") ?? head.endIndex)]) …"
     }
 }

@@ -7,6 +7,11 @@ struct BriefTests {
         #expect("pods: one\ntwo; erp: 502".brief == "pods: one two; erp: 502")
     }
 
+    @Test func `a long command is cut after a word, and shows that`() {
+        #expect("find /data -mindepth 1".shortened(to: 16) == "find /data …")
+        #expect("find /data".shortened(to: 10) == "find /data")
+    }
+
     @Test func `a long error leaves room for the others, and keeps its end`() {
         let noise = String(repeating: "rpc error ", count: 180)
         let brief = "applications: \(noise)no such host; pods: coredns is in a crash loop; erp: \(noise)"

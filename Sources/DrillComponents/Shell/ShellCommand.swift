@@ -1,3 +1,4 @@
+import Basics
 import DrillEngine
 import DrillManifest
 import Evidence
@@ -30,7 +31,7 @@ struct ShellCommand: Action, Probe, Provisioner, Component {
         }
         machine = try keys["on"].map(components.machine)
         timeout = try keys["timeout"]?.duration()
-        summary = try keys["name"]?.string() ?? "`\(written.prefix { !$0.isNewline }.prefix(100))`"
+        summary = try keys["name"]?.string() ?? "`\(written.prefix { !$0.isNewline }.shortened(to: 100))`"
     }
 
     /// Runs it, and returns its standard output.
