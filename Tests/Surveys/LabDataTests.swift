@@ -42,6 +42,20 @@ struct LabDataTests {
         #expect(data.paths(around: own).map(\.path) == ["/srv/app/notes", "/srv/app/photos", "/srv/app/pki"])
     }
 
+    @Test func `a database without tables is named, except for the one that every server has`() {
+        var table = Item(.table, "pages", in: "box")
+        table.within = "database wiki"
+        let server = Item(.server, "PostgreSQL", in: "box")
+        let databases = ["postgres", "shop", "wiki"].map { name in
+            var database = Item(.database, name, in: "box")
+            (database.server, database.about) = (server.label, ["database": name])
+            return database
+        }
+        let data = LabData(in: LabSurvey(items: [server, table] + databases))
+        #expect(data.parts.map(\.label) == ["box: database wiki"])
+        #expect(data.emptyDatabases == ["box: database shop"])
+    }
+
     private func destruction(leaving afterFault: LabSurvey, others script: String = "") -> Destruction {
         var (history, others) = (CaseHistory(), Targets())
         (history.beforeFault, history.afterFault) = (lab(), afterFault)

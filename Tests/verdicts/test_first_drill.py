@@ -50,7 +50,7 @@ def test_all_is_filled_in_and_the_users_line_stays(described):
 def test_data_without_a_backup_is_named(described):
     _, printed = described
     assert re.search(r"database wiki +nothing seen +- +no drill", printed)
-    assert re.search(r"database shop .* the same machine +RestoreTheShop, not run yet", printed)
+    assert "are empty in the lab, so it is not known what saves them: box: database shop." in printed
 
 
 def test_a_container_without_a_restart_policy_fails_the_power_cut(drilled):

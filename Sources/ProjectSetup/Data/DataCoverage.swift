@@ -75,10 +75,11 @@ struct DataCoverage {
                 rows.append(row(of: part, restore: best))
             }
         }
-        let others =
-            "These folders have files too, but no service was seen to use them: \(unused.joined(separator: ", "))."
-        return DataTable(
-            profile: profile.name, rows: rows, remarks: remarks + (unused.isEmpty ? [] : [others]))
+        let withoutRows = [
+            ("These folders have files too, but no service was seen to use them", unused),
+            ("These databases are empty in the lab, so it is not known what saves them", data.emptyDatabases),
+        ].filter { !$1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))." }
+        return DataTable(profile: profile.name, rows: rows, remarks: remarks + withoutRows)
     }
 
     private func row(of part: LabData.Part, restore: Restore?) -> DataTable.Row {

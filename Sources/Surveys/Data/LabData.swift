@@ -14,7 +14,9 @@ package struct LabData: Sendable {
     }
 
     package private(set) var parts: [Part] = []
-    /// Each file of those parts, once.
+    /// The labels of the databases that have no table, and so are no parts; in production they may have data.
+    package private(set) var emptyDatabases: [String] = []
+    /// Each file of the parts, once.
     package let files: [LabFile]
     /// The folders and files that jobs write their backups to, by their machines.
     package let backups: [String: Set<String>]
@@ -47,6 +49,9 @@ package struct LabData: Sendable {
                 Part(label: "\(root.place): \(name)", files: own, isUnused: isUnused && isOfPrograms))
         }
         parts.sort { $0.label < $1.label }
+        // Every PostgreSQL server has a database `postgres`, to log in to.
+        let served = survey.items(.database).filter { ![nil, "postgres"].contains($0.about["database"]) }
+        emptyDatabases = Set(served.map(\.label)).subtracting(parts.map(\.label)).sorted()
     }
 
     private static func parts(of server: LabSurvey.Item, _ files: [LabFile], in survey: LabSurvey) -> [Part] {
