@@ -78,8 +78,9 @@ import Testing
             try project.edit("drills/small/parity.yml", "'. /etc", to: "'mkdir /run/asked && exit 1; . /etc")
             let ended = try await project.run("run")
             try #require(ended.exit == 0, "\(ended.err)\(ended.out)")
-            let verdict = try await project.run("verdicts").out
-            #expect(verdict.contains(#"(Tune the kernel, fail): "Tune the kernel", "ansible.builtin.fail"."#))
+            let verdict = try await project.run("verdicts", "--json").out
+            #expect(
+                verdict.contains(#"(Tune the kernel, fail): \"Tune the kernel\", \"ansible.builtin.fail\"."#))
             try await project.removeCheckpoint()
         }
     }
