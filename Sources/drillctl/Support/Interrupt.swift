@@ -1,6 +1,4 @@
 import ArgumentParser
-import Basics
-import Dispatch
 import Foundation
 import Machines
 import Synchronization
@@ -24,36 +22,23 @@ enum Interrupt {
         let work = Task { try await body() }
         // The same Ctrl-C may have ended the reader of this output; writing to it must not end this process too.
         signal(SIGPIPE, SIG_IGN)
-        let signals = [SIGINT, SIGTERM] + (isDetached ? [] : [SIGHUP])
-        let sources = signals.map { number in
-            onSignal(number) {
-                guard caught.note(number) else {
-                    if number != SIGHUP { _exit(128 + number) }
-                    return
-                }
-                // Printed before the cancellation, since another thread announces the end of the teardown.
-                tell("\(names[number] ?? "signal \(number)"): \(what) is being stopped …")
-                work.cancel()
+        let result = await StopSignals.shared.during {
+            await work.result
+        } listener: { number in
+            guard caught.note(number) else {
+                if number != SIGHUP { _exit(128 + number) }
+                return
             }
+            // Printed before the cancellation, since another thread announces the end of the teardown.
+            tell("\(names[number] ?? "signal \(number)"): \(what) is being stopped …")
+            work.cancel()
         }
-        defer {
-            for source in sources { source.cancel() }
-            for number in signals { signal(number, SIG_DFL) }
-        }
-        let result = await work.result
         guard let number = caught.number else { return try result.get() }
         tell("\(what) is torn down; \(leftovers())")
         throw ExitCode(128 + number)
     }
 
     private static let names = [SIGINT: "Ctrl-C", SIGTERM: "SIGTERM", SIGHUP: "the terminal is gone"]
-
-    /// Whether SIGHUP is ignored already, as under `nohup`, so that this process must outlive its terminal.
-    private static var isDetached: Bool {
-        let before = signal(SIGHUP, SIG_IGN)
-        signal(SIGHUP, before)
-        return unsafeBitCast(before, to: Int.self) == unsafeBitCast(SIG_IGN, to: Int.self)
-    }
 }
 
 /// Remembers the first signal that arrived.
