@@ -61,12 +61,12 @@ struct ShellCommand: Action, Probe, Provisioner, Component {
         let secrets = (try? Redactor(SecretStore(folder: testbed.sandbox.safe).secrets())) ?? .none
         // Programs such as OpenTofu name the file and the line some lines before their last.
         let lines = secrets.redact(output.stderr).split(whereSeparator: \.isNewline).suffix(10)
-        let details = lines.count > 1 ? lines.map { "\n\($0.prefix(300))" }.joined() : ""
+        let details = lines.count > 1 ? lines.map { "\n\($0.shortened(to: 300))" }.joined() : ""
         throw DrillError(secrets.redact(failure(output)) + details)
     }
 
     func check(in testbed: Testbed) async throws -> String {
         let last = try await output(in: testbed).split(whereSeparator: \.isNewline).last
-        return last.map { String($0.prefix(200)) } ?? "\(summary) holds"
+        return last?.shortened(to: 200) ?? "\(summary) holds"
     }
 }
