@@ -3,7 +3,7 @@ import Dispatch
 import Foundation
 import Synchronization
 
-/// Hands Ctrl-C, SIGTERM and the end of the terminal to those who listen. While nobody does, they end the process.
+/// Hands Ctrl-C, SIGTERM and the end of the terminal to those who listen, or ends the process if nobody does.
 ///
 /// The sources live as long as the process. On Linux, Dispatch installs its handler only for the first source of a
 /// signal, so a source that replaced another one would get nothing.
