@@ -113,7 +113,7 @@ let package = Package(
         module("Machines", ["Boundary", "CCrypto", subprocess]),
         module(
             "ContainerProvider", ["Boundary", "Machines"],
-            embedding: ["image.sh", "customize.sh", "server.sh", "offers.sh"].map { "Scripts/\($0)" },
+            embedding: ["image", "customize", "layer", "mirror", "packages", "user", "server", "offers"].map { "Scripts/\($0).sh" },
             python: ["machines": ["machine", "enter", "archive"]]),
         module(
             "QEMUProvider", ["Boundary", "Machines", "ContainerProvider"],

@@ -2,10 +2,10 @@ import Boundary
 import Foundation
 package import Machines
 
-/// The read-only files below every machine of a lab: a Debian tree, and over it a stock server's settings, the
-/// packages that are offered, and the lab's programs.
+/// The read-only files below every machine of a lab: a Debian tree, and over it the lab's packages, its user, a
+/// stock server's settings, the packages that are offered, and the lab's programs.
 ///
-/// Each is a cache entry of its own, so that a new program or offer needs no new Debian.
+/// Each is a cache entry of its own, so that Debian is built only once for each release.
 package struct ContainerImage: Sendable {
     /// The ids that own the files.
     let ids: SubordinateIDs
@@ -14,6 +14,9 @@ package struct ContainerImage: Sendable {
 
     /// The layer of a root file system that a cache entry holds, by the entry's folder.
     package static func layer(in entry: String) -> String { "\(entry)/root.tree" }
+
+    /// The lowest entries, which have all installed packages and all accounts.
+    package var system: [CacheEntry] { entries.filter { ["image", "packages", "user"].contains($0.kind) } }
 
     /// The host's folder with the packages that it offers and their index; nil if it has none.
     package var offers: String? {
@@ -36,7 +39,7 @@ package struct ContainerImage: Sendable {
         let ids = try SubordinateIDs.current()
         let maker = LayerMaker(cache: builder.cache, progress: builder.progress, ids: ids)
         let debian = try await maker.debian(image)
-        var entries = [debian]
+        var entries = debian + [try await maker.user(image.user, over: debian)]
         if image.isStockServer { entries.append(try await maker.server(of: builder.plan, over: debian)) }
         if image.hasOwnIndex {
             entries.append(try await maker.offers(of: image, over: debian))
@@ -69,17 +72,30 @@ package struct ContainerImage: Sendable {
         let progress: BringUp
         let ids: SubordinateIDs
 
-        func debian(_ image: DebianImage) async throws -> CacheEntry {
-            let packages = Set(image.packages).union(image.isStockServer ? DebianImage.stockPackages : [])
-            let arguments = [image.suite, image.user] + packages.sorted()
-            return try await layer(
+        /// The tree of a release, and the layer with the image's own packages if it has any.
+        func debian(_ image: DebianImage) async throws -> [CacheEntry] {
+            let stock = image.isStockServer ? DebianImage.stockPackages : []
+            let arguments = [image.suite] + stock
+            let release = try await layer(
                 "image", of: "\(arguments) \(Scripts.recipe)", step: "build the machines' image"
-            ) {
-                scripts, tree in ["bash", "\(scripts.folder)/image.sh", tree] + arguments
+            ) { scripts, tree in
+                ["bash", "\(scripts.folder)/image.sh", tree] + arguments
             }
+            let own = Set(image.packages).subtracting(stock).sorted()
+            guard !own.isEmpty else { return [release] }
+            let packages = try await changes(
+                "packages", by: PackageResources.mirror_sh + PackageResources.packages_sh,
+                [String(decoding: PackageResources.customize_sh, as: UTF8.self)] + own, over: [release],
+                step: "add the packages to the image")
+            return [release, packages]
         }
 
-        func server(of plan: LabPlan, over debian: CacheEntry) async throws -> CacheEntry {
+        func user(_ name: String, over debian: [CacheEntry]) async throws -> CacheEntry {
+            try await changes(
+                "user", by: PackageResources.user_sh, [name], over: debian, step: "add the user to the image")
+        }
+
+        func server(of plan: LabPlan, over debian: [CacheEntry]) async throws -> CacheEntry {
             try await changes(
                 "server", by: PackageResources.server_sh,
                 [LabPlan.gateway, LabPlan.operatorAddress]
@@ -88,9 +104,9 @@ package struct ContainerImage: Sendable {
                 step: "give the image a server's settings")
         }
 
-        func offers(of image: DebianImage, over debian: CacheEntry) async throws -> CacheEntry {
+        func offers(of image: DebianImage, over debian: [CacheEntry]) async throws -> CacheEntry {
             try await changes(
-                "offers", by: PackageResources.offers_sh,
+                "offers", by: PackageResources.mirror_sh + PackageResources.offers_sh,
                 [image.suite, DebianImage.offersFolder, DebianImage.mirrorList] + Set(image.offers).sorted(),
                 over: debian,
                 step: "make the sandbox's index of packages")
@@ -98,15 +114,18 @@ package struct ContainerImage: Sendable {
 
         /// The layer with all that a script changes in a Debian tree, which it finds in `./root`.
         private func changes(
-            _ kind: String, by script: [UInt8], _ arguments: [String], over debian: CacheEntry, step: String
+            _ kind: String, by script: [UInt8], _ arguments: [String], over debian: [CacheEntry], step: String
         ) async throws -> CacheEntry {
             let command = ["bash", "-c", String(decoding: script, as: UTF8.self), kind] + arguments
-            let keep = #""$@"; mv "$0.disk/upper" "$0"; rm -rf "$0.disk" "$0.disk.stage""#
+            let keep = String(decoding: PackageResources.layer_sh, as: UTF8.self)
             // The versions that are offered fit the tree as it was built, not its inputs.
-            let inputs = "\(command) \(try FileDigest.sha256(of: debian.manifest))"
+            let inputs = "\(command) \(try debian.map { try FileDigest.sha256(of: $0.manifest) })"
+            // Unlike other entries, this one grows. Each file is checked against Debian's index when it is used.
+            let debs = try await cache.entry(kind: "debs", key: CacheKey()) { _ in }
+            defer { debs.release() }
             return try await layer(kind, of: inputs, step: step) { scripts, tree in
-                try ["bash", "-ec", keep, tree]
-                    + scripts.withRoot(of: MachineFiles(layers: [debian], disk: "\(tree).disk"), command)
+                try ["bash", "-c", keep, "layer", tree, debs.path]
+                    + scripts.withRoot(of: MachineFiles(layers: debian, disk: "\(tree).disk"), command)
             }
         }
 

@@ -1,12 +1,6 @@
 #!/bin/sh
-# customize.sh USER: runs inside a new image. It makes the user, and removes what must differ from machine to machine
-# and what cannot work in a sandbox. docs/machines.md lists each difference from an ordinary server.
-user=$1
-
-id "$user" >/dev/null 2>&1 || useradd --create-home --shell /bin/bash --password '*' "$user"
-printf '%s\n' "Defaults:$user !use_pty, !syslog, !pam_session, !pam_acct_mgmt, !fqdn" "$user ALL=(ALL) NOPASSWD: ALL" \
-    >/etc/sudoers.d/operator
-chmod 440 /etc/sudoers.d/operator
+# Runs inside an image after packages were installed. It removes what must differ from machine to machine, and what
+# cannot work in a sandbox. docs/machines.md lists each difference from an ordinary server.
 
 rm -f /etc/ssh/ssh_host_* /etc/hostname /etc/resolv.conf /etc/update-motd.d/* /var/lib/dbus/machine-id
 : >/etc/resolv.conf

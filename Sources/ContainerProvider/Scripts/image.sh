@@ -1,13 +1,13 @@
 #!/bin/bash
-# image.sh TREE SUITE USER [PACKAGE...]: makes TREE, the files of a blank machine, owned by a machine's ids.
+# image.sh TREE SUITE [PACKAGE...]: makes TREE, the files of a blank machine, owned by a machine's ids.
 # Debian's packages come from the mirrors that this host's apt uses. It must be started as machine.py is.
 set -euo pipefail
 umask 022
 
 say() { printf 'image: %s\n' "$*" >&2; }
 
-tree=$1 suite=$2 user=$3
-shift 3
+tree=$1 suite=$2
+shift 2
 here=$(dirname "$0")
 work=$tree.work
 packages=(systemd systemd-sysv openssh-server sudo python3 iproute2 procps ca-certificates "$@")
@@ -39,11 +39,11 @@ grep -q " $suite main" "$work/sources.list" || { say "no mirror of this host has
 say "Debian $suite, ${#packages[@]} packages and what they need"
 # Documentation and translations are a third of the files. The tree is flushed once, when the cache takes it.
 # The hook is shell text, so values reach it as variables.
-HERE=$here LOGIN=$user TMPDIR=$work mmdebstrap --mode=root --variant=apt --include="${packages[*]}" \
+HERE=$here TMPDIR=$work mmdebstrap --mode=root --variant=apt --include="${packages[*]}" \
     --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/doc/*' \
     --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/info/*' \
     --dpkgopt=force-unsafe-io --aptopt='Acquire::Languages "none"' \
-    --customize-hook='chroot "$1" sh -eu -s "$LOGIN" <"$HERE/customize.sh"' \
+    --customize-hook='chroot "$1" sh -eu <"$HERE/customize.sh"' \
     "$suite" "$work/root" "${sources[@]}" >"$work/log" 2>&1 || {
     grep -E '^(E:|dpkg: error|useradd:)' "$work/log" >&2 || tail -n 5 "$work/log" >&2
     exit 1

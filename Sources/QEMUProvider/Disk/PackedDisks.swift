@@ -17,9 +17,9 @@ struct PackedDisks: DiskSource {
     private static let bootFiles = ["vmlinuz", "initrd"]
 
     func blank() async throws -> (CacheEntry, parts: [CacheEntry]) {
-        let files = try await ContainerImage(for: builder).entries
-        let kernel = try await kernel(for: files[0])
-        let parts = files + [kernel]
+        let image = try await ContainerImage(for: builder)
+        let kernel = try await kernel(for: image.system)
+        let parts = image.entries + [kernel]
         var key = try packingKey(of: parts)
         key.add("hosts", string: builder.plan.hostsFile)
         let entry = try await build("blank-disk", key, step: "pack a blank disk") { job in
@@ -62,12 +62,12 @@ struct PackedDisks: DiskSource {
     }
 
     /// The layer that makes a Debian tree bootable, with the kernel and its initrd beside it.
-    private func kernel(for debian: CacheEntry) async throws -> CacheEntry {
+    private func kernel(for debian: [CacheEntry]) async throws -> CacheEntry {
         var key = CacheKey()
-        try key.add("image", file: debian.manifest)
+        for entry in debian { try key.add(entry.kind, file: entry.manifest) }
         key.add("script", string: Self.kernelScript)
         return try await build("kernel", key, step: "add a kernel to the image") { job in
-            try await job.run(Self.kernelScript, [Architecture.host.rawValue], over: [debian])
+            try await job.run(Self.kernelScript, [Architecture.host.rawValue], over: debian)
             try await job.run(["mv", "\(job.disk)/upper", ContainerImage.layer(in: job.entry)])
             for file in Self.bootFiles { try await job.keep(file, as: file) }
         }
