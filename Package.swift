@@ -89,7 +89,8 @@ let package = Package(
             embedding: ["Words/languages.yml", "Check/operator-programs.txt"]),
         module("Ledger", []),
         module(
-            "Surveys", [], embedding: ["../Python/survey/programs.toml", "../Python/survey/layouts.toml"],
+            "Surveys", ["Basics"],
+            embedding: ["../Python/survey/programs.toml", "../Python/survey/layouts.toml"],
             python: [
                 "survey": [
                     "start", "survey", "place", "processes", "configuration", "rows", "system", "firewall",
@@ -113,7 +114,9 @@ let package = Package(
         module("Machines", ["Boundary", "CCrypto", subprocess]),
         module(
             "ContainerProvider", ["Boundary", "Machines"],
-            embedding: ["image", "customize", "layer", "mirror", "packages", "user", "server", "offers"].map { "Scripts/\($0).sh" },
+            embedding: ["image", "customize", "layer", "mirror", "packages", "user", "server", "offers"].map {
+                "Scripts/\($0).sh"
+            },
             python: ["machines": ["machine", "enter", "archive"]]),
         module(
             "QEMUProvider", ["Boundary", "Machines", "ContainerProvider"],
@@ -126,7 +129,7 @@ let package = Package(
             python: ["components": ["install"]]),
         module("DrillEngine", engineParts + [subprocess]),
         module(
-            "DrillComponents", engineParts + ["DrillEngine", "LabTools", subprocess],
+            "DrillComponents", engineParts + ["DrillEngine", "LabTools", subprocess, yams],
             embedding: [
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
                 "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh",

@@ -72,7 +72,6 @@ changes:
     apply: {run: ssh front sudo tee /var/www/html/index.html <clones/pages/index.html}
 END
 echo '  - {paths: [clones/pages/**], classes: [ansible], why: the pages}' >>.gate/rules.yml
-sed -i 's/^checks: {}/checks: {sandbox: {ansible: [Apply]}}/' .gate/policy.yml
 "$drillctl" init --package https://example.org/drills.deb --sha256 "$(printf %064d 0)"
 for name in shop pages; do
     cd "../$name"

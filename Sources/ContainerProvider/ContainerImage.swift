@@ -122,7 +122,7 @@ package struct ContainerImage: Sendable {
             let inputs = "\(command) \(try debian.map { try FileDigest.sha256(of: $0.manifest) })"
             // Unlike other entries, this one grows. Each file is checked against Debian's index when it is used.
             let debs = try await cache.entry(kind: "debs", key: CacheKey()) { _ in }
-            defer { debs.release() }
+            defer { withExtendedLifetime(debs) {} }
             return try await layer(kind, of: inputs, step: step) { scripts, tree in
                 try ["bash", "-c", keep, "layer", tree, debs.path]
                     + scripts.withRoot(of: MachineFiles(layers: debian, disk: "\(tree).disk"), command)

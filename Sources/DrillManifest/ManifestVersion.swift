@@ -20,6 +20,9 @@ extension ProfileManifest {
         /// Whether a pass needs all that the fault and the section destroyed to be shown back or declared.
         package var accountsForDamage: Bool { self >= .four }
 
+        /// Whether an applied change must keep all data, its backups and the login, and survive a boot.
+        package var judgesChangesBySurvey: Bool { self >= .four }
+
         /// Whether `once` holds for a step whose text does not warn the reader.
         package var trustsOnce: Bool { self < .four }
 

@@ -64,9 +64,11 @@ package struct WorkingTree: Sendable {
     ///   - more: Further files to copy, which git ignores.
     ///   - addresses: IPv4 addresses and `/24` networks to replace in text files, with what stands for each.
     ///   - everyLink: Whether links that lead outside are copied too, as a commit would have them.
+    ///
+    /// A file that has an entry in `texts` gets that content.
     package func copy(
         to target: String, and more: [String] = [], replacing addresses: [String: String] = [:],
-        everyLink: Bool = false
+        everyLink: Bool = false, texts: [String: String] = [:]
     ) throws {
         let files = FileManager.default
         try files.createDirectory(atPath: target, withIntermediateDirectories: true)
@@ -78,8 +80,8 @@ package struct WorkingTree: Sendable {
                 try files.createDirectory(
                     atPath: "\(target)/\(path[..<slash])", withIntermediateDirectories: true)
             }
-            if isEncrypted(path) {
-                try Data("{}\n".utf8).write(to: URL(filePath: copy))
+            if let text = texts[path] ?? (isEncrypted(path) ? "{}\n" : nil) {
+                try Data(text.utf8).write(to: URL(filePath: copy))
             } else {
                 try files.copyItem(atPath: "\(folder)/\(path)", toPath: copy)
                 if !addresses.isEmpty, !isLink(path) { try Self.replace(addresses, in: URL(filePath: copy)) }

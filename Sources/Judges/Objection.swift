@@ -15,7 +15,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, CustomStringConve
         }
     }
 
-    package private(set) var result: Verdict.Result
+    package internal(set) var result: Verdict.Result
     package var cause: Verdict.Cause
     package var reason: String
     /// The reason in words that quote nothing from the lab, for a case with real backups.
@@ -36,8 +36,8 @@ package struct Objection: Error, Codable, Sendable, Equatable, CustomStringConve
     package var description: String { reason }
 
     /// The same, if it was found only after the machines were restarted.
-    package var afterBoot: Self {
-        let words = result == .failed ? "the recovery does not survive a boot: " : "after a boot, "
+    package func afterBoot(in record: CaseRecord) -> Self {
+        let words = result == .failed ? "\(record.subject) does not survive a boot: " : "after a boot, "
         return Objection(result: result, cause: .restart, reason: words + reason, wait: wait)
     }
 

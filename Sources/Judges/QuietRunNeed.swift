@@ -19,8 +19,16 @@ package struct QuietRunNeed: Sendable {
             let all = survey.compare(reading.after, at: index, by: rules)
             guard isUnproven ? !all.differences.isEmpty : all.hasFindings else { continue }
             let failing = rules.counted(of: all)
+            // The change fails whatever a quiet run shows.
+            if record.change != nil,
+                Ruling.hasFailedEarly(record) || failing.differences.contains(where: \.isCertain)
+            {
+                return nil
+            }
+            // A change's jobs run between its two readings.
             let own = QuietRun.Plan(
-                takesBackup: record.backedUp != nil, repeatsRequests: !survey.plainRequests.isEmpty,
+                takesBackup: record.backedUp != nil || record.change != nil && index > 0,
+                repeatsRequests: !survey.plainRequests.isEmpty,
                 restarts: survey.before.hasRestarted(by: reading.after),
                 seconds: QuietRun.Plan.length(covering: reading.length))
             let plain = QuietRun.Plan.plain(restarts: own.restarts)
@@ -28,7 +36,11 @@ package struct QuietRunNeed: Sendable {
             let next = (plain.stages + own.stages).first { plan in !used.contains { $0.plan == plan } }
             // One run may have missed a job that runs by the clock, or be older than rows that have expired. The second is
             // asked even if the first was not cached, or else a full cache would give a case more chances.
-            let wantsFresh = rules.areEnforced && failing.mayBeChance && used.count { $0.plan == own } < 2
+            // Somebody waits for a change's verdict, so there one fresh run is enough.
+            let longest = used.filter { $0.plan == own }
+            let isEnough =
+                longest.count >= 2 || record.change != nil && longest.contains { $0.isFresh == true }
+            let wantsFresh = rules.areEnforced && failing.mayBeChance && !isEnough
             if reading.quietRuns.last?.doubt == nil, next != nil || wantsFresh {
                 self.reading = index
                 (self.next, goal) = (next, next.map(own.stages.contains) == false ? plain : own)

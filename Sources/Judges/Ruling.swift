@@ -10,7 +10,8 @@ package enum Ruling {
         let found =
             record.isDrill
             ? objections(toDrill: record, filling: &verdict)
-            : ListCheck.objections(to: record, filling: &verdict)
+            : ChangeCheck(record)?.objections(filling: &verdict)
+                ?? ListCheck.objections(to: record, filling: &verdict)
         let objections =
             record.cutOff.map { [$0] }
             ?? record.host.excusing(naming(found, in: &verdict, of: record), ofDrill: record.isDrill)
@@ -33,6 +34,13 @@ package enum Ruling {
         return
             (LedgerCheck.objections(to: record, filling: &unused)
             + CrashCheck.objections(to: record, filling: &unused)).gravest
+    }
+
+    /// Whether an applied change fails whatever its data, its jobs and a reboot would show.
+    package static func hasFailedEarly(_ record: CaseRecord) -> Bool {
+        var verdict = record.draft
+        _ = ListCheck.objections(to: record, filling: &verdict)
+        return verdict.checks?.allSatisfy(\.holds) == false
     }
 
     /// The objections of all checks, the most telling first.

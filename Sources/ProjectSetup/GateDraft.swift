@@ -1,4 +1,5 @@
 import Foundation
+import Runbooks
 
 /// The texts of the files that `drillctl init` writes into `.gate/`.
 enum GateDraft {
@@ -72,7 +73,7 @@ enum GateDraft {
             + inWholeFile.map { rule(for: $0, more: "    wholeFile: true\n") }.joined()
         return """
             # Which classes of change a file belongs to. Every rule that matches counts, and a file that none matches is refused.
-            # A change needs the drills that RECOVERY_MAP.md lists for its classes; a class without a drill is refused.
+            # A change needs the drills that RECOVERY_MAP.md lists for its classes, and the checks of policy.yml.
             # Whatever these rules say, a file that verdicts are bound to is not harmless, and a person approves each change of what
             # judges changes: the CI's workflows, the manifest, human.yml, and the scripts of probes, stores and faults.
             # The files of a clone that the profile seeds are called clones/NAME/PATH here, and need a rule too.
@@ -95,15 +96,20 @@ enum GateDraft {
         "  - paths: *lab\n    content: '\(sign.pattern)'\n\(more)    classes: [\(sign.changeClass)]\n    why: \(sign.why)\n"
     }
 
-    static let policy = """
-        # A verdict older than this does not count.
-        maxAgeDays: 40
-        # Each case must once have failed with an empty section: drillctl mutate DRILL --only empty
-        emptySectionMustFail: true
-        # Stand-ins of parity.yml that you accept for a class of changes.
-        grants: []
-        # What must have passed beside the drills, by profile and class, such as {sandbox: {ansible: [Apply]}}.
-        checks: {}
-
-        """
+    static func policy(for profile: String) -> String {
+        let checks = ChangeClass.allCases.filter(\.canBeApplied).map { "    \($0): [Apply]\n" }
+        return """
+            # A verdict older than this does not count.
+            maxAgeDays: 40
+            # Each case with a section must once have failed with an empty one: drillctl mutate DRILL --only empty
+            emptySectionMustFail: true
+            # Stand-ins of parity.yml that you accept for a class of changes.
+            grants: []
+            # What must have passed beside the drills, by profile and class. `Apply` applies the change to the base's lab.
+            # The gate then also requires the drills that restore the data which the change has touched.
+            checks:
+              \(profile):
+            \(checks.joined())
+            """
+    }
 }

@@ -157,14 +157,8 @@ package struct NewProject: Sendable {
         }
         let inventory = try await InventoryCopy(
             of: source, configuration: manifest.ansible.configuration, in: tree)
-        let networks = try manifest.production.networks.map { try $0.string() }
-        var (text, notes) = try inventory.rewritten(
-            machines: manifest.machines.map(\.name),
-            users: [manifest.image.user] + manifest.image.furtherUsers,
-            networks: networks, spares: manifest.spareAddresses)
-        let listed = try ProdAddresses(networks: networks)
-        for address in inventory.production.hosts.compactMap(\.address)
-        where listed.finding(in: address) == nil {
+        var (text, notes) = try inventory.rewritten(for: manifest)
+        for address in try inventory.addresses(missingFrom: manifest) {
             notes.append("add \(address) to `production.networks` in \(file)")
         }
         let record = try DraftRecord(of: name, in: tree)
@@ -246,7 +240,7 @@ package struct NewProject: Sendable {
             own + (schema.map { [("\(folder)/profile.schema.json", $0)] } ?? []) + [
                 ("RECOVERY_MAP.md", map),
                 (".gate/rules.yml", GateDraft.rules(for: tree.paths, runbook: runbook)),
-                (".gate/policy.yml", GateDraft.policy),
+                (".gate/policy.yml", GateDraft.policy(for: name)),
                 ("drills/.gitignore", "/.drill-profile\n!inventory.yml\n"),
                 ("evidence/.gitignore", "*\n!.gitignore\n"),
             ]

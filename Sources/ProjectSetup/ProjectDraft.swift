@@ -1,3 +1,4 @@
+import DrillComponents
 import DrillManifest
 import Evidence
 import Foundation
@@ -129,7 +130,7 @@ struct ProjectDraft {
         return """
             # What no sandbox may reach. An address here that is no machine's, such as a virtual one, gets a free one of the sandbox.
             production:
-              inventory: \(Self.quoted(inventory))  # After a change: drillctl init --refresh
+              inventory: \(Self.quoted(inventory))
               networks: \(Self.list(networks))\(remark)
               names: \(Self.list(hosts.flatMap(\.aliases).filter { $0.contains(".") }))
             """

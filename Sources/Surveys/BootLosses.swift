@@ -1,7 +1,7 @@
 /// The services of a healthy lab that are missing after a boot.
 package struct BootLosses: Codable, Sendable, Equatable {
     /// The labels of those that nothing starts, such as a unit that is not enabled; only a boot excuses their absence.
-    private(set) var neverStarted: Set<String> = []
+    package private(set) var neverStarted: Set<String> = []
     /// The labels of those that should have started; nothing excuses their absence.
     package private(set) var late: [String] = []
 

@@ -1,5 +1,11 @@
 /// The checksums of a table's cells in some of its columns.
 struct Cells {
+    /// The checksum of NULL and of an empty text, in the surveys around a change (`rows.py`).
+    static let null: UInt32 = 0xD202_EF8D
+    /// What a single column has for such a cell.
+    static let empty = null &* prime
+    private static let prime: UInt32 = 0x0100_0193
+
     let columns: [String]
     let rows: Range<Int>
     private let values: [UInt32], offsets: [Int], width: Int
@@ -14,7 +20,7 @@ struct Cells {
 
     /// One checksum for the cells of a row.
     subscript(row: Int) -> UInt32 {
-        offsets.reduce(0) { ($0 ^ values[row * width + $1]) &* 0x0100_0193 }
+        offsets.reduce(0) { ($0 ^ values[row * width + $1]) &* Self.prime }
     }
 
     func checksums(of rows: some Sequence<Int>) -> Checksums {
@@ -46,7 +52,7 @@ struct TableChanges {
 
     /// The earlier cells by which an updated row was recognized; whole rows if none was.
     private(set) var key: Cells
-    /// For each column, the rows that have another value in it.
+    /// For each column, the rows that have another value in it; a change may fill an empty cell.
     private(set) var updated: [String: [Int]] = [:]
     private(set) var gone: [Int]
 
@@ -79,7 +85,7 @@ struct TableChanges {
         gone.removeAll { pairs[$0] != nil }
         for column in columns {
             guard let was = Cells([column], of: old), let now = Cells([column], of: new) else { continue }
-            let rows = pairs.compactMap { was[$0] == now[$1] ? nil : $0 }
+            let rows = pairs.compactMap { was[$0] == now[$1] || was[$0] == Cells.empty ? nil : $0 }
             if !rows.isEmpty { updated[column] = rows }
         }
     }

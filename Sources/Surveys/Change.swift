@@ -40,6 +40,10 @@ package enum Change: Sendable, Equatable {
     case lostPart(String)
     case otherPart(String)
     case secondPrimary(beside: [String])
+    /// A change has dropped this column; the number of its values is nil in a table whose cells are not known.
+    case lostColumn(String, values: Int?)
+    /// Its data may still be there, but its service no longer has it, as these words say.
+    case leftBehind(String)
 
     /// What it is to an item that a later survey lacks.
     init(missing item: LabSurvey.Item) {
@@ -53,7 +57,8 @@ package enum Change: Sendable, Equatable {
 
     package var aspect: Aspect {
         switch self {
-        case .gone, .lostFiles, .secondPrimary: .existence
+        case .gone, .lostFiles, .secondPrimary, .leftBehind: .existence
+        case .lostColumn(let name, _): .column(name)
         case .lostState(let state): .state(state.rawValue)
         case .fewer, .otherRows: .rows
         case .otherLines: .lines
@@ -77,7 +82,8 @@ package enum Change: Sendable, Equatable {
 
     var gravity: Gravity {
         switch self {
-        case .gone, .fewer, .lostFiles, .lostState(.runs), .lostState(.listens): .loss
+        case .gone, .fewer, .lostFiles, .lostState(.runs), .lostState(.listens), .lostColumn, .leftBehind:
+            .loss
         case .otherRows(_, _, []), .otherFact("size", _, "0"): .damage
         case .lostState, .lostPart, .repeated, .behind, .secondPrimary: .damage
         case .otherLines(_, let had, let has, _): has < had ? .loss : .damage
@@ -115,6 +121,8 @@ package enum Change: Sendable, Equatable {
         case .otherFact("content", _, _): "has different content"
         case .otherFact("type", let was, let now) where kind == .file: "was a \(was), is a \(now)"
         case .otherFact(let name, let was, let now): "had \(name) \(was), has \(now)"
+        case .lostColumn(let name, _): "no longer has column \(name)"
+        case .leftBehind(let words): words
         case .lostPart(let name): "no longer has \(name)"
         case .otherPart(let name): "has \(name), but not as it was"
         case .secondPrimary(let others):

@@ -17,6 +17,8 @@ package struct Churn: Codable, Sendable, Equatable {
     private(set) var motions: [String: Motion] = [:]
     /// The ids of what has come by itself.
     private(set) var added: Set<String> = []
+    /// The ids of what has gained rows, keys or commits by itself.
+    private var grown: Set<String>?
     /// Whether it has learned from any reading.
     private(set) var isMeasured: Bool?
     /// What a boot does to the services.
@@ -29,6 +31,7 @@ package struct Churn: Codable, Sendable, Equatable {
     package init(from first: LabSurvey, to second: LabSurvey) {
         let (earlier, later) = (first.itemsByID, second.itemsByID)
         added = Set(later.keys).subtracting(earlier.keys)
+        grown = Set(earlier.filter { later[$0]?.count ?? 0 > $1.count ?? 0 }.keys)
         isMeasured = true
         for file in second.items.flatMap(\.packageFindings) {
             changes[file.item.id] = Changes(aspects: Set(file.changes.map(\.aspect)))
@@ -72,9 +75,12 @@ package struct Churn: Codable, Sendable, Equatable {
                 untouched: $0.untouched.intersection($1.untouched))
         }
         added.formUnion(other.added)
+        grown = grown?.union(other.grown ?? []) ?? other.grown
         isMeasured = isMeasured ?? other.isMeasured
         boot.add(other.boot)
     }
+
+    func hasGrown(_ item: LabSurvey.Item) -> Bool { grown?.contains(item.id) == true }
 
     /// Whether an item is one of those that come and go, or is in such a folder.
     func isPassing(_ item: LabSurvey.Item) -> Bool {

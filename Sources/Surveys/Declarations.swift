@@ -1,8 +1,13 @@
 import Foundation
 
 /// Labels of items, with `*` for any text, as in a case's `mayDiffer`.
-struct Declarations: Sendable {
-    let patterns: [String]
+package struct Declarations: Sendable {
+    package let patterns: [String]
+
+    package init(patterns: [String]) { self.patterns = patterns }
+
+    /// Those that match a label.
+    package func matching(_ label: String) -> [String] { patterns.filter { Self.matches($0, label) } }
 
     /// Those that name an item; a database or a folder is named with all that is in it.
     func covering(_ item: LabSurvey.Item) -> [String] {

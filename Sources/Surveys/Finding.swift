@@ -61,6 +61,21 @@ extension SurveyComparison {
                 || aspects == [.rows] && [.table, .keyspace, .dump].contains(item.kind)
         }
 
+        /// Whether it is only that a migration tool has noted the new version in its table's one row.
+        var isOfSchemaVersion: Bool {
+            item.kind == .table && item.count == 1 && isOfRecords && !hasShrunk
+                && item.name.contains(/(?i)version|migration/)
+        }
+
+        /// Whether no quiet run could explain it.
+        package var isCertain: Bool {
+            switch changes.first {
+            case .lostColumn, .leftBehind: true
+            case .gone: [.database, .volume, .claim, .mount].contains(item.kind)
+            default: false
+            }
+        }
+
         var gravity: Change.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
         /// Whether only `schema: 4` counts it.

@@ -55,11 +55,17 @@ extension LabSurvey {
 
     /// What the loss of a file would mean, as far as its content tells.
     enum Worth: String, Codable, Sendable {
-        /// It is as each new user gets it.
+        /// It is as each new user gets it, or it is the part of a dump that has only settings.
         case none
         case data
         /// It has a private key.
         case key
+    }
+
+    /// The digests of the long words in one value of a Secret, and of those in its Base64.
+    struct SecretWords: Codable, Sendable, Equatable {
+        let plain: Set<String>
+        let encoded: Set<String>
     }
 
     /// One thing in a lab.
@@ -100,7 +106,7 @@ extension LabSurvey {
         /// What shows whether a file or a folder was touched.
         var trace: Trace?
         /// The label of the server whose data it is.
-        var server: String?
+        package var server: String?
         /// Why its content was not read, or only in part.
         var doubt: String?
         /// Whether a program rewrites it by itself, so that no single file in it means anything.
@@ -110,6 +116,19 @@ extension LabSurvey {
         var worth = Worth.data
         /// Whether only `schema: 4` demands that it stays, such as a file outside the data folders.
         package var isExtra = false
+
+        // These are known only around a change.
+
+        /// The server's own name for each of ``columns``, which stays when the column or its table is renamed.
+        var columnIDs: [String]?
+        /// The columns whose cells are not compared, since the change has dropped them or moved them to another table.
+        var absentColumns: Set<String> = []
+        /// The folders of its machine whose paths are in a text file.
+        var namedFolders: Set<String>?
+        /// For a Secret of Kubernetes, the words of each of its ``parts``.
+        var words: [String: SecretWords]?
+        /// For a machine's root folder, the version of each Debian package.
+        var packages: [String: String]?
 
         package init(_ kind: Kind, _ name: String, in place: String, states: [State] = []) {
             (self.kind, self.name, self.place, self.states) = (kind, name, place, states)
@@ -148,6 +167,7 @@ extension LabSurvey.Item: Codable {
     private enum CodingKeys: CodingKey {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
         case trace, server, doubt, isWhole, looksLike, isExtra, extras, lines, isJSON, packageFiles, worth
+        case columnIDs, namedFolders, words, packages
     }
 
     /// The readers leave out what is empty.
@@ -168,6 +188,10 @@ extension LabSurvey.Item: Codable {
         (trace, server, doubt) = try (value(.trace), value(.server), value(.doubt))
         (looksLike, extras) = try (value(.looksLike), value(.extras))
         (lines, isJSON, packageFiles) = try (value(.lines), value(.isJSON), value(.packageFiles))
+        columnIDs = try value(.columnIDs)
+        namedFolders = try value(.namedFolders)
+        words = try value(.words)
+        packages = try value(.packages)
         worth = try value(.worth) ?? .data
         isWhole = try value(.isWhole) ?? false
         isExtra = try value(.isExtra) ?? false

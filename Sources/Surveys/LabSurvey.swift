@@ -41,6 +41,11 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
     }
 
+    /// Whether a machine has booted by the time of a later survey.
+    package func hasBooted(by later: LabSurvey) -> Bool {
+        Set(items(.machine).map { $0.about["boot"] }) != Set(later.items(.machine).map { $0.about["boot"] })
+    }
+
     /// Its items of one kind.
     package func items(_ kind: Kind) -> [Item] { items.filter { $0.kind == kind } }
 

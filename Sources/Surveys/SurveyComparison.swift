@@ -123,6 +123,17 @@ package struct SurveyComparison: Sendable {
             differences.map(\.item).filter(impact.isSurelyHit).map(\.id))
     }
 
+    /// Compares the lab before a change with the lab after it, by the same rules, but only in what must stay.
+    package init(of kept: KeptData, churn: Churn, allowing patterns: [String]) {
+        self.init(from: kept.before, to: kept.after, churn: churn, allowing: patterns)
+        for index in differences.indices { differences[index].changes.removeAll { $0.aspect == .repeats } }
+        tolerated += differences.filter(\.isOfSchemaVersion)
+        differences.removeAll { $0.changes.isEmpty || $0.isOfSchemaVersion }
+        for finding in kept.findings { add(finding) }
+        differences = differences.mostTellingFirst
+        reasonToRestart = unread.first.map { "this was not read: \($0)" } ?? kept.changeOnAMachine
+    }
+
     /// Whether there are differences, and a further quiet run might explain each.
     ///
     /// That is so for what the case was not seen to touch, and for rows, which may expire or change at random.

@@ -43,6 +43,10 @@ package struct SurveyRequest: Encodable, Sendable {
     /// Vault's address, if no variable has it.
     package var vault: String?
     package var programs: [Program] = []
+    /// Whether to read what only the comparison around a change needs.
+    package var isForChange = false
+    /// The files that tasks have installed; a folder whose files are too many to be named leaves them out.
+    package var settings: Set<String> = []
     private var servers: [Known] = []
     private var earlier: [Known]?
 

@@ -103,4 +103,64 @@ struct ChecksTests {
         let error = #expect(throws: GateError.self) { try Self.configuration(checks) }
         #expect(error?.description.contains(words) == true)
     }
+
+    @Test func `the drills of what a change has touched are required too, and its effects are shown`() throws
+    {
+        let configuration = try Self.configuration("{lab: {vault: [Apply]}}")
+        let usual = try decide(Self.play, by: configuration, checks: [Self.passed("Apply")]).drills.map(
+            \.drill)
+        let other = try #require(configuration.map.rows.first { !usual.contains($0.drill) }).drill
+        var change = Verdict.Change()
+        change.restoringDrills = [other: ["db: database shop"]]
+        change.effects = [.init(.added, "db: column users.email", "")]
+        let decision = try decide(
+            Self.play, by: configuration, checks: [Self.passed("Apply") { $0.change = change }])
+        #expect(decision.drills.map(\.drill) == usual + [other])
+        let text = DecisionText.text(of: decision, supply: [])
+        #expect(
+            text.contains("since the change touches db: database shop:")
+                && text.contains("+ db: column users.email"))
+    }
+
+    @Test func `a declared loss waits for an approval`() throws {
+        var change = Verdict.Change()
+        change.mayDiffer = ["db: table old"]
+        change.effects = [.init(.declared, "db: table old", "dropped")]
+        let decision = try decide(
+            Self.play, by: Self.configuration("{lab: {vault: [Apply]}}"),
+            checks: [Self.passed("Apply") { $0.change = change }])
+        #expect(
+            decision.drills.flatMap(\.missing).flatMap(\.obstacles).map(\.words) == [
+                "a person has to approve this: `db: table old` may be lost"
+            ])
+    }
+
+    @Test(arguments: ["it is encrypted", nil])
+    func `a change that cannot be applied waits for an approval if production gets it`(reason: String?) throws
+    {
+        let verdict = Self.passed("Apply") {
+            $0.result = .unproven
+            $0.cause = .notApplied
+            $0.change = Verdict.Change()
+            $0.change?.notApplied = [.init("plays/vault.yml", because: reason)]
+        }
+        let decision = try decide(
+            Self.play, by: Self.configuration("{lab: {vault: [Apply]}}"), checks: [verdict])
+        #expect(
+            decision.drills.flatMap(\.missing).flatMap(\.obstacles).map(\.remedy)
+                == (reason == nil ? [] : [.approval]))
+    }
+
+    @Test(arguments: [true, false])
+    func `a class without a drill is covered by Apply only if its file has taken effect`(isApplied: Bool)
+        throws
+    {
+        let verdict = Self.passed("Apply") {
+            $0.change = Verdict.Change()
+            $0.change?.notApplied = isApplied ? [] : [.init("dns/home.zone", because: "no step has read it")]
+        }
+        let decision = try decide(
+            "Fixtures/lab/dns/home.zone", by: Self.configuration("{lab: {dns: [Apply]}}"), checks: [verdict])
+        #expect(decision.reasons.count { $0.contains("class dns has no drill") } == (isApplied ? 0 : 1))
+    }
 }

@@ -23,15 +23,19 @@ struct ReplayTests {
             [String: Expected].self, from: Data(contentsOf: folder.appending(path: "cases.yml")))
     }
 
-    private func replay(_ name: String, changing change: (inout RecoveryRules) -> Void = { _ in })
-        async throws -> Verdict
-    {
+    static func record(_ name: String) async throws -> CaseRecord {
         let file = Self.folder.appending(path: "\(name).json.zst").path
         let unpacked = try await run(
             .name("zstd"), arguments: ["-dc", file], output: .bytes(limit: 64 << 20))
         try #require(
             unpacked.terminationStatus.isSuccess, "it is not recorded yet: make recordings FILTER=\(name)")
-        var record = try JSONDecoder().decode(CaseRecord.self, from: Data(unpacked.standardOutput))
+        return try JSONDecoder().decode(CaseRecord.self, from: Data(unpacked.standardOutput))
+    }
+
+    private func replay(_ name: String, changing change: (inout RecoveryRules) -> Void = { _ in })
+        async throws -> Verdict
+    {
+        var record = try await Self.record(name)
         var rules = try #require(record.rules)
         change(&rules)
         record.rules = rules
@@ -50,7 +54,8 @@ struct ReplayTests {
     /// With GOLDEN=write, it first writes what is printed today.
     @Test(arguments: [
         "right-database", "step-fails", "step-missing", "older-dump", "sequence-behind", "until-next-boot",
-        "log-not-seen",
+        "log-not-seen", "apply-cascade", "apply-new-release", "apply-moved-with-content",
+        "apply-renamed-column",
     ])
     func `a run prints what its golden file has`(name: String) async throws {
         let printed = try await VerdictList(run: "RUN", with: replay(name)).table()

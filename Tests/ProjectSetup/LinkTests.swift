@@ -48,7 +48,8 @@ struct LinkTests {
         #expect(check.notes.map { $0.prefix { $0 != " " } } == ["absolute", "dangling", "loop", "up"])
 
         try repository.write("workers: 8\n", to: "shared/all.yml")
-        #expect(try await repository.check().problems.first?.contains("drillctl init --refresh") == true)
+        #expect(
+            try await repository.profile().derivedInventories().values.first?.contains("workers: 8") == true)
     }
 
     @Test func aManifestMayNameAFileThroughALinkOnlyIfThatStaysInside() async throws {

@@ -85,14 +85,25 @@ struct NewProjectTests {
         #expect(text.contains("seen: site.yml lo") && !text.contains("eth"), "\(text)")
     }
 
-    @Test func aChangedVariableOutdatesTheSandboxsInventoryUntilItIsWrittenAgain() async throws {
+    @Test func aChangedVariableReachesTheSandboxWithoutARefresh() async throws {
         let repository = try UsersRepository()
         try await repository.initialize()
         try repository.write("workers: 8\n", to: "group_vars/web.yml")
-        #expect(try await problems(of: repository).first?.contains("drillctl init --refresh") == true)
-        _ = try await repository.project.refresh()
         #expect(try await problems(of: repository) == [])
+        #expect(
+            try await repository.profile().derivedInventories().values.first?.contains("workers: 8") == true)
+        #expect(try !repository.text("drills/sandbox/inventory.yml").contains("workers: 8"))
+        _ = try await repository.project.refresh()
+        #expect(try await repository.profile().derivedInventories() == [:])
         #expect(try repository.text("drills/sandbox/inventory.yml").contains("workers: 8"))
+    }
+
+    @Test func aNewHostMustBeListedAsProductions() async throws {
+        let repository = try UsersRepository()
+        try await repository.initialize()
+        try repository.write(
+            repository.text("hosts.ini") + "\n[new]\nnew ansible_host=203.0.113.9\n", to: "hosts.ini")
+        #expect(try await problems(of: repository).first?.contains("has a host at 203.0.113.9") == true)
     }
 
     @Test func aHostWithoutAMachineAndABrokenPlaybookAreNamed() async throws {

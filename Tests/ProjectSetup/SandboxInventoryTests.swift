@@ -1,6 +1,6 @@
-import DrillComponents
 import Testing
 
+@testable import DrillComponents
 @testable import ProjectSetup
 
 struct SandboxInventoryTests {

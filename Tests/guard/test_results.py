@@ -1,5 +1,6 @@
 """The sandbox's callback `results` says the same with each Ansible; PlaybookResultsTests.swift reads such a file."""
 
+import itertools
 import json
 import subprocess
 from pathlib import Path
@@ -16,6 +17,13 @@ PLAYS = """
       when: inventory_hostname == 'web'
       notify: Reload
     - {name: Secret, copy: {content: hunter2, dest: "{{ playbook_dir }}/secret"}, no_log: true, run_once: true}
+    - {name: Seed, copy: {content: x, dest: "{{ playbook_dir }}/new", force: false}, run_once: true}
+    - name: Hidden
+      copy: {content: hunter2, dest: "{{ playbook_dir }}/{{ item }}"}
+      loop: [env]
+      no_log: true
+      run_once: true
+      changed_when: false
     - {name: Ignored, command: "false", ignore_errors: true, when: inventory_hostname == 'db'}
     - name: Start
       shell: "echo no {{ item }} >&2; test {{ item }} = cache"
@@ -55,3 +63,5 @@ def test_changes_failures_and_the_recap_are_kept(ansible, tmp_path):
     assert (fatal["task"], fatal["host"], fatal["stderr"], fatal["isIgnored"]) == ("Start", "db", "no database", False)
     assert "no database" in fatal["details"] and "no cache" not in fatal["details"]
     assert [(one["host"], one["changed"], one["failures"]) for one in results["recap"]] == [("db", 1, 1), ("web", 3, 0)]
+    installed = [Path(one["path"]).name for one in results["installs"]]
+    assert [name for name, _ in itertools.groupby(installed)] == ["new", "secret", "env"]

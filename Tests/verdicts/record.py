@@ -5,6 +5,7 @@ import subprocess
 from collections import defaultdict
 from pathlib import Path
 
+import office_changes
 import pytest
 import yaml
 
@@ -19,7 +20,8 @@ pytestmark = pytest.mark.lab(minutes=10)
 
 def shrink(recording):
     """Leaves out the large tables, and the folders outside the data, in which no survey shows a change."""
-    if not (record := recording.get("survey")):
+    # What a change has left alone still shows which data is saved, and whose it is.
+    if not (record := recording.get("survey")) or "change" in recording:
         return recording
     surveys = [record["before"], *(reading["after"] for reading in record["readings"])]
     looks = [record["history"][name] for name in ("afterBackup", "beforeFault", "afterFault")]
@@ -53,7 +55,11 @@ def test_record(name, new_project, tmp_path):
     runbook = {"CLUSTER_RECOVERY": str(project.folder / entry["runbook"])} if "runbook" in entry else {}
     if "after" in entry:
         project.drillctl("run", entry["after"])
-    project.drillctl("run", entry["drill"], *choice, "--record", tmp_path, **runbook, **entry.get("variables", {}))
+    if "change" in entry:
+        office_changes.make(entry["change"], project)
+        project.drillctl("apply", "--record", tmp_path)
+    else:
+        project.drillctl("run", entry["drill"], *choice, "--record", tmp_path, **runbook, **entry.get("variables", {}))
 
     (case,) = project.cases().values()
     assert case.verdict.get("cause") != "host", "the host was busy; record this case alone"

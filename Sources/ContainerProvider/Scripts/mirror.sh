@@ -24,7 +24,7 @@ open_mirror() {
 }
 
 close_mirror() {
-    for file in "${of_the_host[@]}"; do umount --no-canonicalize "root$file" 2>/dev/null || true; done
+    for file in "${of_the_host[@]}"; do chroot root umount "$file" 2>/dev/null || true; done
 }
 
 # apt checks only the size of a file that it finds in its cache, so the digest is checked here.

@@ -21,8 +21,7 @@ can_install() { from_mirror install --simulate "$@"; }
 
 if [ $# -gt 0 ]; then
     open_mirror
-    # Of two versions of one package, apt would take only one.
-    if [ -z "$(printf '%s\n' "${@%%=*}" | sort | uniq --repeated)" ] && can_install "$@"; then
+    if can_install "$@"; then
         download --reinstall "$@"
     else
         # Packages for different machines may conflict, and a play may take one from another repository.

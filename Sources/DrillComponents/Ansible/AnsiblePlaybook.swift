@@ -50,8 +50,12 @@ struct AnsiblePlaybook: Provisioner {
                 (folder + [name]).joined(separator: "/")
             }
         }
-        return [playbook, inventory] + beside
-            + options.compactMap { $0.wholeMatch(of: /--extra-vars=@(.+)/).map { String($0.1) } }
+        return [playbook, inventory] + beside + variableFiles
+    }
+
+    /// The files under `vars`, whose values outrank all others.
+    var variableFiles: [String] {
+        options.compactMap { $0.wholeMatch(of: /--extra-vars=@(.+)/).map { String($0.1) } }
     }
 
     /// Its playbook with its tags, since two steps may run parts of one.
@@ -69,6 +73,7 @@ struct AnsiblePlaybook: Provisioner {
         let full = testbed.sandbox.log(Self.fullLog)
         try HostFiles.write("\(HostFiles.text(full) ?? "")# \(summary)\n\(log)\n", to: full)
         for failure in results.ignored { progress.note("  ignored: \(failure)") }
+        try await InstalledFiles(in: testbed.sandbox).add(results.installs ?? [], in: testbed)
         guard exit != 0 else { return }
         let (cause, details) = results.cause(log: log)
         var seen = details

@@ -33,10 +33,18 @@ struct PlaybookResults: Decodable {
         let failures: Int
     }
 
+    /// A task that has put files from the repository or from a release at a path, or below it.
+    struct Install: Decodable {
+        let path: String
+        /// In seconds since 1970.
+        let began: Double, ended: Double
+    }
+
     /// Those that have begun.
     var plays: [String] = []
     var changes: [Change] = []
     var failures: [Failure] = []
+    var installs: [Install]?
     /// Empty if the run ended before its recap, or no play matched a host.
     var recap: [Tally] = []
 

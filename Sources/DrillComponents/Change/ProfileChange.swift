@@ -1,8 +1,12 @@
+import Boundary
 package import DrillEngine
 package import DrillManifest
+package import Evidence
 import Foundation
+package import Judges
 import LabTools
 package import Machines
+package import Surveys
 
 /// What a working tree has changed in a profile, or in a clone that it seeds, since a base revision.
 package struct ProfileChange: AppliedChange {
@@ -11,6 +15,8 @@ package struct ProfileChange: AppliedChange {
     package let before: ManifestProfile
     /// The files that differ, relative to the profile's files.
     package let files: [String]
+    /// The losses that are meant, as in a case's `mayDiffer`.
+    package var mayDiffer: [String] = []
     private let after: ManifestProfile
     private let rollout: Rollout
     private let slowdown: Int
@@ -33,7 +39,8 @@ package struct ProfileChange: AppliedChange {
         before = try ManifestProfile(
             name: after.name,
             manifest: ProfileManifest(folder: folder, name: "\(short):\(place)/\(ProfileManifest.fileName)"),
-            collections: revision.checkout.ansibleCollections, original: own)
+            collections: revision.checkout.ansibleCollections, original: own
+        ).asBase(of: after)
         func changed(below folder: String) -> [String] {
             revision.changed.compactMap { file in
                 let path = "\(project.path)/\(file)"
@@ -68,7 +75,8 @@ package struct ProfileChange: AppliedChange {
         }
         before = try ManifestProfile(
             name: after.name, manifest: after.manifest, collections: environment.checkout.ansibleCollections,
-            clones: [clone.seed.name: revision.checkout.path])
+            clones: [clone.seed.name: revision.checkout.path]
+        ).asBase(of: after)
         files = revision.changed.map { "\(clone.seed.place)/\($0)" }
         (base, self.after, slowdown) = (revision.commit, after, environment.provider.slowdown)
         rollout = Rollout(of: files, in: after)
@@ -82,6 +90,26 @@ package struct ProfileChange: AppliedChange {
 
     package var allowedOutage: Duration { rollout.allowedOutage }
 
+    package var settling: Duration { after.manifest.settle * slowdown }
+
+    package var rules: RecoveryRules {
+        var rules = RecoveryRules(areEnforced: true)
+        rules.accountsForDamage = true
+        rules.mayDiffer = mayDiffer
+        // A lab in which no drill may reboot is known not to survive that.
+        let reasons = before.cases.map(\.declared.skipRestart)
+        if !reasons.contains(nil) { rules.skipRestart = reasons.first ?? nil }
+        return rules
+    }
+
+    package var newRecord: ChangeRecord {
+        ChangeRecord(
+            isEnforced: max(before.manifest.version, after.manifest.version).judgesChangesBySurvey,
+            drills: Dictionary(grouping: after.cases.filter(\.realBackups.isEmpty), by: \.declared.drill)
+                .mapValues { Targets(joining: $0.map(\.targets)) },
+            fileCount: files.count)
+    }
+
     package var filesWithLowerMemoryLimits: [String] {
         func text(_ file: String, of profile: ManifestProfile) -> String {
             (try? String(contentsOfFile: profile.profileFiles.hostPath(of: file), encoding: .utf8)) ?? ""
@@ -91,8 +119,11 @@ package struct ProfileChange: AppliedChange {
         }
     }
 
+    /// Throws for an edited inventory that no sandbox may get, before a lab is started for it.
+    package func checkFiles() async throws { _ = try await after.derivedInventories() }
+
     package func review(in run: CheckRun) async throws {
-        if before.manifest.provisioningKeys != after.manifest.provisioningKeys
+        if before.manifest.machineKeys != after.manifest.machineKeys
             || files.contains(where: { $0.hasSuffix(ToolLock.fileName) })
         {
             await run.note(
@@ -104,11 +135,56 @@ package struct ProfileChange: AppliedChange {
         try await plan.check(run, of: after, in: rollout.deliver(to: run.system.sandbox))
     }
 
-    package func apply(in sandbox: Sandbox, progress: BringUp) async throws {
-        try await rollout.apply(in: sandbox, progress: progress)
+    package func apply(in sandbox: Sandbox, progress: BringUp) async throws -> [Verdict.Change.UnappliedFile]
+    {
+        try await after.operatorSide.ansible.fetch(into: .standard(), progress: progress)
+        let opened = OpenedFiles()
+        // An Application that the change removes has deployed its files until now.
+        let deployedBefore = try await before.gitOps?.deployedPaths(
+            of: before, in: before.testbed(in: sandbox))
+        try await rollout.apply(in: sandbox, progress: progress) {
+            opened.watch(files, in: "\($0.root.home)/lab")
+        }
+        let deployedNow = try await after.gitOps?.deployedPaths(of: after, in: after.testbed(in: sandbox))
+        let deployed = deployedBefore.flatMap { old in deployedNow.map { old + $0 } }
+        return UnappliedFiles(before: before, after: after, unopened: opened.unopened(), deployed: deployed)
+            .among(files)
     }
 
-    package func becomesHealthy(in sandbox: Sandbox) async throws -> [String: String] {
-        try await after.system(in: sandbox).becomesHealthy(within: after.manifest.settle * slowdown)
+    package func changedSystem(in sandbox: Sandbox) throws -> any SurveyedSystem {
+        ManifestSystem(profile: after, testbed: try after.testbed(in: sandbox), base: before)
+    }
+
+    package func origins(of first: LabSurvey, in sandbox: Sandbox) throws -> Origins {
+        let installed = InstalledFiles(in: sandbox)
+        var origins = Origins()
+        origins.installed = try installed.atBuild()
+        origins.newlyInstalled = try installed.sinceRestore().subtracting(origins.installed)
+        origins.inRepository = before.digests(sharedWith: first)
+        origins.ofTheBase = before.foldersOfTheBase
+        origins.drilled = Targets(joining: before.cases.map(\.targets))
+        return origins
+    }
+
+    package func refusedLogins(in sandbox: Sandbox) async throws -> [String: String] {
+        let testbed = try before.testbed(in: sandbox)
+        return try await sandbox.askEveryMachine { machine -> String? in
+            let login = ["ssh", "-o", "ControlPath=none", machine.name, "sudo", "--non-interactive", "true"]
+            // sshd may just be starting again.
+            if (try? await testbed.output(of: login)) != nil { return nil }
+            try await Task.sleep(for: .seconds(2) * slowdown)
+            do { try await testbed.output(of: login) } catch  where !Task.isCancelled { return "\(error)" }
+            return nil
+        }.compactMapValues(\.self)
+    }
+}
+
+extension ManifestProfile {
+    /// The same as the base of a change that leads to another profile.
+    fileprivate func asBase(of changed: ManifestProfile) -> ManifestProfile {
+        var base = self
+        base.isBaseOfChange = true
+        base.furtherOffers = changed.manifest.image.offers
+        return base
     }
 }

@@ -1,5 +1,5 @@
 import Boundary
-import DrillEngine
+package import DrillEngine
 import DrillManifest
 import Evidence
 package import Machines
@@ -95,9 +95,13 @@ package struct Rollout: Sendable {
 
     /// Runs the steps.
     ///
+    /// - Parameter delivered: Is called when the files are there, and no step has run yet.
     /// - Throws: The error of the first that fails, without secrets.
-    package func apply(in sandbox: Sandbox, progress: BringUp) async throws {
+    package func apply(in sandbox: Sandbox, progress: BringUp, delivered: (Testbed) -> Void = { _ in })
+        async throws
+    {
         let testbed = try await deliver(to: sandbox)
+        delivered(testbed)
         guard !isEmpty else { return }
         guard !hasDownloads else { return try await runStages(in: testbed, progress: progress) }
         try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) {

@@ -7,7 +7,14 @@ import Machines
 extension ManifestProfile {
     /// Brings some files of `~/lab` to what they are now in the project or in a seeded clone; deleted ones are removed.
     func update(_ files: [String], in testbed: Testbed) async throws {
-        try await OperatorHome.update(files, of: manifest, in: testbed)
+        if inventoryFiles(among: files).isEmpty, !inventories.contains(where: files.contains) {
+            try await OperatorHome.update(files, of: manifest, in: testbed)
+        } else {
+            // A copy that is up to date goes too, since an earlier edit may just have been taken back.
+            let copies = inventories.filter { manifest.files.tree?.paths.contains($0) == true }
+            try await OperatorHome.update(
+                files + copies, of: manifest, texts: derivedInventories(), in: testbed)
+        }
         // The sandbox does not see this part of its own folder, so nobody inside can leave a link there.
         let copy = "\(testbed.sandbox.folder)/edited-clones"
         defer { try? FileManager.default.removeItem(atPath: copy) }

@@ -2,7 +2,7 @@ import DrillEngine
 import StrictYAML
 
 /// `http`: a URL answers with one of some statuses.
-struct HTTPProbe: Probe, Component {
+struct HTTPProbe: MachineProbe, Component {
     static let keys = ["url", "method", "status", "tokenFile"]
 
     private let url: String
@@ -18,6 +18,8 @@ struct HTTPProbe: Probe, Component {
     }
 
     var summary: String { "\(method) \(url)" }
+
+    func needs(_ machine: String) -> Bool { url.firstMatch(of: /:\/\/([^:\/]+)/)?.1 == machine[...] }
 
     func check(in testbed: Testbed) async throws -> String {
         let (status, body) = try await testbed.request(method, url, tokenFile: tokenFile)

@@ -2,7 +2,7 @@ import DrillEngine
 import StrictYAML
 
 /// `kubernetes.nodes-ready`: the nodes are Ready and schedulable, and each kubelet answers.
-struct NodesReady: Probe, Component {
+struct NodesReady: MachineProbe, Component {
     static let keys = ["nodes"]
 
     private struct Node: Decodable {
@@ -20,6 +20,8 @@ struct NodesReady: Probe, Component {
     }
 
     var summary: String { "the nodes, from the API server" }
+
+    func needs(_ machine: String) -> Bool { names.contains(machine) }
 
     func check(in testbed: Testbed) async throws -> String {
         let nodes = try await testbed.list(Node.self, at: "/api/v1/nodes")

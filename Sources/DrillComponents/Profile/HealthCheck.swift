@@ -7,6 +7,11 @@ protocol RepeatableProbe: Probe {
     var repeated: Self { get }
 }
 
+/// A probe that cannot hold without certain machines.
+protocol MachineProbe: Probe {
+    func needs(_ machine: String) -> Bool
+}
+
 /// Waits for several probes, and says what keeps them from holding.
 struct HealthCheck: Sendable {
     /// The probes with their names, in the order in which they are awaited.

@@ -132,6 +132,7 @@ struct ManifestLab: ServedLab, SteppedLab {
             }
         }
         if part.upperBound == profile.provisioners.count { try complete.write(in: testbed.sandbox) }
+        try InstalledFiles(in: testbed.sandbox).keep()
         try LeaveOut(of: manifest).keep(in: testbed, progress: progress)
     }
 

@@ -24,6 +24,15 @@ extension ManifestProfile {
         }
     }
 
+    /// The folders of a built-in base's own programs, which say nothing about production.
+    package var foldersOfTheBase: [String] {
+        guard manifest.base != nil else { return [] }
+        return [
+            "/opt/gitops", "/srv/git", "/srv/www", "/var/lib/build-images", "/var/lib/etcd",
+            "/var/lib/postgresql", "/var/lib/redis",
+        ]
+    }
+
     /// How long its plays took in its last build.
     package func provisioningTime(by timings: Timings) -> Duration {
         provisioners.compactMap { timings.last($0.summary) }.reduce(.zero, +)

@@ -37,6 +37,10 @@ package struct ManifestProfile: DownloadingProfile {
     let changes: [ManifestChange]
     /// What deploys it on the built-in base; nil if it builds its own lab.
     package let gitOps: GitOps?
+    /// Whether a change is applied to its lab, so that its surveys read more.
+    var isBaseOfChange = false
+    /// The packages that such a change installs; in production, Debian's mirror has had them all along.
+    var furtherOffers: [String] = []
 
     /// Decodes everything that a manifest names, so that a mistake shows before anything starts.
     ///
@@ -113,12 +117,6 @@ package struct ManifestProfile: DownloadingProfile {
 
     /// The arguments of `ansible-playbook` for each of its playbooks, which comes last.
     package var playbookArguments: [[String]] { playbooks.map(\.arguments) }
-
-    /// Throws if its inventories were made of another one than production's is now.
-    package func checkInventoriesAreCurrent() throws {
-        guard let path = manifest.production.inventory, let tree = manifest.files.tree else { return }
-        for copy in inventories { try InventorySource(path, in: tree.folder).check(copy: copy, in: tree) }
-    }
 
     /// What the operator's Ansible needs in his root, and whether all of that has been downloaded.
     package func ansible(from cache: Cache) throws -> (
@@ -225,12 +223,13 @@ package struct ManifestProfile: DownloadingProfile {
         }
         // Otherwise this would show only after the machines have been built.
         if manifest.downloads != nil { try HostProgram.squid.checkInstalled() }
-        try checkInventoriesAreCurrent()
+        let inventories = try await derivedInventories()
         let tools = try await ToolStore(cache: cache, manifest: manifest).fetch(progress: progress)
         try await operatorSide.ansible.fetch(into: cache, progress: progress)
         let snapshot = try await manifest.files.tree?.snapshot(
-            in: cache, replacing: manifest.addressesInFiles, with: profileFiles.clones)
-        let image = DebianImage(of: manifest, programs: tools.machines)
+            in: cache, replacing: manifest.addressesInFiles, with: profileFiles.clones, texts: inventories)
+        var image = DebianImage(of: manifest, programs: tools.machines)
+        image.offers += furtherOffers
         return CheckpointBuilder(
             profile: lab(with: snapshot, progress: progress), provider: provider, image: image, cache: cache,
             runs: runs,

@@ -11,6 +11,8 @@ import Surveys
 struct ManifestSystem: SurveyedSystem {
     let profile: ManifestProfile
     let testbed: Testbed
+    /// If a change has made it this profile's lab, the profile that it was built from; stores and surveys stay that one's.
+    var base: ManifestProfile?
     let lasting = LastingFaults()
     let backups = BackupMounts()
 
@@ -18,7 +20,7 @@ struct ManifestSystem: SurveyedSystem {
 
     var stores: Stores {
         var stores = Stores(
-            clients: profile.stores.map { $0.slowed(by: testbed.slowdown) },
+            clients: (base ?? profile).stores.map { $0.slowed(by: testbed.slowdown) },
             authority: profile.manifest.operatorSide.authority ?? "/dev/null",
             timeout: .seconds(45) * testbed.slowdown)
         stores.environment = profile.operatorSide.environment
@@ -59,6 +61,19 @@ struct ManifestSystem: SurveyedSystem {
 
     func isStillHealthy() async -> Bool { (try? await profile.health.repeated.check(in: testbed)) != nil }
 
+    func probeWithoutMachine() async throws -> String? {
+        let off = try await sandbox.askEveryMachine { await $0.isOn }.filter { !$1 }.keys.sorted()
+        for (name, probe) in profile.health.probes {
+            let needed =
+                off.count == sandbox.machines.count
+                ? off : off.filter { (probe as? any MachineProbe)?.needs($0) == true }
+            guard let machine = needed.first, (try? await probe.check(in: testbed)) == nil else { continue }
+            try Task.checkCancellation()
+            return "\(name): \(machine) is still off"
+        }
+        return nil
+    }
+
     func likelyCauses(of failure: String, since seconds: Double) async -> [String] {
         guard profile.gitOps != nil else { return [] }
         let said = try? await testbed.output(of: [GitOps.program, "explain", "\(seconds)"], input: failure)
@@ -85,7 +100,7 @@ struct ManifestSystem: SurveyedSystem {
     }
 
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey {
-        try await testbed.survey(of: profile, withData: withData, after: earlier)
+        try await testbed.survey(of: base ?? profile, withData: withData, after: earlier)
     }
 
     func traces(after first: LabSurvey) async -> LabSurvey {
@@ -94,11 +109,18 @@ struct ManifestSystem: SurveyedSystem {
 
     func restart() async throws -> [String] {
         let machines = try await sandbox.runningMachines()
+        let isOfChange = (base ?? profile).isBaseOfChange
+        let running = try await isOfChange ? RunningUnits(in: testbed) : nil
         try await sandbox.restart(machines, slowdown: testbed.slowdown) {
             try await profile.afterBoot.run(in: testbed)
         }
         // A boot may take longer than a repair, for which `settle` was chosen.
-        _ = try await becomesHealthy(within: (profile.manifest.settle + .seconds(30)) * testbed.slowdown)
+        let timeout = (profile.manifest.settle + .seconds(30)) * testbed.slowdown
+        if let running {
+            try await running.awaitBoot(of: self, within: timeout)
+        } else {
+            _ = try await becomesHealthy(within: timeout)
+        }
         return machines
     }
 

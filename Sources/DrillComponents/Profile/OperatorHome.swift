@@ -26,12 +26,14 @@ enum OperatorHome {
     }
 
     /// Brings some files of `~/lab` to what they are in a user's working tree now; deleted ones are removed.
-    static func update(_ files: [String], of manifest: ProfileManifest, in testbed: Testbed) async throws {
+    static func update(
+        _ files: [String], of manifest: ProfileManifest, texts: [String: String] = [:], in testbed: Testbed
+    ) async throws {
         // The sandbox does not see this part of its own folder, so nobody inside can leave a link there.
         let copy = "\(testbed.sandbox.folder)/edited"
         defer { try? FileManager.default.removeItem(atPath: copy) }
         try WorkingTree(of: manifest.files.folder).keeping(files).copy(
-            to: copy, replacing: manifest.addressesInFiles)
+            to: copy, replacing: manifest.addressesInFiles, texts: texts)
         let script = #"cd ~/lab; xargs -0 -r rm -rf --; cp -a /edited/. ."#
         try await testbed.with { $0.mounts.append(Mount(source: copy, target: "/edited")) }
             .output(of: ["sh", "-ec", script], input: files.joined(separator: "\0"), timeout: .seconds(120))

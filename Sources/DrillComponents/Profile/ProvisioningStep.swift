@@ -88,6 +88,7 @@ extension ManifestProfile {
         key.add("keys", string: "\(manifest.version) \(manifest.machineKeys)")
         key.add("addresses", string: "\(manifest.addressesInFiles.sorted(by: <))")
         try key.add("guard", folder: operatorSide.collections)
+        if let stamp = stampOfEditedVariables { key.add("variables", string: stamp) }
         let files = readableFiles
         return try savedSteps.enumerated().map { number, step in
             key.add("step \(number)", string: try step.digest(with: files, of: profileFiles))

@@ -25,7 +25,9 @@ public struct SecretStore: Sendable {
     public func secrets() throws -> [String: String] {
         var secrets: [String: String] = [:]
         for path in (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
-        where !HostFiles.isFolder("\(folder)/\(path)") && !path.hasPrefix(ProgramList.prefix) {
+        where !HostFiles.isFolder("\(folder)/\(path)") && !path.hasPrefix(ProgramList.prefix)
+            && path != InstalledFiles.fileName
+        {
             // Plays may have left a whole program in the operator's home.
             let size =
                 try FileManager.default.attributesOfItem(atPath: "\(folder)/\(path)")[.size] as? Int ?? 0

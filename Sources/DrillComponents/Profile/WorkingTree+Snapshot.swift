@@ -5,9 +5,12 @@ import Machines
 extension WorkingTree {
     /// A copy of these files in the cache, in the entry's folder `files`; copies that nobody uses any more are removed.
     ///
-    /// - Parameter clones: Other repositories, whose files are added at their places.
+    /// - Parameters:
+    ///   - clones: Other repositories, whose files are added at their places.
+    ///   - texts: Other contents for some of these files.
     func snapshot(
-        in cache: Cache, replacing addresses: [String: String], with clones: [ProfileFiles.Clone] = []
+        in cache: Cache, replacing addresses: [String: String], with clones: [ProfileFiles.Clone] = [],
+        texts: [String: String] = [:]
     )
         async throws -> CacheEntry
     {
@@ -15,6 +18,7 @@ extension WorkingTree {
         let trees = [(place: "", tree: self)] + clones.map { ("\($0.seed.place)/", $0.tree) }
         var key = CacheKey()
         key.add("/addresses", string: "\(addresses.sorted(by: <))")
+        key.add("/texts", string: "\(texts.sorted(by: <))")
         var links: [String: String] = [:]
         for (place, tree) in trees {
             for path in tree.paths {
@@ -30,7 +34,9 @@ extension WorkingTree {
         let entry = try await cache.entry(kind: kind, key: key) { folder in
             for (place, tree) in trees {
                 try tree.keeping(tree.paths.filter { !tree.isLink($0) })
-                    .copy(to: "\(folder)/files/\(place)", replacing: addresses)
+                    .copy(
+                        to: "\(folder)/files/\(place)", replacing: addresses,
+                        texts: place.isEmpty ? texts : [:])
             }
         }
         // The cache refuses an entry with links, since a sandbox could have left them. These are the user's own, and

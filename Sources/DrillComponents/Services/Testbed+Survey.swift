@@ -20,12 +20,15 @@ extension Testbed {
             withData ? [.kubernetes, .vault] : [.kubernetes], in: Self.outside, seconds: seconds, after: first
         )
         outside.vault = manifest.vaultAddress
+        outside.isForChange = profile.isBaseOfChange
+        let settings = try profile.isBaseOfChange ? InstalledFiles(in: sandbox).atBuild() : []
         let readers: [SurveyRequest.Reader] =
             [.units, .cron, .ports, .containers, .firewall, .kubernetes]
             + (withData ? [.postgres, .mariadb, .redis, .etcd, .programs] : [])
         let requests = machines.map { machine in
             var request = SurveyRequest(readers, in: machine, seconds: seconds, after: first)
             request.programs = profile.baseline.programs(on: machine)
+            request.isForChange = profile.isBaseOfChange
             return request
         }
         guard withData else {
@@ -39,6 +42,8 @@ extension Testbed {
             )
             let claims = cluster.items(.claim).filter { !$0.about.isEmpty }
             request.claims = Dictionary(uniqueKeysWithValues: claims.map { ($0.name, $0.about) })
+            request.isForChange = profile.isBaseOfChange
+            request.settings = settings
             request.add(own)
             return request
         }
@@ -153,6 +158,7 @@ extension ManifestProfile: SurveyedProfile {
         }
         let backup = cases.first { $0.declared == one }?.entry.backup ?? []
         key.add("manifest", string: try checks().digest(of: shared + backup))
+        if isBaseOfChange { key.add("for a change", string: "") }
         // The base's checkpoint has nothing of what is deployed on it.
         try addDeployedInputs(to: &key)
     }

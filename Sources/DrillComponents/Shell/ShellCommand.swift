@@ -70,3 +70,7 @@ struct ShellCommand: Action, Probe, Provisioner, Component {
         return last?.shortened(to: 200) ?? "\(summary) holds"
     }
 }
+
+extension ShellCommand: MachineProbe {
+    func needs(_ name: String) -> Bool { name == machine }
+}

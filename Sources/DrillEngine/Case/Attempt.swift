@@ -49,9 +49,14 @@ struct Attempt: Sendable {
         lab.quietRuns = draft.quietRuns(plan)
         let drill = CaseRun(plan, in: lab)
         try await self.init(in: lab, phases: { try await body(drill) }, record: { await drill.record })
-        guard let folder = plan.recordings, verdict.backups == nil else { return }
+        try saveRecord(in: plan.recordings)
+    }
+
+    /// Saves what was judged in a folder, for this project's own tests.
+    func saveRecord(in folder: String?) throws {
+        guard let folder, verdict.backups == nil else { return }
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
-        let name = "\(plan.drill), \(plan.caseName)".replacing("/", with: "-")
+        let name = "\(verdict.drill), \(verdict.case)".replacing("/", with: "-")
         try evidence.journal.redactor.redact(json: JSONEncoder().encode(record))
             .write(to: URL(filePath: "\(folder)/\(name).json"))
     }

@@ -8,7 +8,7 @@ struct CaseLab: Sendable {
     /// Which strike of a fault the phases are about; only a case that is struck twice has two.
     enum Round { case only, first, second }
 
-    let system: any SystemUnderTest
+    var system: any SystemUnderTest
     let label: CaseLabel
     let draft: VerdictDraft
     let evidence: EvidenceCase

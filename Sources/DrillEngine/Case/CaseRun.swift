@@ -51,8 +51,8 @@ public actor CaseRun {
     /// It may not throw for a difference from the lab before the fault, since a quiet run may still explain that.
     public func checkLedger() async throws {
         try await run(
-            ReadBack(), StayHealthy(), Survey(plan: plan), BackUpAgain(backup: scenario?.backup),
-            Reboot(settling: settling))
+            ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
+            Reboot(timeout: plan.settling, settling: settling))
     }
 
     /// Goes the whole way of a case.

@@ -111,6 +111,7 @@ extension Error {
     package var isExpiredWait: Bool {
         switch self {
         case let error as WaitError: !error.hopeless
+        case let error as FailedBoot: error.isTimeout
         case let error as NotYet: error.isTimeout
         case let error as DrillError: error.isTimeout
         case let error as ControlError: error.kind == .timedOut

@@ -13,12 +13,16 @@ package actor CheckRun {
     /// Runs `body`, and writes the verdict whatever happens on the way.
     static func run(
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft,
+        quietRuns: QuietRuns? = nil, recordings: String? = nil,
         _ body: @Sendable (CheckRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
-        let run = CheckRun(in: try CaseLab(label, on: system, draft: draft))
+        var lab = try CaseLab(label, on: system, draft: draft)
+        lab.quietRuns = quietRuns
+        let run = CheckRun(in: lab)
         let attempt = try await Attempt(
             in: run.lab, phases: { try await body(run) }, record: { await run.record })
-        // The ruling adds those of the ledger.
+        try attempt.saveRecord(in: recordings)
+        // The ruling adds those of the ledger and of the surveys.
         for check in (attempt.verdict.checks ?? []).dropFirst(attempt.record.draft.checks?.count ?? 0) {
             run.lab.report(check)
         }
@@ -32,7 +36,7 @@ package actor CheckRun {
     package nonisolated var observed: [ParityObservation] { lab.draft.run.record.observed }
 
     /// Whether all that was checked so far holds.
-    var holds: Bool { record.holds }
+    var holds: Bool { !Ruling.hasFailedEarly(record) }
 
     /// Keeps one finding in the verdict, and reports it.
     package func record(_ name: String, holds: Bool, seen: String) {
@@ -56,7 +60,10 @@ package actor CheckRun {
         }
     }
 
-    func run(_ phases: any Phase...) async throws {
+    /// - Parameter system: The same lab, if a change has given it other probes.
+    func run(on system: (any SystemUnderTest)? = nil, _ phases: any Phase...) async throws {
+        var lab = lab
+        lab.system = system ?? lab.system
         var filled = record
         defer { record = filled }
         try await lab.run(phases, filling: &filled)
@@ -64,11 +71,6 @@ package actor CheckRun {
 
     /// Reports progress; what was seen may hold a secret.
     package nonisolated func say(_ line: String) { lab.say(line) }
-}
-
-extension CaseRecord {
-    /// Whether all that was checked so far holds.
-    var holds: Bool { draft.checks?.allSatisfy(\.holds) ?? true }
 }
 
 extension CaseLab {

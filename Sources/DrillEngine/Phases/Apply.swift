@@ -10,7 +10,8 @@ struct Apply: Phase {
     let timings: Timings
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        let (sandbox, before) = (lab.system.sandbox, try await limitlessServices(in: lab))
+        let sandbox = lab.system.sandbox
+        let before = try await limitlessServices(in: lab)
         record.ledger.allowedOutage = change.allowedOutage.seconds
         for client in lab.system.stores.clients {
             record.ledger.pauses[client.name] =
@@ -21,25 +22,22 @@ struct Apply: Phase {
                 .init(
                     fault: "the change", target: "the lab of \(change.base.prefix(12))",
                     detail: change.summary)))
-        try await check("applied", in: lab, &record) { _ in
-            try await change.apply(in: sandbox, progress: BringUp(timings: timings) { lab.say($0) })
+        lab.probing.start(in: lab)
+        try await lab.check("applied", &record) { record in
+            let left = try await change.apply(
+                in: sandbox, progress: BringUp(timings: timings) { lab.say($0) })
+            record.change?.notApplied = left
             return change.summary
         }
-        try await check("healthy", in: lab, &record) { _ in
+        lab.learnSecrets()
+        try await lab.check("healthy", &record) { _ in
             let began = lab.now
-            let seen = try await change.becomesHealthy(in: sandbox)
+            let seen = try await lab.system.becomesHealthy(within: change.settling)
             try await lab.clients.getThrough(since: lab.now)
             try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
             return seen.inOneLine
         }
-        try await check("stays healthy", in: lab, &record) { record in
-            try await WatchCrashes(watchesNew: true).run(in: lab, &record)
-            let dead = record.crashes.dying + record.crashes.down
-            guard dead.isEmpty else { throw NotYet("these have died: \(dead.joined(separator: ", "))") }
-            guard record.crashes.didWait else { return "nothing has been restarted in the last 30 s" }
-            _ = try await change.becomesHealthy(in: sandbox)
-            return "what was restarted keeps running"
-        }
+        await lab.probing.stop(in: lab, &record)
         guard record.holds, let before, let after = try await limitlessServices(in: lab) else { return }
         let limited = MemoryLimits.lowered(from: before, to: after) + change.filesWithLowerMemoryLimits
         guard !limited.isEmpty else { return }
@@ -58,23 +56,42 @@ struct Apply: Phase {
         }
         return try await (lab.system as? any ProbedSystem)?.services(since: 0, in: lab.evidence.journal) ?? []
     }
+}
 
+/// Checks that all which a change has started runs for half a minute.
+struct KeepRunning: Phase {
+    let cause = Verdict.Cause.check
+    let change: any AppliedChange
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        try await lab.check("stays healthy", &record) { record in
+            try await WatchCrashes(watchesNew: true).run(in: lab, &record)
+            let dead = record.crashes.dying + record.crashes.down
+            guard dead.isEmpty else { throw NotYet("these have died: \(dead.joined(separator: ", "))") }
+            guard record.crashes.didWait else { return "nothing has been restarted in the last 30 s" }
+            _ = try await lab.system.becomesHealthy(within: change.settling)
+            return "what was restarted keeps running"
+        }
+    }
+}
+
+extension CaseLab {
     /// Records whether `body` succeeds, with what it returns or throws; the harness's own failures are passed on.
     ///
     /// After a check that does not hold, no further one is made.
-    private func check(
-        _ name: String, in lab: CaseLab, _ record: inout CaseRecord,
+    fileprivate func check(
+        _ name: String, _ record: inout CaseRecord,
         _ body: (inout CaseRecord) async throws -> String
     ) async throws {
         guard record.holds else { return }
-        let began = lab.now
+        let began = now
         do {
             let seen = try await body(&record)
-            lab.enter(.init(name: name, holds: true, seen: seen), &record)
+            enter(.init(name: name, holds: true, seen: seen), &record)
         } catch let error where !(error is DrillEnding || error is EvidenceError) {
             try Task.checkCancellation()
-            if error.isExpiredWait { record.expiredCheck = lab.wait(since: began) }
-            lab.enter(.init(name: name, holds: false, seen: "\(error)"), &record)
+            if error.isExpiredWait { record.expiredCheck = wait(since: began) }
+            enter(.init(name: name, holds: false, seen: "\(error)"), &record)
         }
     }
 }

@@ -5,13 +5,15 @@ import Judges
 /// Restarts the machines, and checks everything again, unless only data has changed.
 struct Reboot: Phase {
     let cause = Verdict.Cause.restart
-    /// What the lab had to show after the recovery.
-    let settling: Settle
+    /// How long its services may take to start.
+    let timeout: Duration
+    /// What the lab had to show after the recovery; nil after a change.
+    var settling: Settle?
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, rules.areEnforced, let system = lab.system as? any SurveyedSystem
         else { return }
-        let skipped = "The machines were not restarted after the recovery"
+        let skipped = "The machines were not restarted after \(record.subject)"
         if let reason = rules.skipRestart { return record.draft.note("\(skipped): \(reason)") }
         let secrets = lab.secretStore.hasChanged() ? "the files in /safe have changed" : nil
         guard let reason = record.survey?.reasonToRestart ?? secrets else {
@@ -19,19 +21,23 @@ struct Reboot: Phase {
                 "\(skipped), since only the data of their servers and volumes has changed.")
         }
         lab.say(
-            "restarting the machines, to check that the recovery survives a boot", seen: record.shown(reason)
+            "restarting the machines, to check that \(record.subject) survives a boot",
+            seen: record.shown(reason)
         )
         do {
             try await demanding(of: lab) {
-                record.rebooted = try await system.restart()
-                _ = try await settling.expectation?()
+                do { record.rebooted = try await system.restart() } catch let error as FailedBoot {
+                    record.change?.failedAtBoot = error.names
+                    throw error
+                }
+                _ = try await settling?.expectation?()
             }
-            try await settling.awaitEndOfFault(in: lab, &record)
+            try await settling?.awaitEndOfFault(in: lab, &record)
             try await lab.run([ReadBack(occasion: .booted)], filling: &record)
             try await demanding(of: lab) { try await LedgerClients.write(to: system) }
-            try await Survey(plan: settling.plan).run(in: lab, &record)
+            try await Survey(settling: timeout).run(in: lab, &record)
         } catch let error where !Task.isCancelled && (error as? Objection)?.cause != cause {
-            throw Objection(error, cause: .health).afterBoot
+            throw Objection(error, cause: .health).afterBoot(in: record)
         }
     }
 

@@ -85,6 +85,10 @@ struct Settle: Phase {
 
     /// Waits until the lab is healthy and as the case expects; returns what was seen, and when.
     private func health(of lab: CaseLab) async throws -> (seen: [String: String], at: Double) {
+        // Only a person switches a machine on.
+        if !plan.isByHand, let words = try await (lab.system as? any ProbedSystem)?.probeWithoutMachine() {
+            throw Objection.failed(cause, "\(complaint): \(words)", withoutOutput: "\(complaint): \(words)")
+        }
         let began = lab.now
         do {
             let seen = try await lab.system.becomesHealthy(within: plan.settling)

@@ -6,7 +6,8 @@ import Surveys
 /// Reads the whole lab again, once its services have had time to start.
 struct Survey: Phase {
     let cause = Verdict.Cause.survey
-    let plan: DrillPlan
+    /// How long the lab may take to become healthy.
+    let settling: Duration
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, var survey = record.survey,
@@ -14,10 +15,10 @@ struct Survey: Phase {
         else {
             return
         }
-        lab.say("comparing the lab with its state before the fault")
+        lab.say("comparing the lab with its state before \(record.event)")
         let (began, length) = (lab.now, lab.draft.age)
         // A warning is not worth a long wait, and a person has said that he is done.
-        let timeout = min(plan.settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)
+        let timeout = min(settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)
         let (after, found): (LabSurvey, SurveyComparison)
         var all: SurveyComparison?
         do {
@@ -38,7 +39,7 @@ struct Survey: Phase {
             .init(after, length: found.mayPass ? length : lab.draft.age, wait: lab.wait(since: began)))
         survey.readings[survey.readings.count - 1].comparison = all
         record.survey = survey
-        guard lab.draft.keepsLab, !found.differences.isEmpty else { return }
+        guard lab.draft.keepsLab, record.isDrill, !found.differences.isEmpty else { return }
         // Whoever keeps the lab wants to see it as it has failed, and not after a boot.
         try await AskQuietRuns().run(in: lab, &record)
         var unused = record.draft

@@ -108,11 +108,14 @@ struct QuietRuns: Sendable {
                 if run.doubt == nil {
                     try? await cache.store(JSONEncoder().encode(run), kind: Self.kind, key: key)
                 }
+                run.isFresh = true
                 left.removeFirst()
                 return goesOn(run) && run.doubt == nil
             }
         } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
-            _ = goesOn(QuietRun(left.first ?? plan, failure: "\(error)"))
+            var run = QuietRun(left.first ?? plan, failure: "\(error)")
+            run.failedAtBoot = (error as? FailedBoot)?.names
+            _ = goesOn(run)
         }
     }
 }

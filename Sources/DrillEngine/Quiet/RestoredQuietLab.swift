@@ -9,11 +9,14 @@ import Surveys
 struct RestoredQuietLab: QuietLab {
     let fixture: DrillFixture
     let profile: any SurveyedProfile
+    /// How progress names the case.
+    let title: String
     /// The case whose backup is taken; nil if the profile does not have it.
-    let one: DrillCase?
-    let drill: DrillPlan
-
-    private var requests: [Section] { drill.section.requests.compactMap(\.alone) }
+    var one: DrillCase?
+    /// The plain requests of its section.
+    var requests: [Section] = []
+    /// For a change, what runs in the place of a case's backup.
+    var jobs: (any ScheduledJobs)?
 
     func key(of plan: QuietRun.Plan) throws -> CacheKey {
         var key = CacheKey()
@@ -36,7 +39,7 @@ struct RestoredQuietLab: QuietLab {
             let backup = plan.takesBackup ? try one.map(system.scenario)?.backup : nil
             var (booted, running, lacksRequest) = (ContinuousClock.now, first, false)
             for (turn, stage) in plan.stages.enumerated() {
-                Reporter.shared.quote("quiet run: \(stage.words)", of: drill.title)
+                Reporter.shared.quote("quiet run: \(stage.words)", of: title)
                 if stage.restarts, stage.seconds == 0 {
                     _ = try await system.restart()
                     booted = .now
@@ -49,6 +52,9 @@ struct RestoredQuietLab: QuietLab {
                     if turn < 2 { try await backup?.take() }
                     if turn == 0, plan.repeatsRequests { lacksRequest = try await !repeatRequests(in: lab) }
                     try await Task.sleep(until: booted + .seconds(stage.seconds))
+                }
+                if turn == 0, plan.takesBackup {
+                    _ = try await jobs?.run(in: system.sandbox, surveyedAs: first, changed: [:]) { _ in }
                 }
                 if !stage.restarts { running = try await lab.survey(after: first) }
                 var run =
@@ -113,7 +119,9 @@ extension DrillFixture {
         let name = plan.declaredName
         let one = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
         return QuietRuns(
-            lab: RestoredQuietLab(fixture: self, profile: profile, one: one, drill: plan),
+            lab: RestoredQuietLab(
+                fixture: self, profile: profile, title: plan.title, one: one,
+                requests: plan.section.requests.compactMap(\.alone)),
             cache: environment.cache,
             shared: plainQuietRuns, mayReboot: profile.judgesBySurvey && one?.skipRestart == nil)
     }

@@ -13,11 +13,14 @@ package protocol ProbedSystem: SystemUnderTest {
     ///
     /// - Parameter onlyDeaths: Whether those may be left out that have not died, which is much faster.
     func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service]
+    /// Why no wait can make it healthy: a probe needs a machine that is off; nil if none does.
+    func probeWithoutMachine() async throws -> String?
     /// What may have made a section fail that began so many seconds ago, in sentences.
     func likelyCauses(of failure: String, since seconds: Double) async -> [String]
 }
 
 extension ProbedSystem {
+    package func probeWithoutMachine() async throws -> String? { nil }
     package func likelyCauses(of failure: String, since seconds: Double) async -> [String] { [] }
 }
 

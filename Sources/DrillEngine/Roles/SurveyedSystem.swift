@@ -23,3 +23,20 @@ package protocol SurveyedProfile: Profile {
     /// Adds all that decides, besides the checkpoint, what changes by itself in its lab.
     func addSurveyInputs(to key: inout CacheKey, withBackupOf one: DrillCase?) throws
 }
+
+/// A lab has not become healthy after a boot.
+package struct FailedBoot: Error, CustomStringConvertible {
+    /// The probes and the units that have failed.
+    let names: Set<String>
+    package let description: String
+    /// Whether more time might have helped.
+    let isTimeout: Bool
+
+    /// - Parameter units: The last error of each unit that has failed, by words such as `unit nginx.service on web`.
+    package init(_ health: Unhealthy, units: [String: String]) {
+        names = Set(health.names + units.keys)
+        description = (units.sorted(by: <).map { "\($0) has failed: \($1)" } + ["\(health)"]).joined(
+            separator: "; ")
+        isTimeout = units.isEmpty
+    }
+}

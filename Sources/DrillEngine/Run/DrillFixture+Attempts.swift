@@ -73,7 +73,7 @@ extension DrillFixture {
         return ended
     }
 
-    private func holdsFailedLabs(of run: CurrentRun) -> Bool {
+    func holdsFailedLabs(of run: CurrentRun) -> Bool {
         environment.settings.holdsFailedLabs && run.shelf == .verdicts
     }
 

@@ -21,8 +21,10 @@ package struct ScratchLab: Sendable {
     }
 
     /// Uses a restored sandbox for some work, and deletes it afterwards.
-    static func with(_ sandbox: Sandbox, of profile: any Profile, _ work: (ScratchLab) async throws -> Void)
-        async throws
+    static func with<Value>(
+        _ sandbox: Sandbox, of profile: any Profile, _ work: (ScratchLab) async throws -> Value
+    )
+        async throws -> Value
     {
         try await sandbox.closing { sandbox in
             guard let system = try profile.system(in: sandbox) as? any SurveyedSystem else {
@@ -32,7 +34,8 @@ package struct ScratchLab: Sendable {
             let secrets = try profile.secrets(in: sandbox.safe)
             let journal = try Journal(
                 creating: URL(filePath: sandbox.log("sections")), redactor: Redactor(secrets))
-            try await work(ScratchLab(system: system, profile: profile, secrets: secrets, journal: journal))
+            return try await work(
+                ScratchLab(system: system, profile: profile, secrets: secrets, journal: journal))
         }
     }
 

@@ -21,7 +21,9 @@ package struct Diagnosis: Sendable {
         let own = clauses.dropFirst(facts.count).joined(separator: "; ").trimmingPrefix("next: ")
         next = own.isEmpty ? verdict.advice?.first ?? Self.usualStep(after: verdict) : String(own)
 
-        let found = (verdict.cause == .notSeen ? verdict.survey?.notSeen : verdict.survey?.differences) ?? []
+        // A change has a list of its own.
+        let survey = verdict.change == nil ? verdict.survey : nil
+        let found = (verdict.cause == .notSeen ? survey?.notSeen : survey?.differences) ?? []
         let more = found.count > Self.mostDifferences ? ["`drillctl report` lists more."] : []
         differences = found.prefix(Self.mostDifferences) + more
         // A reason that comes from these quotes the first few, each after its place, kind and name.
@@ -53,6 +55,10 @@ package struct Diagnosis: Sendable {
 
     private static func usualStep(after verdict: Verdict) -> String {
         let keeping = "To enter the lab as it has failed, run the case again with KEEP=1."
+        if verdict.change != nil, ![.start, .host, .cutOff].contains(verdict.cause) {
+            return
+                "\(verdict.result == .failed ? "Correct the change" : "Apply the change again"). \(keeping)"
+        }
         return switch verdict.cause {
         case .start:
             "Run the case again on an idle host. If it still cannot begin, look at the lab with `drillctl up`."
@@ -63,7 +69,8 @@ package struct Diagnosis: Sendable {
         case .restart: "Make the section's changes permanent, for example with `systemctl enable`."
         case .budget: "Make the section faster, or raise its budget in RECOVERY_MAP.md."
         case .host, .cutOff: "Run the case again."
-        case .notSeen, .check, .memoryLimit, nil: "Run `drillctl report` for the details."
+        case .notSeen, .check, .memoryLimit, .notApplied, .login, nil:
+            "Run `drillctl report` for the details."
         }
     }
 }

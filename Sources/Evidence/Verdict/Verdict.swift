@@ -101,6 +101,8 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var backups: [Backup]?
     /// How the lab after the recovery compares with the lab before the fault; absent if it was not surveyed twice.
     package var survey: Survey?
+    /// What an applied change has done; absent in other verdicts.
+    package var change: Change?
     /// True if the lab has no store, so that no loss was measured; absent otherwise.
     package var hasNoStore: Bool?
     /// What the drill ran in.

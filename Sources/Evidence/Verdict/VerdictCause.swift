@@ -26,6 +26,10 @@ extension Verdict {
         case check
         /// A change lowers a memory limit that the machines do not enforce.
         case memoryLimit = "memory limit"
+        /// No file of a change could take effect in the lab.
+        case notApplied = "not applied"
+        /// After a change, the operator can no longer log in or use sudo.
+        case login
         /// The host was asleep, busy, or out of memory or disk.
         case host
         case cutOff = "cut off"

@@ -11,7 +11,8 @@ extension VerdictList {
             + notRun.map { [Self.name($0).withoutControls, "not run", "-", "-", "-"] }
         let widths = Self.widths(of: rows)
         var lines = rows.flatMap { Self.lines($0, widths: widths, color: color) }
-        for paragraph in verdicts.map(Self.block) + [remarks, pointerToReport] where !paragraph.isEmpty {
+        for paragraph in verdicts.map(Self.effects) + verdicts.map(Self.block) + [remarks, pointerToReport]
+        where !paragraph.isEmpty {
             lines += [""] + paragraph.map(\.withoutControls)
         }
         var counts = Verdict.Result.allCases.map { result in
@@ -39,6 +40,14 @@ extension VerdictList {
                     + "does not accept their verdicts")
         }
         return lines.joined(separator: "\n") + "\n"
+    }
+
+    /// What an applied change has done; empty for any other verdict.
+    private static func effects(_ verdict: Verdict) -> [String] {
+        guard let lines = verdict.change?.lines, verdict.survey != nil else { return [] }
+        return lines.isEmpty
+            ? ["the survey sees no effect of the change"]
+            : ["what the change has done:"] + lines.map { "  \($0)" }
     }
 
     /// Why a case did not pass; empty if it did.
@@ -104,9 +113,12 @@ extension VerdictList {
             : verdict.ledger.lost.map { "\($0) of \(verdict.ledger.acknowledged)\(gone)\(unread)" }
         let declared =
             verdict.result == .passed ? verdict.survey?.declaredShare.map { ", \($0) declared" } : nil
+        // The clients' writes alone would read as if nothing were lost.
+        let hasLosses = verdict.change.map { $0.count(of: .lost) + $0.count(of: .declared) > 0 } == true
         return [
             name(verdict), verdict.result.rawValue + (declared ?? ""), verdict.longestOutage ?? "-",
-            recovery + budget, lost ?? (verdict.kind == .gate ? "-" : "not read back"),
+            recovery + budget,
+            hasLosses ? "see below" : lost ?? (verdict.kind == .gate ? "-" : "not read back"),
         ].map(\.withoutControls)
     }
 

@@ -13,12 +13,20 @@ struct Approval {
     let subject: String
 
     /// Describes some changed files; nil if there are none.
-    init?(of files: [String], in changed: LabRepositories.Member, clone: ChangedClone?) throws {
+    ///
+    /// - Parameter outcome: What is approved together with them, such as a declared loss.
+    init?(
+        of files: [String], with outcome: [String] = [], in changed: LabRepositories.Member,
+        clone: ChangedClone?
+    ) throws {
         guard !files.isEmpty else { return nil }
         let (repository, paths) = (changed.repository, Set(files).sorted())
         let own = paths.map { clone?.ownPath(of: $0) ?? $0 }
         self.files = paths
-        digest = try repository.digest(of: own, at: changed.head)
+        let contents = try repository.digest(of: own, at: changed.head)
+        digest =
+            outcome.isEmpty
+            ? contents : SourceDigest.of(content: Data(([contents] + outcome).joined(separator: "\n").utf8))
         let modes = try repository.line(["ls-tree", "--full-tree", changed.head, "--"] + own)
         let history = try repository.line(
             ["--literal-pathspecs", "rev-list", "--full-history", "--no-merges", changed.base, "--"] + own)

@@ -27,7 +27,8 @@ extension GateCommand {
     /// Signs that a person has approved the changed files with a digest, and returns their paths.
     package func approve(_ digest: String, signedBy key: SigningKey?) throws -> [String] {
         let promotion = try promotion(isForRun: true)
-        guard let approval = promotion.approval else {
+        let approvals = [promotion.approval, promotion.outcomeApproval].compactMap(\.self)
+        guard let approval = approvals.first(where: { $0.digest == digest }) ?? approvals.first else {
             throw GateError("no file of this change needs a person's approval")
         }
         guard approval.digest == digest else {

@@ -47,7 +47,8 @@ package struct GateCommand: ParsableCommand {
     @Flag(help: "Count only evidence signed by a trusted key, even outside CI.") var requireSignature = false
     @Option(
         help: ArgumentHelp(
-            "The digest that a person approved. Copy it from the gate's refusal.", valueName: "sha256"))
+            "The digest that a person approved. Copy it from the gate's refusal, and separate two by a comma.",
+            valueName: "sha256"))
     var decided: String?
     @Flag(help: "Print one JSON object.") var json = false
     @Option(help: ArgumentHelp("Write a JUnit report as well.", valueName: "file")) var junit: String?

@@ -17,6 +17,8 @@ struct Promotion {
     let verdicts: [ProvenVerdict]
     /// What a person must approve; nil if nothing.
     let approval: Approval?
+    /// The same for what only the verdict of `Apply` shows, such as a declared loss.
+    let outcomeApproval: Approval?
     let decision: Decision
     private let isDecided: Bool
 
@@ -56,13 +58,14 @@ struct Promotion {
         let keysOfBase = try Self.keys(in: project, at: base)
         let approval = try Approval(of: toDecide, in: changed, clone: configurationOfHead.clone)
         // A person's decision is bound to file contents, so it does not cover a later commit that changes them.
-        let isDecided =
-            approval.map {
-                decided == $0.digest
-                    || branch.approves(
-                        $0.subject, by: keysOfBase, withinDays: configurationOfBase.policy.maxAgeDays, of: now
-                    )
-            } ?? false
+        func isApproved(_ approval: Approval?) -> Bool {
+            guard let approval else { return false }
+            return decided?.split(separator: ",").contains(approval.digest[...]) == true
+                || branch.approves(
+                    approval.subject, by: keysOfBase, withinDays: configurationOfBase.policy.maxAgeDays,
+                    of: now)
+        }
+        let isDecided = isApproved(approval)
         let (configuration, deciding) = isDecided ? (configurationOfHead, head) : (configurationOfBase, base)
         let (keys, clones) = (
             try Self.keys(in: project, at: deciding), try lab.clones(of: configuration, at: deciding)
@@ -113,13 +116,22 @@ struct Promotion {
         (folders, verdicts, self.approval, self.isDecided) = (
             source.folders, gate.verdicts, approval, isDecided
         )
-        decision = try gate.decide(change)
+        let unapproved = try gate.decide(change)
+        let outcome = unapproved.drills.flatMap(\.toApprove)
+        // An edit of the manual changes nothing about a loss.
+        let causes = outcome.isEmpty ? [] : unapproved.touches.map(\.path)
+        let outcomeApproval = try Approval(
+            of: causes, with: outcome, in: changed, clone: configurationOfHead.clone)
+        self.outcomeApproval = outcomeApproval
+        gate.isOutcomeApproved = isApproved(outcomeApproval)
+        decision = try gate.isOutcomeApproved ? gate.decide(change) : unapproved
     }
 
     /// What has to be done for the change to pass, one action for each line.
     func supply() -> [String] {
         Supply.lines(
             for: decision, under: configuration, digest: missingApproval?.digest,
+            outcomeDigest: outcomeApproval?.digest,
             base: String(lab.changed.base.prefix(12)))
     }
 

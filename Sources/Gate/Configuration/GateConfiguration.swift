@@ -58,7 +58,11 @@ package struct GateConfiguration: Sendable {
         }
         var standIns: [String: ParityManifest] = [:]
         var profiles: [String: ProfileOutline] = [:]
-        for name in Set(map.rows.map(\.profile)) {
+        // A profile that `init` has just drafted may have no drill yet.
+        let withoutDrills = policy.checks.keys.filter {
+            (try? read("drills/\($0)/\(ProfileMaterials.manifest)")) != nil
+        }
+        for name in Set(map.rows.map(\.profile) + withoutDrills) {
             let profile = ProfileOutline(profile: name, among: paths, links: links) { try? read($0) }
             profiles[name] = profile
             standIns[name] = try GateConfiguration.decode(
@@ -70,6 +74,21 @@ package struct GateConfiguration: Sendable {
             )
         }
         (self.standIns, self.profiles) = (standIns, profiles)
+    }
+
+    /// One line for each of a user's profiles whose policy lets changes of some of these classes pass without `Apply`.
+    func unappliedClasses(among classes: Set<ChangeClass>) -> [String] {
+        usersProfiles.keys.sorted().compactMap { profile in
+            let missing = classes.sorted().filter {
+                // What is only planned cannot be applied.
+                let checks = policy.checks[profile]?[$0] ?? []
+                return $0.canBeApplied && !checks.contains(Verdict.applySuite) && !checks.contains("Plan")
+            }
+            guard let first = missing.first else { return nil }
+            return
+                "the gate does not apply changes of class \(missing.map(\.rawValue).joined(separator: ", ")), so it can miss lost data; "
+                + "add `Apply` for each in \(Self.policyFile), as in `checks: {\(profile): {\(first): [Apply]}}`"
+        }
     }
 
     /// Whether an edit of a file can outdate a verdict; no rule makes such a file harmless.

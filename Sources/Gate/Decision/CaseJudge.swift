@@ -48,7 +48,12 @@ struct CaseJudge {
             return .init(
                 name: what, obstacles: [.drill(words ?? "there is no passed verdict: it was never run")])
         }
-        return finding(what, among: own, of: profile, wanting: files.head, for: classes)
+        var found = finding(what, among: own, of: profile, wanting: files.head, for: classes)
+        found.applied = own.last {
+            $0.kind == .apply && $0.materials == files.head && !$0.dirty
+                && ($0.isTrusted || !requiresSignature)
+        }
+        return found
     }
 
     /// Judges the verdicts of one case, which are given with the oldest first.
@@ -118,7 +123,8 @@ struct CaseJudge {
                 )
             ]
         }
-        guard found.result == .passed else {
+        // No further run could apply such a change, so a person approves it instead.
+        guard found.result == .passed || found.cause == .notApplied else {
             let what = found.result == .failed ? "failed" : "is unproven"
             return [.drill("run \(found.run) \(what): \(found.reason)")]
         }

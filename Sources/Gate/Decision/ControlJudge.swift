@@ -16,7 +16,10 @@ struct ControlJudge: Sendable {
 
     /// Why no control counts for a case of a drill; nil if one does, or if it needs none.
     func obstacle(_ row: RecoveryMap.Row, _ name: String) -> Obstacle? {
-        guard let checks = checks[row.profile], !checks.healsItself(drill: row.drill, case: name) else {
+        // Without a section, there is nothing whose absence a control could show.
+        guard row.section != Runbook.noSection, let checks = checks[row.profile],
+            !checks.healsItself(drill: row.drill, case: name)
+        else {
             return nil
         }
         if let error = problems.first {

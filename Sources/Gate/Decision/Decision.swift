@@ -11,6 +11,8 @@ struct Decision: Sendable {
     /// The paths that need a person's decision.
     let toDecide: [String]
     let drills: [DrillFinding]
+    /// What the policy leaves out, which changes nothing about the decision.
+    var notes: [String] = []
 
     /// Whether the change may pass.
     var isAccepted: Bool { reasons.isEmpty && drills.allSatisfy(\.missing.isEmpty) }
@@ -30,6 +32,8 @@ struct DrillFinding: Sendable {
         var declared: String?
         /// What speaks against a verdict that counts all the same.
         var warning: String?
+        /// For `Apply`, its verdict with the change's own files, whatever the result.
+        var applied: ProvenVerdict?
         /// Whether it is a variant of the bad night.
         var isVariant = false
     }
@@ -40,7 +44,9 @@ struct DrillFinding: Sendable {
     let section: String?
     /// The classes for which it is required.
     let classes: [ChangeClass]
-    let cases: [Case]
+    var cases: [Case]
+    /// The data that it restores and that the applied change has touched, if only that makes it required.
+    var touchedData: [String] = []
 
     /// The cases for which no verdict counts.
     var missing: [Case] { cases.filter { !$0.obstacles.isEmpty } }

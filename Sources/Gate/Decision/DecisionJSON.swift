@@ -16,6 +16,7 @@ struct DecisionJSON: Encodable {
             var missing: [String]
             var warning: String?
             var declared: String?
+            var change: Verdict.Change?
         }
 
         var profile: String
@@ -35,6 +36,7 @@ struct DecisionJSON: Encodable {
     var reasons: [String] = []
     var drills: [Drill] = []
     var supply: [String] = []
+    var notes: [String]?
 
     init(_ decision: Decision, base: String, head: String, supply: [String]) {
         self.decision = decision.isAccepted ? "accept" : "refuse"
@@ -52,10 +54,11 @@ struct DecisionJSON: Encodable {
                 cases: drill.cases.map {
                     .init(
                         name: $0.name, missing: $0.obstacles.map(\.words), warning: $0.warning,
-                        declared: $0.declared)
+                        declared: $0.declared, change: $0.applied?.change)
                 })
         }
         self.supply = supply
+        notes = decision.notes.isEmpty ? nil : decision.notes
     }
 
     /// The answer when the gate cannot decide, with the reason.

@@ -21,17 +21,28 @@ enum DecisionText {
         for drill in decision.drills {
             let classes = drill.classes.map(\.rawValue).joined(separator: ", ")
             let section = drill.section.map { ", \"\($0)\"" } ?? ""
-            lines += ["", "\(drill.drill), profile \(drill.profile)\(section), for \(classes):"]
+            let why =
+                drill.touchedData.isEmpty
+                ? "for \(classes)" : "since the change touches \(drill.touchedData.inWords)"
+            lines += ["", "\(drill.drill), profile \(drill.profile)\(section), \(why):"]
             for one in drill.cases {
                 lines.append("  \(one.obstacles.isEmpty ? "passed " : "missing") \(one.name)")
                 lines += one.obstacles.map { "            \($0.words)" }
+                lines += (one.applied?.change.map(account) ?? []).map { "            \($0)" }
                 if let share = one.declared {
                     lines.append("            allowed by `mayDiffer`, and not shown to be restored: \(share)")
                 }
                 if let warning = one.warning { lines.append("            warning: \(warning)") }
             }
         }
+        if !decision.notes.isEmpty { lines += [""] + decision.notes.map { "note: \($0)" } }
         if !supply.isEmpty { lines += ["", "what to do next:"] + supply.map { "  \($0)" } }
         return lines.map(\.withoutControls).joined(separator: "\n") + "\n"
+    }
+
+    /// What an applied change has done, and which of its files could do nothing.
+    private static func account(of change: Verdict.Change) -> [String] {
+        change.lines
+            + change.notApplied.compactMap { file in file.reason.map { "not applied: \(file.path) (\($0))" } }
     }
 }

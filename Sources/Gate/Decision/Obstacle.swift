@@ -14,6 +14,8 @@ struct Obstacle: Sendable, Hashable {
         case signControl
         /// To put the controls' evidence back as it was, or to begin it again.
         case restoreControls
+        /// To have a person approve what the applied change has lost, or could not show.
+        case approval
     }
 
     let words: String

@@ -19,6 +19,8 @@ struct PromotionGate: Sendable {
     var reserved: [String] = []
     /// Whether a person has decided on the reserved paths, with exactly the contents that the change gives them.
     var isDecided = false
+    /// Whether a person has approved the declared losses of the applied change, or that it could not be applied.
+    var isOutcomeApproved = false
     /// Classes that are asked for beside those that the change touches.
     var asked: Set<ChangeClass> = []
     /// The present time, to compute the age of evidence.
@@ -66,14 +68,16 @@ struct PromotionGate: Sendable {
             "\($0) has no drill in \(GateConfiguration.mapFile), so nothing can show that it is safe"
         }
         reasons += classes.sorted().flatMap { unrepresented($0, in: classification.profiles(touching: $0)) }
-        reasons += unplayed
+        reasons += unplayed + uncovered(by: checks, touches: classification.touches)
         if !classes.isEmpty {
             reasons += evidenceProblems.map { "the evidence does not verify (see drillctl verify): \($0)" }
         }
+        let drills = findings(for: classes, touchedBy: classification)
         return Decision(
             files: change.files.count, touches: classification.touches, asked: asked.sorted(),
             reasons: reasons, toDecide: toDecide,
-            drills: checks + findings(for: classes, touchedBy: classification))
+            drills: checks.map(awaitingApproval) + drills + restoringDrills(after: checks, besides: drills),
+            notes: configuration.unappliedClasses(among: classification.classes))
     }
 
     private var judge: CaseJudge {
@@ -125,15 +129,6 @@ struct PromotionGate: Sendable {
     private func findings(
         for classes: Set<ChangeClass>, touchedBy change: Classification
     ) -> [DrillFinding] {
-        func finding(_ row: RecoveryMap.Row, _ classes: [ChangeClass]) -> DrillFinding {
-            DrillFinding(
-                profile: row.profile, drill: row.drill, section: row.section, classes: classes,
-                cases: row.cases.map { name in
-                    var found = judge.finding(row, name, for: Set(classes))
-                    if let obstacle = controls?.obstacle(row, name) { found.obstacles.append(obstacle) }
-                    return found
-                } + (badNight?.findings(of: row) { judge.finding(row, $0, for: Set(classes)) } ?? []))
-        }
         var chosen: [(row: RecoveryMap.Row, classes: [ChangeClass])] = []
         for changeClass in classes.sorted() {
             let own = change.profiles(touching: changeClass)
@@ -144,7 +139,7 @@ struct PromotionGate: Sendable {
             for drill in Set(rows.map(\.drill)) {
                 let profiles = Dictionary(grouping: rows.filter { $0.drill == drill }, by: \.profile).values
                 func missing(_ rows: [RecoveryMap.Row]) -> (cases: Int, line: Int) {
-                    (rows.map { finding($0, [changeClass]).missing.count }.reduce(0, +), rows[0].line)
+                    (rows.map { finding($0, for: [changeClass]).missing.count }.reduce(0, +), rows[0].line)
                 }
                 let required = profiles.filter { own.contains($0[0].profile) }
                 let best = profiles.min { missing($0) < missing($1) }
@@ -158,5 +153,16 @@ struct PromotionGate: Sendable {
             }
         }
         return chosen.sorted { $0.row.line < $1.row.line }.map(finding)
+    }
+
+    /// The state of a drill's cases.
+    func finding(_ row: RecoveryMap.Row, for classes: [ChangeClass]) -> DrillFinding {
+        DrillFinding(
+            profile: row.profile, drill: row.drill, section: row.section, classes: classes,
+            cases: row.cases.map { name in
+                var found = judge.finding(row, name, for: Set(classes))
+                if let obstacle = controls?.obstacle(row, name) { found.obstacles.append(obstacle) }
+                return found
+            } + (badNight?.findings(of: row) { judge.finding(row, $0, for: Set(classes)) } ?? []))
     }
 }

@@ -4,7 +4,8 @@ import Evidence
 enum Supply {
     /// The lines for a decision; `digest` stands for the contents that a person must approve, nil if there are none.
     static func lines(
-        for decision: Decision, under configuration: GateConfiguration, digest: String?, base: String = "BASE"
+        for decision: Decision, under configuration: GateConfiguration, digest: String?,
+        outcomeDigest: String? = nil, base: String = "BASE"
     )
         -> [String]
     {
@@ -50,12 +51,15 @@ enum Supply {
                     + "\(GateConfiguration.policyFile) of the base, with reason, owner and expiry")
         }
         if let digest { lines.append(approve(digest)) }
+        if let outcomeDigest, !drills([.approval]).isEmpty {
+            lines.append(approve(outcomeDigest, of: "what the change has done"))
+        }
         return lines
     }
 
     /// The line that asks a person to approve the files with a digest.
-    static func approve(_ digest: String) -> String {
-        "review these files, then sign with: drillctl gate --approve \(digest); "
+    static func approve(_ digest: String, of what: String = "these files") -> String {
+        "review \(what), then sign with: drillctl gate --approve \(digest); "
             + "without a key, run again with --decided \(digest)"
     }
 

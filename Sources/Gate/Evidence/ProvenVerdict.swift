@@ -29,6 +29,8 @@ struct ProvenVerdict: Sendable, Equatable {
     var faultConfirmed = false
     /// How much of what was hit is only declared, such as `1 of 6`; nil if none is.
     var declared: String?
+    /// What an applied change has done.
+    var change: Verdict.Change?
     /// The commit that it was made at.
     var commit = "unknown"
     /// Whether the checkout differed from that commit.

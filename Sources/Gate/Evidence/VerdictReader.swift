@@ -63,7 +63,8 @@ struct VerdictReader {
         proven.result = verdict.result
         (proven.reason, proven.cause) = (verdict.reason, verdict.cause)
         proven.faultKind = verdict.fault?.kind
-        proven.declared = verdict.survey?.declaredShare
+        proven.declared = verdict.change == nil ? verdict.survey?.declaredShare : nil
+        proven.change = verdict.change
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
         proven.commit = one.statement.digest(of: .commit) ?? "unknown"
         proven.caseDigest = one.statement.digest(of: .drill)

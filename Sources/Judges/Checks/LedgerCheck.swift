@@ -69,10 +69,10 @@ package struct LedgerCheck {
         return accounts.contains { $0.judgement.isSound == false && !restoring.contains($0.store) }
     }
 
-    private var objection: Objection? {
+    var objection: Objection? {
         switch reading.occasion {
         case .recovered: objectionToWrites ?? objectionToAmount
-        case .booted: (objectionToWrites ?? objectionToAmount)?.afterBoot
+        case .booted: (objectionToWrites ?? objectionToAmount)?.afterBoot(in: record)
         case .broken: showsLoss ? objectionToWrites : nil
         }
     }

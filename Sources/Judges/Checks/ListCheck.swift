@@ -4,8 +4,9 @@ import Ledger
 /// Judges a fidelity gate or an applied change: it has a list of checks, and all of them must hold.
 enum ListCheck {
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
-        let ledger = LedgerCheck.all(in: record).last
-        ledger?.fill(&verdict)
+        let readings = LedgerCheck.all(in: record)
+        readings.last?.fill(&verdict)
+        let ledger = readings.first
         let accounts = ledger?.accounts ?? []
         let isHarmed = accounts.contains { $0.judgement.isSound == false }
         var ending = record.ending

@@ -9,25 +9,36 @@ package struct SurveyCheck {
     private let reading: SurveyRecord.Reading
     private let quietRuns: [QuietRun]
     /// The comparison as the newest schema has it, and the part of it that counts under the case's own.
-    private let all: SurveyComparison, found: SurveyComparison
+    let all: SurveyComparison, found: SurveyComparison
 
-    /// Judges the survey after the recovery and, unless something differs there already, the one after the boot.
-    package static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
-        guard let survey = record.survey, let rules = record.rules, !survey.readings.isEmpty else {
-            return []
-        }
-        var (objections, used) = ([Objection](), Set<String>())
-        for (index, reading) in survey.readings.enumerated() {
+    /// One for the survey after the recovery and, unless something differs there already, one for that after the boot.
+    static func all(in record: CaseRecord) -> [SurveyCheck] {
+        guard let survey = record.survey, let rules = record.rules else { return [] }
+        var checks: [SurveyCheck] = []
+        for (index, reading) in survey.readings.enumerated()
+        where checks.last?.found.differences.isEmpty != false {
             let all = survey.compare(reading.after, at: index, by: rules)
-            let check = SurveyCheck(
-                record: record, survey: survey, rules: rules, reading: reading,
-                quietRuns: survey.quietRuns(for: reading.after, at: index), all: all,
-                found: rules.counted(of: all))
+            checks.append(
+                SurveyCheck(
+                    record: record, survey: survey, rules: rules, reading: reading,
+                    quietRuns: survey.quietRuns(for: reading.after, at: index), all: all,
+                    found: rules.counted(of: all)))
+        }
+        return checks
+    }
+
+    /// Judges the surveys of a drill.
+    package static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
+        guard let rules = record.rules, record.survey?.readings.isEmpty == false else { return [] }
+        var (objections, used) = ([Objection](), Set<String>())
+        for (index, check) in all(in: record).enumerated() {
             check.fill(&verdict, isFirst: index == 0)
             guard rules.areEnforced else { return [] }
-            objections += check.objections.map { index == 0 || $0.cause == .notSeen ? $0 : $0.afterBoot }
+            objections += check.objections.map {
+                index == 0 || $0.cause == .notSeen ? $0 : $0.afterBoot(in: record)
+            }
             guard check.found.differences.isEmpty else { return objections }
-            used.formUnion(all.usedDeclarations)
+            used.formUnion(check.all.usedDeclarations)
         }
         guard record.ending == nil, record.surveysData, verdict.badNight == nil else { return objections }
         // An entry that allows nothing today could hide a loss tomorrow.
@@ -39,7 +50,7 @@ package struct SurveyCheck {
         return objections
     }
 
-    private var objections: [Objection] {
+    var objections: [Objection] {
         let traces = [survey.history.afterBackup, survey.history.beforeFault, survey.history.afterFault]
         guard found.differences.isEmpty else {
             // Without the traces, what the backup or the fault has changed would be blamed on the section.
@@ -48,7 +59,7 @@ package struct SurveyCheck {
             ]
         }
         let unread =
-            "what was read before the fault cannot be read now: \(found.unread.joined(separator: "; "))"
+            "what was read before \(record.event) cannot be read now: \(found.unread.joined(separator: "; "))"
         return [
             found.isIncomplete ? .unproven(.survey, unread) : nil,
             rules.accountsForDamage ? timeout(in: [survey.before, reading.after] + traces) : nil,
@@ -57,7 +68,7 @@ package struct SurveyCheck {
     }
 
     private var difference: Objection {
-        let words = found.differences.summary
+        let words = record.change == nil ? found.differences.summary : Effect.summary(of: found.differences)
         // A lab with `skipRestart` may be known not to survive a boot, and must still be able to fail.
         if let last = reading.quietRuns.last, let doubt = last.doubt,
             rules.skipRestart == nil || !last.plan.restarts
@@ -86,20 +97,34 @@ package struct SurveyCheck {
         }
     }
 
-    private func fill(_ verdict: inout Verdict, isFirst: Bool) {
-        let unread =
-            found.unread.map(record.shown)
+    private var unread: [String] {
+        found.unread.map(record.shown)
             + (record.surveysData ? [] : ["all data, since a real backup replaces it"])
+    }
+
+    /// What was not compared in full, in sentences.
+    var limits: [String] {
+        SurveyWords(caseName: record.draft.case, rules: rules, all: all, found: found).notes(
+            unread: unread, isFirst: false)
+    }
+
+    /// The verdict's `survey`, without what was hit.
+    var summary: Verdict.Survey {
         var part = Verdict.Survey(
             compared: found.compared, differences: found.differences.map(\.words),
             declared: found.declared.map(\.words), changesByItself: found.churning,
             onlyCounted: found.onlyCounted, notRead: unread, seconds: survey.seconds)
-        if rules.areEnforced {
-            part.account(for: all.accounts.map(Verdict.Survey.Hit.init), notSeen: all.unseen.map(\.words))
-        }
         var named: Set<QuietRun.Plan> = []
         part.quietRuns = quietRuns.filter { named.insert($0.plan).inserted }.map {
             "\($0.id): \($0.plan.words)"
+        }
+        return part
+    }
+
+    private func fill(_ verdict: inout Verdict, isFirst: Bool) {
+        var part = summary
+        if rules.areEnforced {
+            part.account(for: all.accounts.map(Verdict.Survey.Hit.init), notSeen: all.unseen.map(\.words))
         }
         var words = SurveyWords(caseName: verdict.case, rules: rules, all: all, found: found)
         if rules.areEnforced, record.surveysData, let own = rules.targets, let others = rules.targetsOfOthers

@@ -61,6 +61,7 @@ package struct CaseRecord: Codable, Sendable {
     package var ledger = LedgerRecord()
     package var crashes = Crashes()
     package var survey: SurveyRecord?
+    package var change: ChangeRecord?
     /// The machines that were restarted after the recovery, and came up healthy.
     package var rebooted: [String]?
     package var host = HostRecord()
@@ -75,6 +76,13 @@ package struct CaseRecord: Codable, Sendable {
 
     /// Whether it is of a drill's case, and not of a fidelity gate or an applied change.
     package var isDrill: Bool { draft.kind == nil }
+
+    /// Whether all that was checked so far holds.
+    package var holds: Bool { draft.checks?.allSatisfy(\.holds) ?? true }
+
+    /// What is judged, and what the first survey came before, for messages.
+    package var subject: String { change == nil ? "the recovery" : "the change" }
+    package var event: String { change == nil ? "the fault" : "the change" }
 
     /// The ending, if the run was stopped; the record then says nothing about the runbook.
     package var cutOff: Objection? { ending?.cause == .cutOff ? ending : nil }
@@ -104,6 +112,8 @@ extension Verdict {
         noteOnce(sentence)
         if advice?.contains(sentence) != true { advice = (advice ?? []) + [sentence] }
     }
+
+    mutating func warn(_ sentence: String) { warnings = ((warnings ?? []) + [sentence]).distinct }
 
     package mutating func add(_ check: Check) { checks = (checks ?? []) + [check] }
 }

@@ -48,6 +48,10 @@ package struct QuietRun: Codable, Sendable {
     package let doubt: String?
     /// Whether one of the section's requests could not be repeated.
     package var lacksRequest = false
+    /// The probes and units that have failed after its reboot, if that is what has gone wrong.
+    package var failedAtBoot: Set<String>?
+    /// True if it was made for this case, and did not come from the cache.
+    package var isFresh: Bool?
     /// Its name in the cache.
     package var id = ""
 

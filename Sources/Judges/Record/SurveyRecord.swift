@@ -4,7 +4,7 @@ package import Surveys
 package struct SurveyRecord: Codable, Sendable {
     /// A survey after the recovery, or after the boot that follows it.
     package struct Reading: Codable, Sendable {
-        let after: LabSurvey
+        package let after: LabSurvey
         /// For how many seconds the case has had its sandbox by then.
         let length: Double
         /// The time in which missing services could have started.
@@ -24,9 +24,11 @@ package struct SurveyRecord: Codable, Sendable {
     /// The lab before the clients started.
     package let before: LabSurvey
     /// The quiet runs that the case has had from its start.
-    let plainRuns: [QuietRun]
+    var plainRuns: [QuietRun]
     /// What shows which files the fault has hit.
     package var history = CaseHistory()
+    /// Around a change, what tells settings from data; nil for a recovery, which must keep both.
+    package var origins: Origins?
     package var readings: [Reading] = []
     /// The file and line of each HTTP request in the section: those that a quiet run repeats, and the others.
     package var plainRequests: [String] = [], otherRequests: [String] = []
@@ -46,6 +48,16 @@ package struct SurveyRecord: Codable, Sendable {
             + readings.prefix(index + 1).flatMap(\.quietRuns)
     }
 
+    func churn(for after: LabSurvey, at index: Int) -> Churn {
+        quietRuns(for: after, at: index).reduce(into: Churn()) { $0.add($1.churn) }
+    }
+
+    /// What a change has done by the time of the first reading, besides its losses; nil for a recovery.
+    package var harmlessEffects: HarmlessEffects? {
+        guard let origins, let after = readings.first?.after else { return nil }
+        return HarmlessEffects(from: before, to: after, origins: origins, churn: churn(for: after, at: 0))
+    }
+
     /// Compares a new survey with the first, as the newest schema does.
     package func compare(_ after: LabSurvey, by rules: RecoveryRules) -> SurveyComparison {
         compare(after, at: readings.count, by: rules)
@@ -57,11 +69,19 @@ package struct SurveyRecord: Codable, Sendable {
         {
             return known
         }
+        let churn = churn(for: after, at: index)
+        if let origins {
+            var kept = KeptData(from: before, to: after, origins: origins, churn: churn)
+            if index > 0, readings[0].after.hasBooted(by: after) {
+                kept.addServices(of: readings[0].after, base: before, booted: after, churn: churn)
+            }
+            return SurveyComparison(of: kept, churn: churn, allowing: rules.mayDiffer)
+        }
         var history = history
         (history.destroyed, history.isBackedUpAgain) = (rules.destroyed, index > 0)
         return SurveyComparison(
             from: before, to: after,
-            churn: quietRuns(for: after, at: index).reduce(into: Churn()) { $0.add($1.churn) },
+            churn: churn,
             allowing: rules.mayDiffer, baselines: rules.baselines, history: history)
     }
 }

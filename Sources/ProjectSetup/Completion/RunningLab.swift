@@ -62,6 +62,21 @@ struct RunningLab: Sendable {
         try await output(of: command, input: input).split(separator: "\n").map(String.init)
     }
 
+    /// What a script prints on each of some machines, which run it at the same time.
+    func lines(on machines: [String], input: [String: String] = [:], of script: (_ machine: String) -> String)
+        async throws -> [String: [String]]
+    {
+        try await withThrowingTaskGroup(of: [String: [String]].self) { group in
+            for machine in machines {
+                let command = LabCommand(script(machine), on: machine)
+                group.addTask { [machine: try await lines(of: command, input: input[machine, default: ""])] }
+            }
+            var all: [String: [String]] = [:]
+            for try await own in group { all.merge(own) { $1 } }
+            return all
+        }
+    }
+
     func succeeds(_ command: LabCommand) async throws -> Bool {
         do { try await output(of: command) } catch is NotYet { return false }
         return true

@@ -1,3 +1,4 @@
+import Basics
 import DrillComponents
 import DrillEngine
 import Runbooks

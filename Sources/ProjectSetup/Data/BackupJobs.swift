@@ -1,3 +1,4 @@
+import Basics
 import DrillComponents
 import DrillEngine
 import Foundation
@@ -22,6 +23,10 @@ struct BackupJobs {
 
     /// Those that have succeeded, by their numbers: each store took a record with that number just before the job ran.
     private var jobs: [Int: Job] = [:]
+    /// The last words of the others.
+    private(set) var failures: [Int: String] = [:]
+    /// What they have written that may be a copy, by machines.
+    private(set) var newCopies: [String: Set<String>] = [:]
     private(set) var coverage: DataCoverage
     private let lab: RunningLab, sandbox: Sandbox, survey: LabSurvey
 
@@ -30,27 +35,46 @@ struct BackupJobs {
         "*/systemd",
     ]
 
-    /// Runs each job once.
+    /// Runs each job once, and the backups of the drills.
     init(in scratch: ScratchLab, of profile: ManifestProfile, stores: [FoundData]) async throws {
-        sandbox = scratch.system.sandbox
-        lab = RunningLab(try profile.testbed(in: sandbox), of: profile)
-        survey = try await scratch.survey()
-        let data = LabData(in: survey)
-        coverage = DataCoverage(data: data, jobs: [:])
+        let sandbox = scratch.system.sandbox
+        let lab = RunningLab(try profile.testbed(in: sandbox), of: profile)
+        let survey = try await scratch.survey()
         for one in stores { _ = try? await lab.run(one.store.prepare, of: one.store) }
         let found = try await ScheduledJob.all(in: lab, of: profile, survey: survey)
-        let watched = Dictionary(grouping: data.parts.flatMap(\.watchedFiles), by: \.machine).mapValues {
-            Set($0.map(\.path))
+        try await self.init(running: found, in: lab, of: sandbox, survey: survey, stores: stores) {
+            number, job in
+            Reporter.shared.tell("running job \(number) of \(found.count): \(job.name)")
+            await lab.write(number, to: stores)
         }
-        let idle = try await FileReads(of: watched, in: lab)
+        coverage.remarks = coverage.remarks.map(scratch.redact)
+    }
+
+    /// Runs some jobs once, and calls `begins` before each.
+    ///
+    /// - Parameter more: Files besides the data whose reading is noted, by their machines.
+    init(
+        running found: [ScheduledJob], in lab: RunningLab, of sandbox: Sandbox, survey: LabSurvey,
+        stores: [FoundData],
+        watching more: [String: Set<String>] = [:], begins: (_ number: Int, ScheduledJob) async -> Void
+    ) async throws {
+        self.lab = lab
+        self.sandbox = sandbox
+        self.survey = survey
+        let data = LabData(in: survey)
+        coverage = DataCoverage(data: data, jobs: [:])
+        let watched = Dictionary(grouping: data.parts.flatMap(\.watchedFiles), by: \.machine)
+            .mapValues { Set($0.map(\.path)) }.merging(more) { $0.union($1) }
+        let idle = try await FileReads(of: found.isEmpty ? [:] : watched, in: lab)
+        let idleUntil = ContinuousClock.now + .seconds(found.isEmpty ? 0 : 2)
         var counts = await readCounts(of: stores)
-        if !found.isEmpty { try await Task.sleep(for: .seconds(2)) }
+        try await Task.sleep(until: idleUntil)
         let alwaysRead = try await idle.end().read
         var remarks = survey.unread.map { "This could not be read: \($0)." }
         for (number, one) in zip(1..., found) {
-            Reporter.shared.tell("running job \(number) of \(found.count): \(one.name)")
-            await lab.write(number, to: stores)
+            await begins(number, one)
             do { jobs[number] = try await run(one, watching: watched) } catch let error as NotYet {
+                failures[number] = "\(error)"
                 remarks.append("The job \(one.name) fails in the lab: \(error)")
             }
             let now = await readCounts(of: stores)
@@ -58,8 +82,9 @@ struct BackupJobs {
             counts = now
         }
         let copies = jobs.mapValues(possibleCopies)
+        newCopies = copies.values.reduce(into: [:]) { $0.merge($1) { $0.union($1) } }
         let withBackups = LabData(
-            in: survey, newBackups: copies.values.reduce(into: [:]) { $0.merge($1) { $0.union($1) } })
+            in: survey, newBackups: newCopies)
         for (number, own) in copies {
             jobs[number]?.places += own.filter { machine, paths in
                 !paths.allSatisfy { withBackups.isNoCopy($0, on: machine) }
@@ -67,27 +92,24 @@ struct BackupJobs {
         }
         coverage = DataCoverage(
             data: withBackups, jobs: jobs, alwaysRead: alwaysRead, counted: Set(counts.keys),
-            remarks: remarks.map(scratch.redact))
+            remarks: remarks)
     }
 
     private func run(_ scheduled: ScheduledJob, watching data: [String: Set<String>]) async throws -> Job {
         let watch = try await FileReads(of: files.merging(data) { $0.union($1) }, in: lab)
-        for machine in lab.machines {
-            try await lab.output(of: LabCommand("touch /run/drill-stamp", on: machine))
-        }
+        _ = try await lab.lines(on: lab.machines) { _ in "touch /run/drill-stamp" }
         try await lab.output(of: LabCommand("touch ~/.drill-stamp"))
         var job = Job(scheduled: scheduled)
         let began = Date()
         try await lab.output(of: scheduled.command)
         let events = try await watch.end()
         (job.read, job.sources) = (events.read, Set(sources(of: events).keys))
-        for machine in lab.machines {
+        job.files = try await lab.lines(on: lab.machines) { machine in
             let pruned = (Self.notBackups + survey.rewrittenPaths(on: machine)).map {
                 "-path \($0.asShellWord) -prune -o "
             }
-            let find = "find / \(pruned.joined()) -type f -size +0 -cnewer /run/drill-stamp -print || true"
-            job.files[machine] = Set(try await lab.lines(of: LabCommand(find, on: machine)))
-        }
+            return "find / \(pruned.joined()) -type f -size +0 -cnewer /run/drill-stamp -print || true"
+        }.mapValues(Set.init)
         job.writesObjects = sandbox.hasObjects(writtenSince: began)
         let isAtHome = try await lab.succeeds(
             LabCommand("find ~ -name '.*' -prune -o -type f -cnewer ~/.drill-stamp -print | grep ."))

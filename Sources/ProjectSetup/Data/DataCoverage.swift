@@ -19,12 +19,6 @@ struct DataCoverage {
     /// The job from whose backup a section has put a part back, by the label of that part.
     var restoredFrom: [String: Int] = [:]
 
-    /// The folders of a built-in base's own programs, which say nothing about production.
-    private static let ofTheBase = [
-        "/opt/gitops", "/srv/git", "/srv/www", "/var/lib/build-images", "/var/lib/etcd",
-        "/var/lib/postgresql", "/var/lib/redis",
-    ]
-
     /// The jobs that have read a part and made a copy, and whether they have read all of it.
     func savers(of part: LabData.Part) -> (jobs: [Int], isWhole: Bool) {
         let members = members(of: part)
@@ -44,8 +38,14 @@ struct DataCoverage {
         return (copies.keys.sorted(), Set(copies.values.joined()).count == members.count)
     }
 
-    private func members(of part: LabData.Part) -> [(machine: String, path: String)] {
+    func members(of part: LabData.Part) -> [(machine: String, path: String)] {
         part.watchedFiles.filter { alwaysRead[$0.machine]?.contains($0.path) != true }
+    }
+
+    /// Whether a job would have been seen to save a part; a server may hand out its data without reading a file.
+    func isWatched(_ part: LabData.Part) -> Bool {
+        let isSeen = part.server == nil ? !members(of: part).isEmpty : counted.contains(part.label)
+        return isSeen || jobs.values.allSatisfy(\.places.isEmpty)
     }
 
     /// Some jobs, with the later ones that carry their files on.
@@ -57,9 +57,9 @@ struct DataCoverage {
 
     /// - Parameter verdicts: The newest of each case.
     func table(of profile: ManifestProfile, verdicts: [Verdict]) -> DataTable {
-        let (cases, leftOut) = (profile.caseOutlines, profile.manifest.base == nil ? [] : Self.ofTheBase)
+        let cases = profile.caseOutlines
         var (rows, unused) = ([DataTable.Row](), [String]())
-        for part in data.parts where !leftOut.contains(where: { part.label.hasSuffix(": \($0)") }) {
+        for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
             let restores = cases.compactMap { one in
                 Restore(
                     of: part, in: one, verdict: verdicts.last { ($0.drill, $0.case) == (one.drill, one.name) }
@@ -87,9 +87,7 @@ struct DataCoverage {
         if savers.isEmpty { (savers, isWhole) = (source(of: part, by: restore).map { [$0] } ?? [], true) }
         let restoredIn = restore?.words ?? "no drill"
         guard !savers.isEmpty else {
-            // A server may hand its data to a job without reading a file.
-            let isSeen = part.server == nil ? !members(of: part).isEmpty : counted.contains(part.label)
-            let isKnown = isSeen || jobs.values.allSatisfy(\.places.isEmpty)
+            let isKnown = isWatched(part)
             return .init(
                 data: part.label, savedBy: isKnown ? "nothing seen" : "not known",
                 copyIsOn: isKnown ? "-" : "not known",

@@ -17,19 +17,15 @@ struct FileReads {
             printf %s \(program.asShellWord) >\(Self.log).py
             systemd-run --collect --unit=drill-reads --service-type=forking python3 -IS \(Self.log).py \(Self.watched) \(Self.log)
             """
-        for machine in machines {
-            try await lab.output(
-                of: LabCommand(script, on: machine),
-                input: files[machine, default: []].joined(separator: "\n"))
+        _ = try await lab.lines(on: machines, input: files.mapValues { $0.joined(separator: "\n") }) { _ in
+            script
         }
     }
 
     /// Ends the watch, and returns the files that were read and those that were written, by their machines.
     func end() async throws -> (read: [String: Set<String>], written: [String: Set<String>]) {
-        var events: [String: [String]] = [:]
-        for machine in machines {
-            events[machine] = try await lab.lines(
-                of: LabCommand("systemctl stop drill-reads && cat \(Self.log) || true", on: machine))
+        let events = try await lab.lines(on: machines) { _ in
+            "systemctl stop drill-reads && cat \(Self.log) || true"
         }
         func files(_ mark: String) -> [String: Set<String>] {
             events.mapValues {

@@ -1,3 +1,4 @@
+import Basics
 import DrillComponents
 import Runbooks
 import Surveys
@@ -45,9 +46,20 @@ struct ScheduledJob {
     static func all(in lab: RunningLab, of profile: ManifestProfile, survey: LabSurvey) async throws
         -> [ScheduledJob]
     {
+        var jobs = try await scheduled(in: lab, survey: survey)
+        for (script, machine) in profile.caseOutlines.flatMap(\.backup)
+        where !jobs.contains(where: { $0.isRun(by: script, on: machine) }) {
+            jobs.append(ScheduledJob(LabCommand(script, on: machine)))
+        }
+        return jobs
+    }
+
+    /// Those that something schedules, in the order of a night.
+    static func scheduled(in lab: RunningLab, survey: LabSurvey) async throws -> [ScheduledJob] {
         var found: [(minute: Int, job: ScheduledJob)] = []
+        let listed = try await lab.lines(on: lab.machines) { _ in list }
         for machine in lab.machines {
-            found += try await lab.lines(of: LabCommand(list, on: machine)).compactMap(timed).map {
+            found += listed[machine, default: []].compactMap(timed).map {
                 ($0, ScheduledJob(LabCommand($1, on: machine)))
             }
         }
@@ -61,12 +73,7 @@ struct ScheduledJob {
                 )
             }
         }
-        var jobs = found.sorted { $0.minute < $1.minute }.map(\.job)
-        for (script, machine) in profile.caseOutlines.flatMap(\.backup)
-        where !jobs.contains(where: { $0.isRun(by: script, on: machine) }) {
-            jobs.append(ScheduledJob(LabCommand(script, on: machine)))
-        }
-        return jobs
+        return found.sorted { $0.minute < $1.minute }.map(\.job)
     }
 
     /// The minutes since noon of a line such as `30 3 TEXT`, with its text.

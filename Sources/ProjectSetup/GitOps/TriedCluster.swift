@@ -13,8 +13,8 @@ struct TriedCluster {
         let hosts: [String]
     }
 
-    private static let listObjects = #"""
-        kubectl get pods,ingresses,ingressroutes.traefik.io --all-namespaces --output=json | jq '
+    private static let filter = #"""
+        jq '
             def named(name): "\(.metadata.namespace)/\(name)";
             def claims(spec): [named(spec.volumes[]?.persistentVolumeClaim.claimName // empty)];
             .items as $all | {
@@ -31,8 +31,7 @@ struct TriedCluster {
 
     init(_ lab: RunningLab) async throws {
         self.lab = lab
-        let objects = try await JSONDecoder().decode(
-            Objects.self, from: Data(lab.output(of: LabCommand(Self.listObjects)).utf8))
+        let objects = try await Self.objects("pods,ingresses,ingressroutes.traefik.io", in: lab)
         contents.probes = objects.pods.map { $0.name.prefix { $0 != "/" } }.distinct.map {
             ("pods in \($0)", "{use: kubernetes.pods-ready, namespace: \($0)}")
         }
@@ -40,6 +39,15 @@ struct TriedCluster {
         let survey = try await lab.survey(with: [.postgres, .mariadb, .redis, .claims])
         try await StoreSearch(survey: survey, machines: lab.machines, pods: objects.pods).fill(
             &contents, tryingIn: lab)
+    }
+
+    static func pods(in lab: RunningLab) async throws -> [StoreSearch.Pod] {
+        try await objects("pods", in: lab).pods
+    }
+
+    private static func objects(_ kinds: String, in lab: RunningLab) async throws -> Objects {
+        let list = LabCommand("kubectl get \(kinds) --all-namespaces --output=json | \(filter)")
+        return try await JSONDecoder().decode(Objects.self, from: Data(lab.output(of: list).utf8))
     }
 
     private mutating func addProbe(of host: String) async throws {

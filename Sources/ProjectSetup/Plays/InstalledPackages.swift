@@ -1,3 +1,4 @@
+import Basics
 import Foundation
 
 /// The packages that tasks install with apt.

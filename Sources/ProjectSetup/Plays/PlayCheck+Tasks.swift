@@ -1,3 +1,4 @@
+import DrillComponents
 import DrillManifest
 import Foundation
 import StrictYAML

@@ -30,14 +30,15 @@ package struct PlayCheck {
         let hasRequirements =
             manifest.ansible.requirements != nil || collections.contains { !$0.dependencies.isEmpty }
         lacks = ansible.isComplete ? (false, false) : (!manifest.ansible.packages.isEmpty, hasRequirements)
-        do { try profile.checkInventoriesAreCurrent() } catch { problems.append("\(error)") }
+        var inventories: [String: String] = [:]
+        do { inventories = try await profile.derivedInventories() } catch { problems.append("\(error)") }
         try checkFiles()
         checkRelease()
         guard !profile.inventories.isEmpty else { return }
         try await IsolatedAnsible.with(
             mounts: ansible.mounts, collections: collections, environment: ansible.environment, cache: cache
         ) { [files = manifest.files] target in
-            try files.tree?.copy(to: target)
+            try files.tree?.copy(to: target, texts: inventories)
                 ?? FileManager.default.copyItem(atPath: files.folder, toPath: target)
         } _: { isolated in
             var broken: [String] = []

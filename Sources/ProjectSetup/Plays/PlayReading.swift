@@ -1,3 +1,6 @@
+import DrillComponents
+import Foundation
+
 /// What `read_plays.py` has found in some playbooks.
 ///
 /// A value that only a run can tell still holds its `{{ template }}`.
@@ -115,4 +118,16 @@ struct PlayTask: Decodable {
     }
 
     private static func short(_ module: String) -> String { String(module.split(separator: ".").last ?? "") }
+}
+
+extension IsolatedAnsible {
+    /// What playbooks would do on a release of Debian; `arguments` are those of `ansible-playbook`.
+    func plays(_ arguments: [String], on release: String) async throws -> PlayReading {
+        let reader = String(decoding: PackageResources.read_plays_py, as: UTF8.self)
+        // With -P, no file of the repository can take the place of a module.
+        let json = try await output(
+            of: [Self.python, "-P", "-c", reader, "--debian", release] + arguments,
+            or: "the tasks of the plays could not be listed")
+        return try JSONDecoder().decode(PlayReading.self, from: Data(json.utf8))
+    }
 }

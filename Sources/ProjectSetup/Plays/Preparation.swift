@@ -1,3 +1,5 @@
+import Basics
+
 /// What makes a Debian machine fit for plays that were written for another system; it runs before them.
 struct Preparation {
     /// The tasks that it replaces, as `ansible.leaveOut` names them.

@@ -1,3 +1,5 @@
+import Basics
+
 /// The playbooks that build the lab, told from what they do and then from their names.
 struct PlaybookChoice {
     /// In their order; empty if that cannot be told.

@@ -1,3 +1,4 @@
+import Basics
 import Runbooks
 
 /// A Markdown file as a runbook: the procedure for its first drill, and the others.

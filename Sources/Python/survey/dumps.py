@@ -97,6 +97,7 @@ class Program:
 
     def __init__(self, place: Place, server: Json, entry: Json, processes: list[Process]) -> None:
         self.place, self.server, self.entry, self.processes = place, server, entry, processes
+        self.settings: set[str] = set()
         self.files: dict[str, str] = {}
         self.lifetime: dict[str, str] = {}
         self.rows: dict[str, array[int]] = defaultdict(lambda: array("I"))
@@ -107,6 +108,8 @@ class Program:
             for process in self.processes:
                 shell = Shell(place, self.entry, process)
                 self.files.update(shell.files())
+                if place.is_for_change and "settings" in self.entry:
+                    self.settings.update(map(os.fsdecode, shell.run(self.entry["settings"])))
                 # What the user has written a reader for is meant to last.
                 self.lifetime = {} if "run" in self.entry else lifetime(process, *self.files)
                 for count, (name, checksum) in enumerate(shell.records()):
@@ -129,6 +132,8 @@ class Program:
         for name, rows in [] if has_failed else sorted(self.rows.items()):
             title = f"of {server['name']}" + (f", {name}" if name else "")
             keys: Json = {"rows": packed(rows)} if place.take("rows", len(rows)) else {}
+            if name in self.settings:
+                keys["worth"] = "none"
             place.add_within(server, "dump", title, server=label(server), count=len(rows), **keys)
 
 

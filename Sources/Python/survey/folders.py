@@ -241,7 +241,8 @@ class Folder:
         place, rows, count, written = self.place, array("I"), 0, 0
         # A row has the names of a file's owner and group.
         accounts = hash((text_of("/etc/passwd"), text_of("/etc/group"), self.root))
-        for entry in entries:
+        settings = set(place.request.get("settings", []))
+        for entry in (one for one in entries if one.path not in settings):
             is_plain = entry.kind == "file" and entry.whole is None and not entry.looks_like
             row = place.memory.recall((entry.path, accounts), entry.status) if is_plain else None
             try:

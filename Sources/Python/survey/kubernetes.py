@@ -163,6 +163,9 @@ def add_fields(place: Place, one: Json, main: Json | None) -> None:
         place.add("definition", name, place=KUBERNETES, parts=parts, isExtra=True)
     elif main.get("isExtra"):
         main["parts"] = parts
+        # Helm keeps its history in Secrets.
+        if place.is_for_change and one["kind"] == "Secret" and not one.get("type", "").startswith("helm.sh/"):
+            main["words"] = {path: own for path, own in manifests.words(one.get("data", {})).items() if path in parts}
     else:
         place.add_within(main, "definition", name, parts=parts, isExtra=True)
 

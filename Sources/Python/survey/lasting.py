@@ -11,7 +11,7 @@ import files
 import layers
 import layouts
 from folders import Entry, Folder, is_passing
-from packages import PackageFiles, defaults, md5, packaged
+from packages import PackageFiles, defaults, md5, packaged, versions
 from place import Json, Place
 
 # Each folder in one of these belongs to another program or person, and so is reported by itself.
@@ -180,6 +180,8 @@ def read(place: Place) -> None:
         top.item["about"] |= shipped.summary() | {"untouched": layers.find_untouched(shipped.folders, reported, times)}
     elif "packages" in first:
         top.item["packageFiles"] = list(shipped.changes(first, is_cache))
+    if place.is_for_change:
+        top.item["packages"] = versions()
     if top.has_content:
         # These two show changes that no item has, and that a boot may bring to light.
         count = len(times) + sum(one.files for one in untouched.values())

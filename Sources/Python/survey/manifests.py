@@ -40,6 +40,8 @@ LEFT_OUT = re.compile(
 # These may gain entries. Anywhere else, a new field changes what the object does.
 MAY_GROW = re.compile(r"|data|binaryData|(.*\.)?metadata(\.labels|\.annotations)?")
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*")
+# A part of a value that is long enough to be a password or a key. RepositoryDigests.swift splits texts alike.
+WORD = re.compile(rb"""[^\s"':@=,/;&?]{8,}""")
 # The taints that follow a node's conditions.
 OF_CONDITIONS = re.compile(r"node\.kubernetes\.io/(?!out-of-service)")
 
@@ -146,3 +148,16 @@ def renewable(data: dict[str, str]) -> Json:
     stems = {key.rpartition(".")[0] for key in issued}
     keys = [key for key, value in values.items() if key.rpartition(".")[0] in stems and b"PRIVATE KEY-----" in value]
     return data | dict.fromkeys(keys, "a private key") | issued
+
+
+def words(data: dict[str, str]) -> Json:
+    """A LabSurvey.SecretWords for each value of a Secret that no authority renews, by the path of its field."""
+
+    def of(text: bytes) -> list[str]:
+        return sorted(set(map(digest, WORD.findall(text))))
+
+    lasting = {key: value for key, value in renewable(data).items() if value and value == data[key]}
+    return {
+        f"data.{key}": {"plain": of(base64.b64decode(value)), "encoded": of(value.encode())}
+        for key, value in lasting.items()
+    }

@@ -170,7 +170,7 @@ class Relation:
     def read(self, database: Json, output: Iterator[bytes]) -> Json:
         server, place, name = self.server, self.server.place, self.key[1]
         statement = parse(UNSTEADY.sub("", fields(next(output))[1]), WORD)
-        keys = printed_rows(place, output, self.columns, self.most) if self.has_rows else {}
+        keys = printed_rows(place, output, self.columns, self.most, (b"NULL", b"=")) if self.has_rows else {}
         if self.type == "SEQUENCE":
             following, step, cycles = map(int, fields(next(output)))
             keys["position"] = None if cycles else position((following if step >= 0 else -following) - 1)

@@ -56,6 +56,12 @@ def defaults() -> dict[str, str]:
     return dict(re.findall(r"\n (/\S+) ([0-9a-f]{32})\b", text_of(f"{DPKG}/status")))
 
 
+def versions() -> dict[str, str]:
+    """The version of each installed package."""
+    entry = r"(?m)^Package: (\S+)\n(?:.+\n)*?Status: .* installed\n(?:.+\n)*?Version: (\S+)"
+    return dict(re.findall(entry, text_of(f"{DPKG}/status")))
+
+
 def load(unless: object) -> object:
     """Reads dpkg's lists ahead of a request, unless they are as when this has returned that value."""
     state = None

@@ -64,6 +64,8 @@ WITH relations AS (
                 WHERE tgrelid = c.oid AND relispartition AND tgenabled = 'O' AND tgconstraint = 0
             UNION SELECT 'checks foreign keys' WHERE relkind = 'r' AND NOT EXISTS (
                 SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgisinternal AND tgenabled IN ('D', 'R'))),
+        'ids', ARRAY(SELECT c.oid || '.' || attnum FROM pg_attribute
+            WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum),
         'columns', ARRAY(SELECT attname FROM pg_attribute
             WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum)) AS about,
         CASE WHEN relpersistence = 'p' AND (relkind = 'r' OR NOT seqcycle AND NOT pg_is_in_recovery())
@@ -295,7 +297,9 @@ class Server:
             one, has_content = json.loads(line.decode(errors="replace"))
             keys: Json = {}
             if has_content and one["kind"] == "table":
-                keys = printed_rows(place, output, one["columns"], most)
+                keys = printed_rows(place, output, one["columns"], most, (rb"\N", b""))
+                if place.is_for_change and "ids" in one:
+                    keys["columnIDs"] = one["ids"]
             elif has_content:
                 # After RESTART, the last value is the one that comes next.
                 last, is_used = map(int, next(output).split(b"|"))

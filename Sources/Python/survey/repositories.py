@@ -110,7 +110,7 @@ def read(place: Place, item: Json, path: str) -> None:
     with place.reading(item):
         tips = repository.tips()
         try:
-            commits = list(place.lines([*repository.git, "rev-list", "--branches", "--tags"]))
+            commits = [line.strip() for line in place.lines([*repository.git, "rev-list", "--branches", "--tags"])]
             item |= checksums(place, len(commits), commits)
         except Unreadable:
             # One that could be read before is damaged, and its parts say how.

@@ -20,6 +20,11 @@ QUOTED_NAME = re.compile(r'["`]\w+["`]')
 Words = list[Any]
 # The word that keys of one kind begin with, such as `session:` or `/dns/`.
 PREFIX = re.compile(rb"/?[A-Za-z][A-Za-z_.-]{0,31}[:/]")
+# What stands for NULL and for an empty text. Cells.swift knows its checksum.
+EMPTY = b"\0"
+# MariaDB's reader puts `=` before each value.
+DECIMAL = re.compile(rb"=?-?\d+\.\d+")
+MOMENT = re.compile(rb"(=?\d{4}-\d\d-\d\d[ \d:.]*?)( 00:00:00)?(\.0+)?(\+00)?")
 
 
 def digest(content: bytes) -> str:
@@ -98,25 +103,46 @@ def unpacked(text: str) -> set[int]:
     return set(array("I", base64.b64decode(text)))
 
 
-def checksums(place: Place, count: int, rows: Iterable[bytes], columns: Sequence[str] = ()) -> Json:
-    """An item's keys for its rows, whose cells are separated by tabs. What is too large is only counted."""
+def unpadded(cell: bytes) -> bytes:
+    """A value without the zeros and spaces that a wider type adds, as in `1.50` and `2020-01-31 00:00:00`."""
+    if cell.endswith(b"0"):
+        if DECIMAL.fullmatch(cell):
+            return cell.rstrip(b"0").rstrip(b".")
+        if moment := MOMENT.fullmatch(cell):
+            return moment[1]
+    return cell.rstrip(b" ")
+
+
+def checksums(
+    place: Place, count: int, rows: Iterable[bytes], columns: Sequence[str] = (), empty: Sequence[bytes] = ()
+) -> Json:
+    """An item's keys for its rows, whose cells are separated by tabs. What is too large is only counted.
+
+    `empty` has the ways in which the program prints NULL and an empty text.
+    """
+    keys: Json = {"count": count}
+    if place.is_for_change and columns:
+        keys["columns"] = columns
+        rows = (b"\t".join([EMPTY if cell in empty else unpadded(cell) for cell in row.split(b"\t")]) for row in rows)
     if not place.take("rows", count):
-        return {"count": count}
+        return keys
     has_cells = bool(columns) and place.take("cells", count * len(columns))
     of_rows, of_cells = array("I"), array("I")
     for row in rows:
         of_rows.append(zlib.crc32(row))
         if has_cells:
             of_cells.extend(map(zlib.crc32, row.split(b"\t")))
-    keys = {"count": count, "rows": packed(of_rows)}
+    keys["rows"] = packed(of_rows)
     return keys | ({"columns": columns, "cells": base64.b64encode(of_cells).decode()} if has_cells else {})
 
 
-def printed_rows(place: Place, output: Iterator[bytes], columns: Sequence[str], most: int) -> Json:
+def printed_rows(
+    place: Place, output: Iterator[bytes], columns: Sequence[str], most: int, empty: Sequence[bytes]
+) -> Json:
     """A table's keys. A client has printed its count, and then, up to `most`, its rows with a tab before each."""
     count = int(next(output))
     rows = (line[1:-1] for line in itertools.islice(output, count if count <= most else 0))
-    keys = checksums(place, count, rows, columns)
+    keys = checksums(place, count, rows, columns, empty)
     for _ in rows:
         pass
     return keys

@@ -64,7 +64,7 @@ def read_rows(place: Place, database: sqlite3.Connection, source: str) -> Json:
     (count,) = database.execute(f"SELECT count(*) FROM {source}").fetchone()
     cursor = database.execute(f"SELECT * FROM {source}")
     rows = ("\t".join(map(repr, row)).encode() for row in cursor)
-    return checksums(place, count, rows, [column[0] for column in cursor.description])
+    return checksums(place, count, rows, [column[0] for column in cursor.description], (b"None", b"''"))
 
 
 def read_virtual(place: Place, table: Json, database: sqlite3.Connection, sql: str) -> None:

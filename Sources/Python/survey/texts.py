@@ -17,6 +17,9 @@ from rows import packed
 BINARY = re.compile(rb"[\x00-\x06\x0e-\x1a]")
 LIKE_JSON = re.compile(rb'\s*(\{|\[\s*[]\[{"\d-])')
 PRIVATE_KEY = re.compile(rb"PRIVATE KEY( BLOCK)?-----|AGE-SECRET-KEY-")
+PATH = re.compile(rb"(?<![\w./-])(?:/[\w.@-]+)+")
+# A setting that names a folder is no longer than this.
+MOST_BYTES_OF_A_SETTING = 1 << 17
 # A long line takes as much room as several short ones.
 BYTES_OF_A_LINE = 64
 # Of the room for the files that have not been written since the boot, no single one takes more.
@@ -48,6 +51,8 @@ def add_lines(place: Place, item: Json, path: str, status: os.stat_result, earli
         return
     if worth := "key" if PRIVATE_KEY.search(text) else "none" if text in skeleton() else None:
         item["worth"] = worth
+    if place.is_for_change and len(text) <= MOST_BYTES_OF_A_SETTING:
+        item["namedFolders"] = sorted(one.decode() for one in set(PATH.findall(text)) if os.path.isdir(one))
     size = max(len(text) // BYTES_OF_A_LINE, text.count(b"\n"), 2 * text.count(b",") if LIKE_JSON.match(text) else 1)
     if size > most or not place.take(room, size):
         return

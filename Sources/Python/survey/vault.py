@@ -1,4 +1,7 @@
-"""Reads Vault's mounts, policies, roles and settings from the operator's side. It never asks for a secret's value."""
+"""Reads Vault's mounts, policies, roles and settings from the operator's side.
+
+It asks for the values of secrets only around a change, which may overwrite them, and keeps only their digests.
+"""
 
 import contextlib
 import glob
@@ -154,6 +157,12 @@ def read_secrets(place: Place, vault: Vault, mount: Json, is_versioned: bool) ->
     """Only version 2 of the store shows the names of a secret's keys without their values."""
     path = mount["name"]
     for secret in vault.paths(path + ("metadata/" if is_versioned else "")):
+        if place.is_for_change:
+            record = vault.ask("GET", path + "data/" * is_versioned + secret)
+            if values := record.get("data") if is_versioned else record:
+                own = {f"key {key}": digest(json.dumps(one, sort_keys=True).encode()) for key, one in values.items()}
+                place.add_within(mount, "secret", path + secret, parts=own)
+            continue
         if not place.is_first and (f"{VAULT}: secret {path}{secret}", f"mount {path}") not in place.earlier:
             continue
         if not is_versioned:

@@ -26,6 +26,7 @@ struct CasePage {
     let checks: [CheckRow]
     let hasChecks: Bool
     let survey: SurveyPart?
+    let change: ChangePart?
     let took: String
     let outages: [OutageCell]
     let outageShort: String
@@ -109,7 +110,8 @@ struct CasePage {
             CheckRow(check: $0.name, result: $0.holds ? "passed" : "failed", seen: $0.seen)
         }
         hasChecks = !checks.isEmpty
-        survey = verdict.survey.map(SurveyPart.init)
+        survey = verdict.survey.map { SurveyPart($0, isOfChange: verdict.change != nil) }
+        change = verdict.change.flatMap(ChangePart.init)
         took = verdict.finished.map { $0.seconds(since: verdict.started).asTime } ?? "cut off"
         outages = verdict.outageSeconds.sorted { $0.key < $1.key }.map { store, seconds in
             let text = seconds.map { $0 == 0 ? "none" : $0.asTime } ?? "not back"

@@ -21,11 +21,14 @@ struct SurveyPart {
     /// The worst things that are not as they were, or that could not be checked.
     let findings: [String]
     let scope: String
+    /// What the first survey came before.
+    let event: String
     let hasHits: Bool
     let hits: [Hit]
     let lists: [List]
 
-    init(_ survey: Verdict.Survey) {
+    init(_ survey: Verdict.Survey, isOfChange: Bool) {
+        event = isOfChange ? "change" : "fault"
         scope = survey.scope
         hits = (survey.hit ?? []).map { hit in
             let (state, style) =
@@ -40,14 +43,15 @@ struct SurveyPart {
                 what: hit.what, state: state, style: style, detail: hit.state == .back ? hit.detail : "")
         }
         hasHits = !hits.isEmpty
-        let all = survey.differences + (survey.notSeen ?? [])
+        // A change has a table of its own.
+        let all = isOfChange ? [] : survey.differences + (survey.notSeen ?? [])
         findings = Array(all.prefix(5))
         lists = [
             List(listTitle: "More findings", entries: Array(all.dropFirst(findings.count)), isOpen: true),
             List(
                 listTitle:
                     "Not shown to be restored, but allowed by mayDiffer: \(survey.declaredShare ?? "")",
-                entries: survey.declared,
+                entries: isOfChange ? [] : survey.declared,
                 isOpen: true),
             List(listTitle: "Not read", entries: survey.notRead, isOpen: false),
             List(listTitle: "Compared only by count or size", entries: survey.onlyCounted, isOpen: false),

@@ -18,4 +18,7 @@ public enum ChangeClass: String, Sendable, Hashable, Codable, CaseIterable {
     case pki
     /// The recovery runbook and its tools.
     case recovery
+
+    /// Whether production gets such a change, so that it can be applied to a running lab.
+    package var canBeApplied: Bool { self != .recovery }
 }

@@ -11,6 +11,9 @@ package struct LabData: Sendable {
         package var database: String?
         /// Whether it is only a folder among those of installed programs, which no service was seen to use.
         package var isUnused = false
+
+        /// Whether it is one of some top folders.
+        package func isAmong(_ folders: [String]) -> Bool { folders.contains { label.hasSuffix(": \($0)") } }
     }
 
     package private(set) var parts: [Part] = []

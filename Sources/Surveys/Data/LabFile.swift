@@ -104,7 +104,7 @@ extension LabSurvey.Item {
     /// `NAMESPACE/NAME` if it is the volume of a claim.
     var claim: String? { name.hasPrefix("of claim ") ? String(name.dropFirst("of claim ".count)) : nil }
 
-    fileprivate func list(_ key: String) -> [String] {
+    func list(_ key: String) -> [String] {
         about[key]?.split(separator: "\n").map(String.init) ?? []
     }
 }

@@ -8,8 +8,10 @@ struct Apply: AsyncParsableCommand {
         discussion: """
             Restores the lab of the base revision and starts its clients. Then it applies the working tree's \
             changed files as production would. `changes` in profile.yml says how; by default the plays run \
-            again. The change passes if the lab is healthy afterwards, no store was down for longer than is \
-            allowed, and no acknowledged write is lost. docs/changes.md has the details.
+            again. It prints what the change has done, with its losses first.
+
+            Settings and programs may change, but no data may be lost. The lab must stay healthy, its scheduled \
+            jobs must still save what they saved, and it must survive a reboot. docs/changes.md has the details.
 
             In a clone that the profile seeds, it applies that clone's change.
 
@@ -20,16 +22,42 @@ struct Apply: AsyncParsableCommand {
             Examples:
               $ drillctl apply                      what is not committed yet
               $ drillctl apply --base origin/main   the whole branch
+              $ drillctl apply --may-differ 'db: column customers.fax'
             """)
 
     @Option(help: ArgumentHelp("The revision that production runs.", valueName: "rev"))
     var base = "HEAD"
+    @OptionGroup var losses: DeclaredLosses
+    @Option(
+        help: ArgumentHelp(
+            "Save what the change was judged by in this folder, for this project's own tests.",
+            valueName: "folder", visibility: .hidden))
+    var record: String?
     @OptionGroup var choice: ProfileChoice
     @OptionGroup var output: OutputChoice
 
     func run() async throws {
-        let rehearsal = try Rehearsal(in: choice.environment(), since: base)
+        var environment = try choice.environment()
+        environment.settings.recordings = record
+        let rehearsal = try Rehearsal(in: environment, since: base, mayDiffer: losses.mayDiffer)
         defer { rehearsal.remove() }
-        if try await !rehearsal.passes() { throw ExitStatus.no }
+        if try await rehearsal.run() != .passed { throw ExitStatus.no }
+    }
+}
+
+/// The option of `apply` and `gate --run` for a loss that is meant.
+struct DeclaredLosses: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "A loss that this change is meant to cause. Copy the entry from the verdict. Repeat it for each loss.",
+            valueName: "entry"))
+    var mayDiffer: [String] = []
+
+    func validate() throws {
+        if let entry = mayDiffer.first(where: { $0.wholeMatch(of: /[^:]+: .*\S|backup of job .+/) == nil }) {
+            throw ValidationError(
+                "`\(entry)` is not an entry. Write the place, the kind and the name, as in --may-differ 'db: table sessions'."
+            )
+        }
     }
 }

@@ -12,6 +12,7 @@ struct GateRun {
     private struct Step {
         /// The rows of the forecast: what is run, and how many seconds that may take.
         let rows: [(what: String, seconds: Double?)]
+        var isApply = false
         let passes: () async throws -> Bool
     }
 
@@ -22,7 +23,7 @@ struct GateRun {
     private var rehearsals: [Rehearsal] = []
 
     /// Finds everything that is needed, so that a mistake shows before a lab starts; ``close()`` must follow.
-    init(of shortfall: Shortfall) async throws {
+    init(of shortfall: Shortfall, mayDiffer: [String]) async throws {
         do {
             for (profile, items) in Dictionary(grouping: shortfall.items, by: \.profile).sorted(by: {
                 $0.key < $1.key
@@ -35,7 +36,9 @@ struct GateRun {
                 }
                 // It comes first, since it needs only the base's lab.
                 if let item = items.first(where: { $0.kind == .apply }) {
-                    try await addApply(item, in: usual, since: shortfall.base)
+                    try await addApply(
+                        item, in: usual, since: shortfall.base, mayDiffer: mayDiffer,
+                        buildsBeside: items.count > 1)
                 }
                 let others = items.filter { $0.kind != .apply }
                 let needVMs = try others.filter {
@@ -63,37 +66,60 @@ struct GateRun {
         return "this will run, for about \(Int((total / 60).rounded(.up))) min\(more):\n\(table)\n"
     }
 
-    /// Runs the steps until one does not pass.
-    func run() async throws {
-        for step in steps {
+    /// Runs the steps until one does not pass; if the change must be applied, it runs only that.
+    func passes() async throws -> Bool {
+        for step in steps.contains(where: \.isApply) ? steps.filter(\.isApply) : steps {
             let passed = try await step.passes()
             answer("")
             guard passed else {
-                return tell("stopped, since that did not pass; `gate --run` resumes from here")
+                tell("stopped, since that did not pass; `gate --run` resumes from here")
+                return false
             }
         }
+        return true
     }
 
     func close() { for rehearsal in rehearsals { rehearsal.remove() } }
 
-    private mutating func addApply(_ item: Shortfall.Item, in usual: DrillEnvironment, since base: String)
+    private mutating func addApply(
+        _ item: Shortfall.Item, in usual: DrillEnvironment, since base: String, mayDiffer: [String],
+        buildsBeside: Bool
+    )
         async throws
     {
-        var rehearsal = try Rehearsal(in: usual, since: base)
+        var rehearsal = try Rehearsal(in: usual, since: base, mayDiffer: mayDiffer)
         rehearsals.append(rehearsal)
         // A limit that only a running unit shows is known from the verdict of an earlier try.
         if !rehearsal.change.filesWithLowerMemoryLimits.isEmpty || item.needsLimits {
             rehearsal = try Rehearsal(
-                in: DrillEnvironment(profile: item.profile, provider: "qemu"), since: base)
+                in: DrillEnvironment(profile: item.profile, provider: "qemu"), since: base,
+                mayDiffer: mayDiffer)
             rehearsals.append(rehearsal)
         }
         let rows =
             try await Self.build("the base's lab", in: rehearsal.base())
             + [Self.row(item, in: rehearsal.environment)]
-        steps.append(Step(rows: rows) { [rehearsal] in try await rehearsal.passes() })
+        steps.append(
+            Step(rows: rows, isApply: true) { [rehearsal] in
+                let outcome = try await rehearsal.run { if buildsBeside { await Self.buildQuietly(usual) } }
+                return outcome != .notPassed
+            })
     }
 
-    /// Adds the controls, and after them the drills and fidelity gates, whose evidence then vouches for theirs.
+    /// Builds a lab if the host has room; a failure shows again when the lab is needed, and is explained then.
+    private static func buildQuietly(_ environment: DrillEnvironment) async {
+        guard
+            let builder = try? await environment.builder(
+                reportingTo: BringUp(timings: environment.timings) { _ in }),
+            (try? await builder.obstacle()) == nil, (try? await builder.hasCheckpoint()) == false
+        else { return }
+        environment.say("meanwhile, the lab with the change is built")
+        _ = try? await builder.checkpoint()
+    }
+
+    /// Adds the controls, and after them their drills, whose evidence then vouches for theirs.
+    ///
+    /// A control mostly waits for a lab that does not recover, so all other drills and the fidelity gates run beside it.
     private mutating func add(_ items: [Shortfall.Item], in environment: DrillEnvironment) async throws {
         guard !items.isEmpty else { return }
         try await Self.runner(for: items, in: environment).check()
@@ -103,20 +129,40 @@ struct GateRun {
             return build + items.map { Self.row($0, in: environment) }
         }
         let controls = Dictionary(grouping: items.filter { $0.kind == .control }, by: \.name)
-        for (_, own) in controls.sorted(by: { $0.key < $1.key }) {
-            let cases = try Self.cases(of: own, in: environment)
+        var rest = items.filter { $0.kind != .control }
+        if !controls.isEmpty {
+            let beside =
+                rest.contains { controls[$0.name] != nil } ? rest.filter { controls[$0.name] == nil } : []
+            rest.removeAll(where: beside.contains)
+            let groups = controls.sorted { $0.key < $1.key }.map(\.value)
+            let cases = try groups.map { try Self.cases(of: $0, in: environment) }
+            let runner = try beside.isEmpty ? nil : Self.runner(for: beside, in: environment)
             steps.append(
-                Step(rows: rows(own)) {
-                    let report = try await Mutate.report(
-                        on: cases, in: environment, parts: [.empty], resumes: false)
-                    answer(Mutate.text(report))
-                    return report.isSound
+                Step(rows: rows(groups.flatMap(\.self) + beside)) {
+                    try await Self.passes(controlsOf: cases, beside: runner, in: environment)
                 })
         }
-        let rest = items.filter { $0.kind != .control }
         guard !rest.isEmpty else { return }
         let runner = try Self.runner(for: rest, in: environment)
         steps.append(Step(rows: rows(rest)) { try await runner.passes(stopsEarly: true) })
+    }
+
+    private static func passes(
+        controlsOf drills: [[DrillCase]], beside runner: Runner?, in environment: DrillEnvironment
+    ) async throws -> Bool {
+        let outcome = try await Interrupt.guarding("the run") {
+            let lab = try await Supervisor.prepare(environment)
+            async let isClean = runner?.drillAll(stopsEarly: true) { _ in lab } ?? true
+            var reports: [MutationReport] = []
+            for cases in drills where reports.allSatisfy(\.isSound) {
+                reports.append(
+                    try await MutationRun(lab, cases: cases, parts: [.empty], resumes: false).report())
+            }
+            return (reports: reports, isClean: try await isClean)
+        }
+        for report in outcome.reports { answer(Mutate.text(report)) }
+        return try runner?.hasPassed(expectsAll: false) != false && outcome.isClean
+            && outcome.reports.allSatisfy(\.isSound)
     }
 
     private static func runner(for items: [Shortfall.Item], in environment: DrillEnvironment) throws -> Runner

@@ -21,12 +21,17 @@ struct OperatorsGate: AsyncParsableCommand {
     var runs = false
     @Option(
         help: ArgumentHelp(
-            "Sign that you have reviewed the files with this digest. Copy it from the gate's refusal.",
+            "Sign that you have reviewed the files or the losses with this digest. Copy it from the gate's refusal.",
             valueName: "sha256"))
     var approve: String?
+    @OptionGroup var losses: DeclaredLosses
     @OptionGroup var output: OutputChoice
 
     func validate() throws {
+        if !runs, !losses.mayDiffer.isEmpty {
+            throw ValidationError(
+                "--may-differ needs --run, since the verdict of the applied change records it.")
+        }
         if runs, let option = gate.optionsOnlyForDeciding.first {
             throw ValidationError(
                 "--run cannot be used with \(option). Run the gate again with it afterwards.")
@@ -66,17 +71,27 @@ struct OperatorsGate: AsyncParsableCommand {
             for words in shortfall.obstacles { answer("  \(words.withoutControls)") }
             throw ExitStatus.no
         }
-        if !shortfall.items.isEmpty {
-            let plan = try await GateRun(of: shortfall)
-            defer { plan.close() }
-            answer(plan.forecast)
-            try await plan.run()
+        if try await passes(shortfall), shortfall.items.contains(where: { $0.kind == .apply }) {
+            // Only now is it known which data the change touches, and so which drills it needs.
+            let rest = try gate.shortfall(signedBy: key)
+            if rest.obstacles.isEmpty, !rest.items.contains(where: { $0.kind == .apply }) {
+                _ = try await passes(rest)
+            }
         }
         if try shortfall.publish(signedBy: key, screen: Self.refuseSecrets) {
             tell("the evidence is committed to the branch drill-evidence")
         } else if !shortfall.isSigned, !shortfall.items.isEmpty {
             tell("the base has no key in .gate/keys, so this evidence stays here and does not count in CI")
         }
+    }
+
+    /// Applies the change if that is missing, and else runs all that is.
+    private func passes(_ shortfall: Shortfall) async throws -> Bool {
+        guard !shortfall.items.isEmpty else { return true }
+        let plan = try await GateRun(of: shortfall, mayDiffer: losses.mayDiffer)
+        defer { plan.close() }
+        answer(plan.forecast)
+        return try await plan.passes()
     }
 
     /// Nothing can be taken off a protected branch, so its new files are searched once more.

@@ -57,6 +57,7 @@ struct Validate: AsyncParsableCommand {
         }
         if FileManager.default.fileExists(atPath: "\(checkout.path)/.gate") {
             problems += GateConfiguration.problem(in: checkout.path).map { [$0] } ?? []
+            gaps += GateConfiguration.omissions(in: checkout.path).map { "note: \($0)" }
         }
         // A file that cannot be read stops several checks with the same words.
         let lines = problems.flatMap { $0.replacing(checkout.path + "/", with: "").split(separator: "\n") }

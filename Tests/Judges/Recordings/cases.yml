@@ -2,6 +2,7 @@
 #
 #   lab        a folder of Tests/verdicts
 #   drill      its first case runs, unless `case` names another
+#   change     instead of a drill, an entry of Tests/verdicts/office_changes.py that is applied
 #   runbook    followed in place of the lab's own
 #   edits      changes of the manifest, as old text and new text
 #   after      a drill that runs first, and leaves its quiet runs in the cache
@@ -139,3 +140,49 @@ right-system: {lab: one-verdict, drill: System, result: passed}
 right-till: {lab: one-verdict, drill: Till, result: passed}
 right-random-rows: {lab: one-verdict, drill: Till, edits: *random-row, result: passed}
 right-meter: {lab: one-verdict, drill: Meter, result: passed}
+
+apply-drop-and-add:
+  {lab: office, change: drop-and-add, result: failed,
+   says: ["office: column customers.phone: dropped with 200 values"]}
+apply-cascade:
+  {lab: office, change: cascade, result: failed,
+   says: ["table customers (books): 50 of 200 rows are gone", "table invoices (books): 500 of 2,000 rows are gone"]}
+apply-new-key:
+  {lab: office, change: new-key, result: failed,
+   says: ["office: /srv/books/app.key: overwritten"]}
+apply-empty-dump:
+  {lab: office, change: empty-dump, result: failed,
+   says: ["office: database books: no longer saved, since backup-books succeeds without reading it"]}
+apply-cron-replaced:
+  {lab: office, change: cron-replaced, result: failed,
+   says: ["/srv/books: no longer saved", "database books: no longer saved, since backup-books is no longer scheduled"]}
+apply-next-boot:
+  {lab: office, change: next-boot, result: failed,
+   says: ["the change does not survive a boot: unit nginx.service", "gzip_level"]}
+apply-new-path:
+  {lab: office, change: new-path, result: failed,
+   says: ["folder /srv/books/scans: is left behind", "/srv/books/documents"]}
+apply-empty-column:
+  {lab: office, change: empty-column, result: failed,
+   says: ["office: column customers.fax: dropped"]}
+apply-wrong-port:
+  {lab: office, change: wrong-port, result: failed,
+   says: ["healthy: books on office"]}
+apply-locked-out:
+  {lab: office, change: locked-out, result: failed,
+   says: ["login with sudo no longer works on office"]}
+apply-other-playbook:
+  {lab: office, change: other-playbook, result: unproven,
+   says: ["clean-up.yml (no step of `provision` has read it)"]}
+apply-renamed-column:
+  {lab: office, change: renamed-column, result: passed}
+apply-new-column:
+  {lab: office, change: new-column, result: passed}
+apply-new-release:
+  {lab: office, change: new-release, result: passed}
+apply-no-way-back:
+  {lab: office, change: no-way-back, result: passed}
+apply-moved-with-content:
+  {lab: office, change: moved-with-content, result: passed}
+apply-moved-backup:
+  {lab: office, change: moved-backup, result: passed}

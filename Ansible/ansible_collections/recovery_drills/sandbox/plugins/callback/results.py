@@ -7,12 +7,17 @@ from __future__ import annotations
 
 import json
 import os
+import time
 from pathlib import Path
 from typing import Any
 
 from ansible.plugins.callback import CallbackBase
 
 Json = dict[str, Any]
+
+#: A task installs files if it has one of these arguments, which say what to write, and one that says where.
+SOURCES = {"src", "content", "url", "repo", "virtualenv", "line", "block", "regexp", "option"}
+PLACES = ("dest", "path", "virtualenv")
 
 
 class CallbackModule(CallbackBase):  # type: ignore[misc]
@@ -29,13 +34,23 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
         self.changes: dict[str, Json] = {}
         self.failures: list[Json] = []
         self.recap: list[Json] = []
+        self.installs: list[Json] = []
+        self.starts: dict[tuple[str, str], float] = {}
+        #: The tasks that only give a file its first content, or a random one. Such a file is data.
+        self.seeding: set[str] = set()
 
     def save(self) -> None:
         if self.file is None:
             return
         changes = [change for change in self.changes.values() if change["hosts"]]
         text = json.dumps(
-            {"plays": self.plays, "changes": changes, "failures": self.failures, "recap": self.recap},
+            {
+                "plays": self.plays,
+                "changes": changes,
+                "failures": self.failures,
+                "recap": self.recap,
+                "installs": self.installs,
+            },
             ensure_ascii=False,
         )
         draft = Path(f"{self.file}.new")
@@ -55,7 +70,33 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
             if item.get("changed") and item.get("diff"):
                 self.change_of(result._task)["diff"] += self._get_diff(item["diff"])
 
+    def v2_runner_on_start(self, host: Any, task: Any) -> None:
+        self.starts[host.name, task._uuid] = time.time()
+        content = str(task.args.get("content"))
+        is_random = (
+            "/dev/null" in content and "lookup" in content or "| random" in content or "random_string" in content
+        )
+        is_kept = str(task.args.get("force")).lower() in ("false", "no") and task.args.keys() & {"src", "content"}
+        if is_kept or is_random:
+            self.seeding.add(task._uuid)
+
+    def note_install(self, result: Any) -> None:
+        """The result has the exact file. With `no_log` it is empty, and only the task's arguments say where that is."""
+        task, answer = result._task, result._result
+        arguments = {key: one for key, one in task.args.items() if one is not None}
+        if SOURCES.isdisjoint(arguments) or task._uuid in self.seeding:
+            return
+        known = (answer, answer.get("invocation", {}).get("module_args", {}), arguments)
+        places = (str(one.get(key)) for one in known if isinstance(one, dict) for key in PLACES)
+        if path := next((one for one in places if one.startswith("/") and "{{" not in one), None):
+            began = self.starts.get((result._host.name, task._uuid), time.time())
+            self.installs.append({"path": os.path.normpath(path), "began": began, "ended": time.time()})
+
+    def v2_runner_item_on_ok(self, result: Any) -> None:
+        self.note_install(result)
+
     def v2_runner_on_ok(self, result: Any) -> None:
+        self.note_install(result)
         if result._result.get("changed"):
             hosts = self.change_of(result._task)["hosts"]
             if result._host.name not in hosts:

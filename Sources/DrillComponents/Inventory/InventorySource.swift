@@ -4,7 +4,7 @@ import Machines
 
 /// The files of production's inventory, of which the sandbox's is a copy with other addresses.
 ///
-/// The copy records their digest. Otherwise a changed variable would be drilled with its old value, and pass the gate.
+/// The copy records their digest, so that a sandbox gets a new one after a variable was edited.
 package struct InventorySource {
     /// The inventory, a file or a folder, relative to the profile's files.
     package let path: String
@@ -15,10 +15,14 @@ package struct InventorySource {
 
     package init(_ path: String, in folder: String) { (self.path, self.folder) = (path, folder) }
 
+    /// The inventory and the folders of variables beside it.
+    var places: [String] {
+        let beside = path.lastIndex(of: "/").map { path[...$0] } ?? ""
+        return [path, "\(beside)group_vars", "\(beside)host_vars"]
+    }
+
     /// Its files and those of the `group_vars` and `host_vars` beside it, whether git ignores the inventory or not.
     package func files(in tree: WorkingTree) -> [String] {
-        let beside = path.lastIndex(of: "/").map { path[...$0] } ?? ""
-        let places = [path, "\(beside)group_vars", "\(beside)host_vars"]
         guard tree.paths(following: path).isEmpty else { return places.flatMap(tree.paths(following:)) }
         let real = places.compactMap { WorkingTree.resolve($0, in: folder) }
         let files = real.flatMap { place in
@@ -38,15 +42,12 @@ package struct InventorySource {
         return Self.label + key.digest
     }
 
-    /// Throws if a copy was made of other files than those that are there now.
+    /// Whether a copy was made of other files than those that are there now.
     ///
     /// A copy without a stamp is the user's own work, and a clone may lack an inventory that git ignores.
-    func check(copy: String, in tree: WorkingTree) throws {
+    func isNewer(than copy: String, in tree: WorkingTree) -> Bool {
         let text = (try? String(contentsOfFile: "\(folder)/\(copy)", encoding: .utf8)) ?? ""
-        guard text.contains(Self.label), FileManager.default.fileExists(atPath: "\(folder)/\(path)"),
-            !text.contains(stamp(in: tree))
-        else { return }
-        throw DrillError(
-            "\(path) or its variables have changed since \(copy) was made", next: "drillctl init --refresh")
+        return text.contains(Self.label) && FileManager.default.fileExists(atPath: "\(folder)/\(path)")
+            && !text.contains(stamp(in: tree))
     }
 }

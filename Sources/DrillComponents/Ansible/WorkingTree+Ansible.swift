@@ -1,11 +1,11 @@
-import DrillManifest
+package import DrillManifest
 import Runbooks
 
 extension WorkingTree {
     /// The same without the large top folders that have nothing of Ansible and none of these files.
     ///
     /// Ansible reads a copy, and copying the sources of many apps would take most of the time of `init`.
-    func withoutUnrelatedFolders(besides needed: [String]) -> WorkingTree {
+    package func withoutUnrelatedFolders(besides needed: [String]) -> WorkingTree {
         let (signs, needed) = (["ansible", "tasks/", "vars/", "plugins/", "inventor"], Set(needed))
         let folders: [Substring: [String]] = Dictionary(grouping: paths) { path in path.prefix { $0 != "/" } }
         let related: [[String]] = folders.values.filter { files in

@@ -1,25 +1,24 @@
-import Boundary
-import DrillComponents
+package import Boundary
 import DrillManifest
 import Foundation
-import Machines
+package import Machines
 
 /// Runs Ansible's programs on a copy of a repository, without a network and without the user's home.
 ///
 /// An inventory can be a program, and a configuration can name plugins, so even reading them runs a stranger's code.
-struct IsolatedAnsible {
+package struct IsolatedAnsible {
     private let namespace: Namespace
     private let root: OperatorRoot
     /// Where its answers are kept, and all that they depend on besides the command.
     private let answers: (cache: Cache, key: CacheKey)?
     /// The one that a sandbox's Ansible runs with.
-    private static let python = "/usr/bin/python3"
+    package static let python = "/usr/bin/python3"
 
     /// Runs `body` with such an Ansible; `copy` fills the folder that it is given with the repository's files.
     ///
     /// `collections` are the repository's own, unless `mounts` has an installation, which holds them already.
     /// With a `cache`, a command that has succeeded with the same files and the same Ansible is not run again.
-    static func with<Value>(
+    package static func with<Value>(
         mounts: [Mount] = [], collections: [OwnCollection] = [], environment: [String: String],
         cache: Cache? = nil, copy: (String) throws -> Void,
         _ body: (IsolatedAnsible) async throws -> Value
@@ -35,7 +34,6 @@ struct IsolatedAnsible {
             for own in collections { try own.link(into: "\(folder)/ansible", lab: AnsibleSetup.lab) }
             mounts.append(Mount(source: "\(folder)/ansible", target: AnsibleSetup.inside))
         }
-        try Data(PackageResources.read_plays_py).write(to: URL(filePath: "\(folder)/home/read_plays.py"))
         let namespace = try await Namespace.open(
             NamespaceLayout(id: "reading", statusFolder: "\(folder)/status"))
         let root = OperatorRoot(
@@ -57,7 +55,6 @@ struct IsolatedAnsible {
         var key = CacheKey()
         try key.add("files", folder: files)
         try key.add("the host's packages", file: "/var/lib/dpkg/status")
-        key.add("reader", string: PackageResources.read_plays_py.sha256)
         // An installation is a cache entry, which is named after what is in it.
         for mount in mounts { key.add("mount \(mount.target)", string: mount.source) }
         for (name, value) in environment { key.add("variable \(name)", string: value) }
@@ -67,7 +64,7 @@ struct IsolatedAnsible {
     /// What a command prints in the repository's top folder.
     ///
     /// - Throws: `DrillError` with `failure` and Ansible's own words if it fails.
-    func output(of command: [String], or failure: String) async throws -> String {
+    package func output(of command: [String], or failure: String) async throws -> String {
         guard let cache = answers?.cache, var key = answers?.key else {
             return try await run(command, or: failure)
         }
@@ -103,17 +100,9 @@ struct IsolatedAnsible {
     }
 
     /// An inventory as one YAML document, with its variables where they were written.
-    func inventory(_ path: String) async throws -> String {
+    package func inventory(_ path: String) async throws -> String {
         try await output(
             of: ["ansible-inventory", "--inventory", path, "--list", "--yaml", "--export"],
             or: "Ansible cannot read \(path)")
-    }
-
-    /// What playbooks would do on a release of Debian; `arguments` are those of `ansible-playbook`.
-    func plays(_ arguments: [String], on release: String) async throws -> PlayReading {
-        let json = try await output(
-            of: [Self.python, "../read_plays.py", "--debian", release] + arguments,
-            or: "the tasks of the plays could not be listed")
-        return try JSONDecoder().decode(PlayReading.self, from: Data(json.utf8))
     }
 }

@@ -1,17 +1,22 @@
-import DrillManifest
+package import DrillManifest
 import Runbooks
 import StrictYAML
 
 /// Finds what is wrong with the text of the files that Ansible reads.
 ///
 /// Ansible blames the inventory or the playbook for a mistake in any of them, and takes a no-break space for a letter.
-struct AnsibleFiles {
-    let folder: String
+package struct AnsibleFiles {
+    package let folder: String
     /// All files below the folder, as far as they are known.
-    var paths: [String] = []
+    package let paths: [String]
+
+    package init(folder: String, paths: [String] = []) {
+        self.folder = folder
+        self.paths = paths
+    }
 
     /// The first mistake of each of some files, with its line.
-    func mistakes(in files: [String]) -> [String] {
+    package func mistakes(in files: [String]) -> [String] {
         files.distinct.compactMap { path in
             guard let file = read(path), !file.apparentText.hasPrefix("#!") else { return nil }
             let hasNoEnding = !path.fileName.has(".")
@@ -23,7 +28,7 @@ struct AnsibleFiles {
     }
 
     /// The same for a file under `vars`, which must also be a mapping.
-    func mistake(inValues path: String) -> String? {
+    package func mistake(inValues path: String) -> String? {
         guard let file = read(path), !file.apparentText.hasPrefix("$ANSIBLE_VAULT;") else { return nil }
         if let mistake = file.yamlMistake { return mistake.description }
         guard let values = try? YAMLNode(parsing: file.text(), file: path), !values.isMapping else {
@@ -34,13 +39,13 @@ struct AnsibleFiles {
     }
 
     /// The files of `group_vars` and `host_vars` that Ansible reads for a playbook or an inventory.
-    func variables(beside path: String) -> [String] {
+    package func variables(beside path: String) -> [String] {
         let prefix = path.parent.isEmpty ? "" : path.parent + "/"
         return paths.filter { $0.isInside(prefix + "group_vars") || $0.isInside(prefix + "host_vars") }
     }
 
     /// An error of `ansible-inventory`, with the file that has caused it in the place of the inventory.
-    func cause(of error: DrillError, among files: [String], configuration: String?) -> DrillError {
+    package func cause(of error: DrillError, among files: [String], configuration: String?) -> DrillError {
         if let configuration, error.lastSeen?.contains(/config(uration)? file|configparser/) == true {
             return mistakes(in: [configuration]).first.map { DrillError($0) }
                 ?? DrillError("Ansible cannot read \(configuration)", lastSeen: error.lastSeen)
@@ -59,5 +64,5 @@ struct AnsibleFiles {
 }
 
 extension AnsibleFiles {
-    init(of tree: WorkingTree) { self.init(folder: tree.folder, paths: tree.paths) }
+    package init(of tree: WorkingTree) { self.init(folder: tree.folder, paths: tree.paths) }
 }

@@ -1,6 +1,6 @@
 extension Sequence where Element: Hashable {
     /// Each element once, where it first comes.
-    var distinct: [Element] {
+    package var distinct: [Element] {
         var seen: Set<Element> = []
         return filter { seen.insert($0).inserted }
     }
@@ -8,7 +8,7 @@ extension Sequence where Element: Hashable {
 
 extension [String] {
     /// The first few, for a message.
-    var inWords: String {
+    package var inWords: String {
         let shown = 8
         return prefix(shown).joined(separator: ", ") + (count > shown ? " and \(count - shown) more" : "")
     }

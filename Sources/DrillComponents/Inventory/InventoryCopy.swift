@@ -1,25 +1,25 @@
-import DrillComponents
-import DrillManifest
+import Boundary
+package import DrillManifest
 import Foundation
 import Runbooks
 import StrictYAML
 
 /// Production's inventory, read in isolation, and the file that a sandbox gets in its place.
-struct InventoryCopy {
-    let path: String
-    let production: ProductionInventory
+package struct InventoryCopy {
+    package let path: String
+    package let production: ProductionInventory
     /// Its files, which git may ignore.
-    let files: [String]
+    package let files: [String]
     /// The repository's files that Ansible Vault or SOPS has encrypted.
-    let encrypted: [String]
+    package let encrypted: [String]
     /// What is wrong with the text of its files, although Ansible has read them.
-    let mistakes: [String]
+    package let mistakes: [String]
     private let tree: WorkingTree
 
     /// Has Ansible read it.
     ///
     /// - Throws: `DrillError` if it cannot, or if no host is left to stand in for.
-    init(of path: String, configuration: String?, in tree: WorkingTree) async throws {
+    package init(of path: String, configuration: String?, in tree: WorkingTree) async throws {
         let files = InventorySource(path, in: tree.folder).files(in: tree)
         let settings = AnsibleConfiguration(configuration, in: tree.folder)
         let texts = AnsibleFiles(of: tree)
@@ -43,7 +43,7 @@ struct InventoryCopy {
     }
 
     /// The variables with which Ansible reads an inventory, also a sample such as `hosts.yml.example`.
-    static func environment(for path: String, _ settings: AnsibleConfiguration) -> [String: String] {
+    package static func environment(for path: String, _ settings: AnsibleConfiguration) -> [String: String] {
         var values = settings.environment(lab: AnsibleSetup.lab)
         if let ending = path.fileName.firstMatch(of: /\.(?:ya?ml|json).*(\.\w+)$/)?.1 {
             values["ANSIBLE_INVENTORY_PLUGIN_EXTS"] = String(ending)
@@ -51,10 +51,25 @@ struct InventoryCopy {
         return values
     }
 
+    /// The sandbox's file for a manifest's machines, and what the user has to know about it.
+    package func rewritten(for manifest: ProfileManifest) throws -> (text: String, notes: [String]) {
+        try rewritten(
+            machines: manifest.machines.map(\.name),
+            users: [manifest.image.user] + manifest.image.furtherUsers,
+            networks: manifest.production.networks.map { try $0.string() }, spares: manifest.spareAddresses)
+    }
+
+    /// The addresses of its hosts that a manifest does not list as production's.
+    package func addresses(missingFrom manifest: ProfileManifest) throws -> [String] {
+        let listed = try ProdAddresses(networks: manifest.production.networks.map { try $0.string() })
+        return production.hosts.compactMap(\.address).filter { listed.finding(in: $0) == nil }
+    }
+
     /// The sandbox's file, and what the user has to know about it.
     ///
     /// ``SandboxInventory`` explains the parameters.
-    func rewritten(machines: [String], users: [String], networks: [String], spares: [String: String]) throws
+    package func rewritten(machines: [String], users: [String], networks: [String], spares: [String: String])
+        throws
         -> (text: String, notes: [String])
     {
         let groupVariables = tree.paths.filter { "/\($0)".has("/group_vars/") && !tree.isLink($0) }

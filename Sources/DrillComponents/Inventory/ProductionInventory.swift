@@ -3,31 +3,31 @@ import Runbooks
 import Yams
 
 /// The computers of an inventory, and the machines that could stand for them.
-struct ProductionInventory {
+package struct ProductionInventory {
     /// A host of production, and the machine that stands for it.
-    struct Host: Equatable {
+    package struct Host: Equatable {
         /// The machine's name.
-        let machine: String
+        package let machine: String
         /// The names by which production knows it, besides that one.
-        let aliases: [String]
+        package let aliases: [String]
         /// Its address in production, if the inventory has it.
-        let address: String?
+        package let address: String?
     }
 
     /// The hosts, by name, since versions of Ansible list them differently; those that Ansible reaches without SSH are left out.
-    private(set) var hosts: [Host] = []
+    package private(set) var hosts: [Host] = []
     /// The user who logs in to a host, by the host's name in the inventory, if it is known.
-    private(set) var userOfHost: [String: String] = [:]
+    package private(set) var userOfHost: [String: String] = [:]
     /// The machine that stands for each of these hosts, by the host's name in the inventory.
-    private(set) var machineOfHost: [String: String] = [:]
+    package private(set) var machineOfHost: [String: String] = [:]
     /// Whether it has only local hosts, so that the plays are run on the server itself; one machine stands for that.
-    private(set) var isLocal = false
+    package private(set) var isLocal = false
     /// The users whose names no machine can have.
-    private(set) var unusableUsers: Set<String> = []
+    package private(set) var unusableUsers: Set<String> = []
     let document: Node
 
     /// Reads what `ansible-inventory --list --yaml --export` has printed.
-    init(yaml: String, defaultUser: String? = nil) throws {
+    package init(yaml: String, defaultUser: String? = nil) throws {
         document = try Yams.compose(yaml: yaml) ?? Node([(Node, Node)]())
         var variables: [String: [String: String]] = [:]
         func walk(_ group: Node, inherited: [String: String]) {
@@ -77,13 +77,13 @@ struct ProductionInventory {
     }
 
     /// The users who log in, the one with the most hosts first.
-    var users: [String] {
+    package var users: [String] {
         Dictionary(grouping: userOfHost.values, by: \.self)
             .sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map(\.key)
     }
 
     /// The other IPv4 addresses in some texts that share a `/24` with a host: virtual ones, a router's, a pool's.
-    func neighbours(in texts: [String]) -> [String] {
+    package func neighbours(in texts: [String]) -> [String] {
         let own = hosts.compactMap(\.address)
         let networks = Set(own.compactMap { $0.wholeMatch(of: /([0-9.]+\.)[0-9]+/).map { String($0.1) } })
         return networks.sorted().flatMap { network in
@@ -96,7 +96,7 @@ struct ProductionInventory {
         }.filter { !own.contains($0) }
     }
 
-    static func isUserName(_ text: String) -> Bool { text.wholeMatch(of: /[a-z_][a-z0-9_-]*/) != nil }
+    package static func isUserName(_ text: String) -> Bool { text.wholeMatch(of: /[a-z_][a-z0-9_-]*/) != nil }
 
     private mutating func add(_ name: String, reachedAt target: String?) {
         let known = [name] + [target].compactMap(\.self).filter { $0 != name }

@@ -1,0 +1,97 @@
+import Evidence
+import Judges
+import Surveys
+
+/// Reads the base's lab before the clients start.
+struct SurveyBase: Phase {
+    let cause = Verdict.Cause.start
+    let change: any AppliedChange
+    /// What its jobs save.
+    let saved: Result<SavedData, Objection>
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        record.rules = change.rules
+        record.change = change.newRecord
+        do { record.change?.savedBefore = try saved.get() } catch { record.doubts.append(error) }
+        guard let system = lab.system as? any SurveyedSystem else { return }
+        async let refused = change.refusedLogins(in: system.sandbox)
+        try await record.doubting(.survey, "the base's lab could not be surveyed") { record in
+            let plainRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
+            let began = lab.now
+            record.survey = SurveyRecord(before: try await system.settledSurvey(), plainRuns: plainRuns)
+            record.survey?.seconds = lab.now - began
+        }
+        record.change?.refusedBefore = try await refused
+    }
+}
+
+/// Reads the lab after a change, also after one that has failed, since it shows how far that has come.
+struct SurveyChange: Phase {
+    let cause = Verdict.Cause.check
+    let change: any AppliedChange
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard let first = record.survey?.before else { return }
+        try await record.doubting(.survey, "the lab could not be surveyed after the change") { record in
+            var origins = try change.origins(of: first, in: lab.system.sandbox)
+            origins.backups = record.change?.savedBefore?.copies ?? [:]
+            record.survey?.origins = origins
+            try await Survey(settling: record.holds ? change.settling : .zero).run(in: lab, &record)
+        }
+    }
+}
+
+/// Tries a new login, since Ansible and the clients go on using connections from before the change.
+struct LogIn: Phase {
+    let cause = Verdict.Cause.check
+    let change: any AppliedChange
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        let earlier = record.change?.refusedAfter ?? [:]
+        record.change?.refusedAfter = try await change.refusedLogins(in: lab.system.sandbox).merging(earlier)
+        { $1 }
+    }
+}
+
+/// Runs the jobs that are scheduled after a change; the clients have ended, since a job may stop a service.
+struct RunJobs: Phase {
+    let cause = Verdict.Cause.backup
+    let jobs: any ScheduledJobs
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard let survey = record.survey, let changed = survey.readings.first?.after else { return }
+        try await record.doubting(cause, "it is not known what the jobs save after the change") { record in
+            record.change?.savedAfter = try await jobs.run(
+                in: lab.system.sandbox, surveyedAs: changed,
+                changed: survey.harmlessEffects?.writtenFiles ?? [:],
+                say: lab.say)
+        }
+    }
+}
+
+/// Checks that a change lasts: after a boot if it needs one, and else after the jobs and the wait.
+struct RebootOrSurvey: Phase {
+    let cause = Verdict.Cause.survey
+    let change: any AppliedChange
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard record.survey?.readings.isEmpty == false else { return }
+        try await Reboot(timeout: change.settling).run(in: lab, &record)
+        if record.rebooted != nil {
+            try await LogIn(change: change).run(in: lab, &record)
+        } else if record.crashes.didWait || record.change?.savedAfter?.jobs.isEmpty == false {
+            try await Survey(settling: change.settling).run(in: lab, &record)
+        }
+    }
+}
+
+extension CaseRecord {
+    /// Does something without which the other checks can go on; an error in it becomes a doubt.
+    fileprivate mutating func doubting(
+        _ cause: Verdict.Cause, _ words: String, _ body: (inout CaseRecord) async throws -> Void
+    ) async throws {
+        do { try await body(&self) } catch  where !Task.isCancelled {
+            doubts.append(.unproven(cause, "\(words): \(error)"))
+        }
+    }
+}

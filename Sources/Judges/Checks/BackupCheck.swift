@@ -1,0 +1,125 @@
+import Basics
+import Evidence
+import Surveys
+
+/// Decides whether all data that a job has saved before a change is still saved after it.
+struct BackupCheck {
+    /// Data or a job whose backup has ended.
+    struct Gap {
+        let what: String
+        let words: String
+        /// The entry that declares it; no entry for the data itself does.
+        var entry: String { "backup of \(what)" }
+    }
+
+    let before: SavedData, after: SavedData
+    let kept: KeptData
+    /// The data after the change.
+    let data: DataItems
+
+    var gaps: [Gap] {
+        let ofData = before.parts.compactMap { gap(in: $0) ?? gapOfIncrementalJob(in: $0) }
+        let named = before.parts.filter { part in ofData.contains { $0.what == part.label } }.flatMap(\.jobs)
+        // A job may save what no read shows, such as the keys of Redis.
+        let ofJobs = before.jobs.filter { $0.leavesCopy && !named.contains($0.id) }.compactMap { old in
+            successor(of: old)?.failure.map { Gap(what: "job \(old.name)", words: "fails now: \($0)") }
+        }
+        return ofData + ofJobs
+    }
+
+    var warnings: [String] {
+        let known = Set(before.parts.map(\.label))
+        let moved = Set(kept.moves.values.map(\.id))
+        let unsaved = after.parts.filter { part in
+            !known.contains(part.label) && part.saved.isEmpty
+                && !part.unsaved.intersection(data.ids).isSubset(of: moved)
+        }
+        let nowLocal = after.parts.filter { part in
+            !part.saved.isEmpty && !part.isElsewhere
+                && before.parts.contains { $0.label == part.label && $0.isElsewhere }
+        }
+        var found = unsaved.map { "`\($0.label)` is new data, and no job was seen to save it." }
+        found += nowLocal.map { "The backup of `\($0.label)` no longer leaves its machine." }
+        for job in after.jobs {
+            guard let failure = job.failure else { continue }
+            let old = before.jobs.first { successor(of: $0)?.id == job.id }
+            if old?.failure != nil {
+                found.append("The job \(job.name) already fails without the change: \(failure)")
+            } else if old?.leavesCopy != true {
+                found.append("The job \(job.name) fails after the change: \(failure)")
+            }
+        }
+        let explained = before.parts.flatMap(\.jobs) + before.parts.compactMap(\.likelyJob)
+        return found
+            + before.jobs.filter { $0.leavesCopy && successor(of: $0) == nil && !explained.contains($0.id) }
+            .map {
+                "The job \($0.name) is no longer scheduled. It wrote files, but it is not known what it has saved."
+            }
+    }
+
+    /// The data that no job was seen to save in the base, so that nothing was compared.
+    var neverSaved: [String] {
+        before.parts.filter { old in
+            old.saved.isEmpty && !kept.data.ids.isDisjoint(with: old.unsaved)
+                && after.parts.contains { $0.label == old.label && $0.saved.isEmpty }
+        }.map(\.label)
+    }
+
+    /// What was seen if there is no gap.
+    var success: String {
+        let saved = after.parts.filter { !data.ids.isDisjoint(with: $0.saved) }.map(\.label)
+        return saved.isEmpty ? "no job was seen to save data" : "these are saved: \(saved.inWords)"
+    }
+
+    /// The labels of the data whose job is not as it was; a job that was not seen to save anything may save what is unwatched.
+    func partsWithOtherJobs(besides effects: [Effect]) -> Set<String> {
+        let others = before.jobs.filter { $0.leavesCopy && hasChanged($0, by: effects) }.map(\.id)
+        let hasUnexplained = !Set(others).isSubset(of: before.parts.flatMap(\.jobs))
+        return Set(
+            before.parts.filter {
+                ($0.jobs + [$0.likelyJob ?? ""]).contains(where: others.contains)
+                    || hasUnexplained && !$0.isWatched
+            }.map(\.label))
+    }
+
+    private func hasChanged(_ old: SavedData.Job, by effects: [Effect] = []) -> Bool {
+        guard let new = after.jobs.first(where: { $0.id == old.id }) else { return true }
+        // A job does not read its own unit or its CronJob.
+        let unit = "/\(old.name.prefix { $0 != "@" })"
+        return new.failure != nil || new.readsChangedFile
+            || effects.map(\.item.name).contains {
+                $0.hasSuffix(" \(old.name)") || $0.contains("/systemd/") && $0.contains(unit)
+            }
+    }
+
+    private func successor(of old: SavedData.Job) -> SavedData.Job? {
+        after.jobs.first { $0.id == old.id }
+            ?? after.jobs.first { new in new.name == old.name && !before.jobs.contains { $0.id == new.id } }
+    }
+
+    private func gapOfIncrementalJob(in part: SavedData.Part) -> Gap? {
+        guard let job = before.jobs.first(where: { $0.id == part.likelyJob }), successor(of: job) == nil,
+            let now = after.parts.first(where: { $0.label == part.label }), now.saved.isEmpty,
+            now.likelyJob == nil || before.jobs.contains(where: { $0.id == now.likelyJob })
+        else { return nil }
+        return Gap(what: part.label, words: "no longer saved, since \(job.name) is no longer scheduled")
+    }
+
+    private func gap(in part: SavedData.Part) -> Gap? {
+        let unsaved = Set(after.parts.flatMap(\.unsaved))
+        let saved = part.saved.intersection(kept.data.ids)
+        let missed = saved.count { unsaved.contains(kept.moves[$0]?.id ?? $0) }
+        let jobs = before.jobs(of: part)
+        // A service may have read a few of its own files while a job ran.
+        let isSure =
+            saved.count > part.unsaved.intersection(kept.data.ids).count || jobs.contains { hasChanged($0) }
+        guard missed > 0, isSure, let job = jobs.first else { return nil }
+        let why =
+            successor(of: job).map { new in
+                new.failure.map { "fails: \($0)" }
+                    ?? (new.leavesCopy ? "succeeds without reading it" : "leaves no copy")
+            } ?? "is no longer scheduled"
+        let share = missed < saved.count ? "\(missed.withCommas) of \(saved.count.counting("file")) are " : ""
+        return Gap(what: part.label, words: "\(share)no longer saved, since \(job.name) \(why)")
+    }
+}

@@ -1,0 +1,131 @@
+import Basics
+import Evidence
+import Surveys
+
+/// What a verdict says of an applied change besides its result.
+struct ChangeSummary {
+    private let record: CaseRecord
+    private let before: LabSurvey
+    private let comparisons: [SurveyComparison]
+    private let harmless: HarmlessEffects
+    /// What the last comparison has found, and one effect for each other item that has changed.
+    private let findings: [Effect], others: [Effect]
+    private let allowed: Declarations
+    /// Nil unless the jobs have run on both sides.
+    private(set) var backups: BackupCheck?
+
+    /// Nil if the lab was not surveyed after the change.
+    init?(of record: CaseRecord, comparisons: [SurveyComparison]) {
+        guard let survey = record.survey, let harmless = survey.harmlessEffects, let last = comparisons.last
+        else { return nil }
+        self.record = record
+        self.comparisons = comparisons
+        self.harmless = harmless
+        before = survey.before
+        allowed = Declarations(patterns: record.rules?.mayDiffer ?? [])
+        func everywhere(_ list: (SurveyComparison) -> [SurveyComparison.Finding]) -> [SurveyComparison
+            .Finding]
+        {
+            let ids = Set(list(last).map(\.item.id))
+            return list(last) + comparisons.dropLast().flatMap(list).filter { !ids.contains($0.item.id) }
+        }
+        findings =
+            Effect.all(.lost, of: last.differences) + Effect.all(.notSeen, of: everywhere(\.unseen))
+            + Effect.all(.declared, of: everywhere(\.declared))
+        others = harmless.each
+        if let saved = record.change?.savedBefore, let now = record.change?.savedAfter,
+            var origins = survey.origins
+        {
+            origins.backups.merge(now.copies) { $0.union($1) }
+            let data = DataItems(in: survey.readings[0].after, origins: origins)
+            backups = BackupCheck(before: saved, after: now, kept: harmless.kept, data: data)
+        }
+    }
+
+    /// The backups that have ended, and that no entry declares.
+    var gaps: [BackupCheck.Gap] { backups?.gaps.filter { allowed.matching($0.entry).isEmpty } ?? [] }
+
+    /// What was seen if no data is lost.
+    var success: String {
+        findings.isEmpty ? "all old data is still there" : "nothing is lost but what is declared"
+    }
+
+    var effects: [Verdict.Change.Effect] {
+        let ofBackups = (backups?.gaps ?? []).map {
+            Verdict.Change.Effect(allowed.matching($0.entry).isEmpty ? .lost : .declared, $0.what, $0.words)
+        }
+        let ofProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }.map {
+            Verdict.Change.Effect(.changed, "probe \($0)", "was down for about \($1.asTime)")
+        }
+        let all =
+            (findings + HarmlessEffects.listing(others)).map(Verdict.Change.Effect.init) + ofBackups
+            + ofProbes
+        return Verdict.Change.Effect.Kind.allCases.flatMap { kind in all.filter { $0.kind == kind } }
+    }
+
+    var warnings: [String] {
+        let tolerated = Effect.all(.lost, of: comparisons[0].tolerated).map {
+            "This is taken for a migration's own version or for the data of an `emptyDir`: \($0.what): \($0.detail)."
+        }
+        let replaced = harmless.replacedFiles
+        let words =
+            "A task now writes these files, so they count as settings. Their old content is in no repository"
+        return tolerated + (replaced.isEmpty ? [] : ["\(words): \(replaced.inWords)."])
+            + (backups?.warnings ?? [])
+    }
+
+    var notes: [String] {
+        let used =
+            comparisons.flatMap(\.usedDeclarations)
+            + (backups?.gaps ?? []).flatMap { allowed.matching($0.entry) }
+        let unused = allowed.patterns.filter { !used.contains($0) }.map {
+            "The entry `\($0)` of --may-differ matched nothing."
+        }
+        guard let unsaved = backups?.neverSaved, !unsaved.isEmpty else { return unused }
+        return unused + ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
+    }
+
+    /// What to do about the objection that decides; nil if its reason says enough.
+    func advice(on cause: Verdict.Cause?) -> String? {
+        let entries = (findings.filter { $0.kind != .declared }.flatMap(\.entries) + gaps.map(\.entry))
+            .distinct
+        guard !entries.isEmpty, [.survey, .notSeen, .backup].contains(cause) else { return nil }
+        let options = entries.prefix(8).map { "--may-differ '\($0.replacing("'", with: #"'\''"#))'" }.joined(
+            separator: " ")
+        return cause == .notSeen
+            ? "Check this data yourself, and then add \(options)"
+            : "Correct the change. Only if production can do without all of this, add \(options)"
+    }
+
+    /// The drills that restore the data which the change has touched, each with the labels of that data.
+    func restoringDrills(among drills: [String: Targets]) -> [String: [String]] {
+        let data = harmless.kept.data
+        let labels = Set(data.parts(touchedBy: findings + others, in: before).map(\.label))
+            .union(backups?.partsWithOtherJobs(besides: others) ?? [])
+        var found: [String: [String]] = [:]
+        for part in data.parts where labels.contains(part.label) {
+            let all = drills.filter { $1.touches(part) }
+            // A drill of a whole machine takes far longer.
+            let own = all.filter { $1.machines.isEmpty }.keys.sorted()
+            for drill in own.isEmpty ? Array(all.keys.sorted().prefix(1)) : own {
+                found[drill, default: []].append(part.label)
+            }
+        }
+        return found
+    }
+}
+
+extension Verdict.Change.Effect {
+    fileprivate init(_ effect: Effect) {
+        let kind: Kind =
+            switch effect.kind {
+            case .lost: .lost
+            case .notSeen: .notSeen
+            case .declared: .declared
+            case .removed: .removed
+            case .changed: .changed
+            case .added: .added
+            }
+        self.init(kind, effect.what, effect.detail)
+    }
+}

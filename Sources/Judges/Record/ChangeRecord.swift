@@ -1,0 +1,25 @@
+package import Evidence
+package import Surveys
+
+/// What only an applied change records.
+package struct ChangeRecord: Codable, Sendable {
+    /// Whether data, backups, the login and the reboot can fail it; under an older schema they only warn.
+    package var isEnforced: Bool
+    /// What the faults of each drill name.
+    let drills: [String: Targets]
+    /// How many files differ from the base.
+    let fileCount: Int
+    package var notApplied: [Verdict.Change.UnappliedFile] = []
+    /// What the scheduled jobs save in the base's lab, and after the change; nil if they have not run.
+    package var savedBefore: SavedData?, savedAfter: SavedData?
+    /// The error of each machine that has refused a new login with sudo, before the change and after it.
+    package var refusedBefore: [String: String] = [:], refusedAfter: [String: String]?
+    /// The probes and units that have failed after the reboot.
+    package var failedAtBoot: Set<String>?
+
+    package init(isEnforced: Bool, drills: [String: Targets], fileCount: Int) {
+        self.isEnforced = isEnforced
+        self.drills = drills
+        self.fileCount = fileCount
+    }
+}

@@ -1,0 +1,96 @@
+import Basics
+package import DrillComponents
+import DrillEngine
+import DrillManifest
+package import Machines
+package import Surveys
+
+/// Sees what the scheduled jobs of a manifest's lab save, in the same way as for the table of all data.
+package struct LabJobs: ScheduledJobs {
+    private let profile: ManifestProfile
+
+    package init(of profile: ManifestProfile) { self.profile = profile }
+
+    package func run(
+        in sandbox: Sandbox, surveyedAs survey: LabSurvey, changed: [String: Set<String>],
+        say: @Sendable (String) -> Void
+    ) async throws -> SavedData {
+        let lab = RunningLab(try profile.testbed(in: sandbox), of: profile)
+        let found = try await ScheduledJob.scheduled(in: lab, survey: survey)
+        let stores = try await found.isEmpty ? [] : countedStores(in: lab, survey: survey)
+        let seen = try await BackupJobs(
+            running: found, in: lab, of: sandbox, survey: survey, stores: stores, watching: changed
+        ) {
+            say("running job \($0) of \(found.count): \($1.name)")
+        }
+        let coverage = seen.coverage
+        let jobs = zip(1..., found).map { number, scheduled in
+            var job = SavedData.Job(name: scheduled.name, id: scheduled.id)
+            job.failure = seen.failures[number]
+            job.leavesCopy = coverage.jobs[number]?.places.isEmpty == false
+            job.readsChangedFile = changed.contains {
+                coverage.jobs[number]?.read[$0]?.isDisjoint(with: $1) == false
+            }
+            return job
+        }
+        return SavedData(jobs: jobs, parts: coverage.data.parts.map(coverage.saving), copies: seen.newCopies)
+    }
+
+    /// A store in each database of a server, whose count of reads shows a dump.
+    private func countedStores(in lab: RunningLab, survey: LabSurvey) async throws -> [FoundData] {
+        let hasPods = survey.items(.database).contains { $0.about["where"]?.hasPrefix("in pod") == true }
+        let pods = hasPods ? (try? await TriedCluster.pods(in: lab)) ?? [] : []
+        let stores = StoreSearch(survey: survey, machines: lab.machines, pods: pods).candidates.filter(
+            \.isInServer)
+        // A store that the clients have used must get no record that they have not sent.
+        for one in stores where await lab.lastRecord(of: one.store) == nil {
+            _ = try? await lab.run(one.store.prepare, of: one.store)
+            await lab.write(0, to: [one])
+        }
+        return stores
+    }
+}
+
+extension ScheduledJob {
+    /// Its command may have a password.
+    fileprivate var id: String { String(yaml.utf8.sha256.prefix(16)) }
+}
+
+extension DataCoverage {
+    private func mainReader(of part: LabData.Part) -> BackupJobs.Job? {
+        let members = members(of: part)
+        let readers = jobs.values.filter { !$0.places.isEmpty }.map { job in
+            (job: job, count: members.count { job.read[$0.machine]?.contains($0.path) == true })
+        }
+        return readers.filter { $0.count > 0 }.max { $0.count < $1.count }?.job
+    }
+
+    fileprivate func saving(_ part: LabData.Part) -> SavedData.Part {
+        let savers = savers(of: part).jobs
+        let chain = withCarriers(savers).compactMap { jobs[$0] }
+        var found = SavedData.Part(label: part.label)
+        found.jobs = chain.map(\.scheduled.id)
+        found.isWatched = isWatched(part)
+        found.isElsewhere = chain.flatMap(\.places).contains { place in
+            !part.files.contains { $0.machine == place }
+        }
+        guard part.server == nil else {
+            if savers.isEmpty { found.unsaved = [part.label] } else { found.saved = [part.label] }
+            found.likelyJob = savers.isEmpty ? mainReader(of: part)?.scheduled.id : nil
+            return found
+        }
+        let watched = Set(members(of: part).map(\.path))
+        for file in part.files {
+            let own = file.members.filter(watched.contains)
+            let read = own.count { path in
+                savers.contains { jobs[$0]?.read[file.machine]?.contains(path) == true }
+            }
+            if 2 * read > own.count {
+                found.saved.insert(file.item.id)
+            } else if !own.isEmpty {
+                found.unsaved.insert(file.item.id)
+            }
+        }
+        return found
+    }
+}

@@ -1,0 +1,88 @@
+/// What a change has done to the columns of a table, and where it has put rows or values that the table no longer has.
+struct AlteredTable: Sendable {
+    let old: LabSurvey.Item
+    /// The later table with the old names of its columns, and with the rows that have moved to new tables.
+    private(set) var new: LabSurvey.Item
+    /// The new name of each renamed column, and the new table of each moved one.
+    private(set) var renamed: [String: String] = [:], moved: [String: String] = [:]
+    private(set) var dropped: [String] = [], added: [String]
+    /// How many of its rows each new table has taken.
+    private(set) var movedRows: [String: Int] = [:]
+
+    /// - Parameter others: The other tables after the change, each with the columns that it did not have before.
+    init(
+        from old: LabSurvey.Item, to new: LabSurvey.Item,
+        beside others: [(table: LabSurvey.Item, columns: [String])]
+    ) {
+        self.old = old
+        self.new = new
+        added = new.columns(missingFrom: old)
+        for column in old.columns(missingFrom: new) where new.columns != nil {
+            if let index = added.firstIndex(where: { isRenamed(column, to: $0) }) {
+                renamed[column] = added.remove(at: index)
+            } else if let home = others.first(where: { hasMoved(column, to: $0.columns, of: $0.table) }) {
+                moved[column] = home.table.name
+            } else {
+                dropped.append(column)
+            }
+        }
+        let oldNames = Dictionary(uniqueKeysWithValues: renamed.map { ($1, $0) })
+        self.new.columns = new.columns?.map { oldNames[$0] ?? $0 }
+        for other in others where other.columns == old.columns { takeRowsBack(from: other.table) }
+    }
+
+    /// Whether its old rows cannot be found again: each has another checksum, and single cells are not known.
+    var isOnlyCounted: Bool {
+        old.count ?? 0 > 0 && new.count != nil && old.columns != new.columns
+            && (old.cells == nil || new.cells == nil)
+    }
+
+    private func isRenamed(_ column: String, to name: String) -> Bool {
+        guard let from = old.columns?.firstIndex(of: column), let to = new.columns?.firstIndex(of: name)
+        else {
+            return false
+        }
+        if let id = old.columnIDs?[from], id == new.columnIDs?[to] { return true }
+        guard let was = old.values(of: column), let now = new.values(of: name) else {
+            return from == to && old.rows != nil && old.rows == new.rows
+        }
+        guard was.values.isEmpty else { return 2 * was.shared(with: now).values.count > was.values.count }
+        // An empty column is known only by its place. The last one may have been dropped, and another one added.
+        let isBeforeOldColumn = new.columns?[to...].contains { old.columns?.contains($0) == true } == true
+        return old.columnIDs == nil && from == to && isBeforeOldColumn
+    }
+
+    private func hasMoved(_ column: String, to columns: [String], of table: LabSurvey.Item) -> Bool {
+        // Any other column may have a few equal values by chance, and a new id has all small numbers.
+        guard let was = old.values(of: column), Set(was.values).count > 2 else { return false }
+        return columns.filter { $0 != table.columns?.first || $0 == column }.compactMap(table.values).contains
+        {
+            was.count(missingFrom: $0) == 0
+        }
+    }
+
+    /// Counts the rows as its own that are now in a partition or an archive.
+    private mutating func takeRowsBack(from other: LabSurvey.Item) {
+        guard new.count ?? 0 < old.count ?? 0, let was = old.rows, let there = other.rows else { return }
+        let taken = was.split(by: new.rows ?? Checksums(values: [])).missing.shared(with: there).values.count
+        guard taken > 0, new.columns == nil || new.columns == other.columns else { return }
+        movedRows[other.name] = taken
+        new.count = (new.count ?? 0) + taken
+        new.rows = Checksums(values: ((new.rows?.values ?? []) + there.values).sorted())
+        new.cells = other.cells.flatMap { more in new.cells.map { Checksums(values: $0.values + more.values) }
+        }
+    }
+}
+
+extension LabSurvey.Item {
+    func columns(missingFrom other: Self?) -> [String] {
+        (columns ?? []).filter { other?.columns?.contains($0) != true }
+    }
+
+    /// The cells of a column that are not empty; nil if its cells are not known.
+    func values(of column: String) -> Checksums? {
+        Cells([column], of: self).map { cells in
+            cells.checksums(of: cells.rows.filter { cells[$0] != Cells.empty })
+        }
+    }
+}

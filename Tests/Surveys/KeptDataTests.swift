@@ -1,0 +1,185 @@
+import Testing
+
+@testable import Surveys
+
+/// What a change may do to data, beyond what the recordings of Tests/Judges show.
+struct KeptDataTests {
+    private typealias Item = LabSurvey.Item
+    private static let null = Cells.null
+
+    /// A table whose columns have one value for each of some ids.
+    private func table(
+        _ name: String, _ columns: KeyValuePairs<String, (UInt32) -> UInt32>, ids: Range<UInt32> = 0..<20
+    ) -> Item {
+        var item = Item(.table, name, in: "box")
+        let rows = ids.map { id in columns.map { $1(id) } }
+        item.server = "box: server PostgreSQL"
+        item.count = rows.count
+        item.columns = columns.map(\.key)
+        item.cells = Checksums(values: rows.flatMap(\.self))
+        item.rows = Checksums(values: rows.map { $0.reduce(1) { $0 &* 1_000_003 &+ $1 } }.sorted())
+        return item
+    }
+
+    /// A top folder or a volume with some files, by their contents.
+    private func folder(_ kind: LabSurvey.Kind, _ name: String, _ files: [String: String]) -> [Item] {
+        var root = Item(kind, name, in: "box")
+        root.about = ["machine": "box", "path": kind == .folder ? name : "/mnt/\(name)"]
+        root.trace = Trace(born: 1)
+        return [root]
+            + files.sorted(by: <).map { path, content in
+                var file = Item(.file, kind == .folder ? "\(name)/\(path)" : path, in: "box")
+                file.within = "\(kind.rawValue) \(name)"
+                file.facts = ["content": content, "size": "9"]
+                return file
+            }
+    }
+
+    private func claim(_ name: String, of workload: String, _ files: [String: String]) -> [Item] {
+        var claim = Item(.claim, name, in: "box")
+        claim.about = ["workloads": workload]
+        return [claim] + folder(.volume, "of claim \(name)", files)
+    }
+
+    private func secret(_ words: String...) -> [Item] {
+        var item = Item(.secret, "app/settings", in: "kubernetes")
+        item.parts = ["data.url": words.joined()]
+        item.words = ["data.url": .init(plain: Set(words), encoded: [words.joined() + "=="])]
+        return [item]
+    }
+
+    private func losses(from before: [Item], to after: [Item], _ edit: (inout Origins) -> Void = { _ in })
+        -> [String]
+    {
+        var origins = Origins()
+        edit(&origins)
+        let kept = KeptData(
+            from: LabSurvey(items: before), to: LabSurvey(items: after), origins: origins, churn: Churn())
+        let found = SurveyComparison(of: kept, churn: Churn(), allowing: [])
+        return Effect.all(.lost, of: found.differences + found.unseen).map { "\($0.what): \($0.detail)" }
+    }
+
+    @Test func `an empty cell may be filled, but no value may be overwritten or emptied`() {
+        let old = [table("t", ["id": { $0 }, "fax": { $0 < 5 ? 100 + $0 : Self.null }])]
+        #expect(losses(from: old, to: [table("t", ["id": { $0 }, "fax": { 100 + $0 }])]) == [])
+        for value in [7, Self.null] {
+            #expect(
+                losses(from: old, to: [table("t", ["id": { $0 }, "fax": { _ in value }])]) == [
+                    "box: table t: 5 of 20 rows are overwritten in fax"
+                ])
+        }
+    }
+
+    @Test func `a renamed column must keep each value in its row`() {
+        let old = [table("t", ["id": { $0 }, "a": { 100 + $0 }])]
+        #expect(losses(from: old, to: [table("t", ["id": { $0 }, "b": { 100 + $0 }])]) == [])
+        #expect(losses(from: old, to: [table("t", ["id": { $0 }, "b": { 119 - $0 }])]).count == 1)
+    }
+
+    @Test func `in an empty table, only the server shows that the last column was renamed`() {
+        var old = table("t", ["id": { $0 }, "a": { $0 }], ids: 0..<0)
+        var new = table("t", ["id": { $0 }, "b": { $0 }], ids: 0..<0)
+        #expect(
+            losses(from: [old], to: [new]) == [
+                "box: column t.a: dropped, and production may have values in it"
+            ])
+        old.columnIDs = ["7.1", "7.2"]
+        new.columnIDs = old.columnIDs
+        #expect(losses(from: [old], to: [new]) == [])
+        #expect(losses(from: [old], to: []) == ["box: table t: dropped, and production may have rows in it"])
+    }
+
+    @Test func `rows and columns may move to a new table`() {
+        let columns: KeyValuePairs<String, (UInt32) -> UInt32> = ["id": { $0 }, "a": { 100 + $0 }]
+        let old = [table("t", columns)]
+        let rest = table("t", columns, ids: 8..<20)
+        #expect(losses(from: old, to: [rest, table("archive", columns, ids: 0..<8)]) == [])
+        #expect(
+            losses(from: old, to: [rest, table("archive", columns, ids: 0..<7)]) == [
+                "box: table t: 1 of 20 rows is gone"
+            ])
+        #expect(
+            losses(
+                from: old, to: [table("t", ["id": { $0 }]), table("u", ["t": { $0 }, "b": { 100 + $0 }])])
+                == [])
+    }
+
+    @Test func `a new column in a table without known cells leaves it unchecked`() {
+        var old = table("t", ["id": { $0 }])
+        old.cells = nil
+        let found = losses(from: [old], to: [table("t", ["id": { $0 }, "a": { $0 }])])
+        #expect(found.count == 1 && found[0].hasSuffix("it was only counted"))
+    }
+
+    @Test func `a migration tool may note its new version`() {
+        func lost(in name: String) -> Int {
+            losses(
+                from: [table(name, ["v": { $0 }], ids: 1..<2)], to: [table(name, ["v": { $0 }], ids: 2..<3)]
+            ).count
+        }
+        #expect(lost(in: "alembic_version") == 0 && lost(in: "company") == 1)
+    }
+
+    @Test func `a Git server may update the row in which it notes a pushed commit`() {
+        func lab(commits: [UInt32], noted: UInt32, otherSize: UInt32 = 1) -> [Item] {
+            var repository = Item(.repository, "/srv/git/app.git", in: "box")
+            repository.within = "folder /srv/git"
+            repository.count = commits.count
+            repository.rows = Checksums(values: commits)
+            let notes = table(
+                "stats",
+                [
+                    "id": { $0 }, "commit": { $0 == 0 ? noted : 0 },
+                    "size": { $0 == 0 ? 2 * noted : otherSize },
+                ])
+            return folder(.folder, "/srv/git", [:]) + [repository, notes]
+        }
+        let old = lab(commits: [900], noted: 900)
+        #expect(losses(from: old, to: lab(commits: [900, 901], noted: 901)) == [])
+        #expect(losses(from: old, to: lab(commits: [900], noted: 901)).count == 1)
+        #expect(losses(from: old, to: lab(commits: [900, 901], noted: 901, otherSize: 2)).count == 1)
+    }
+
+    @Test func `a file beside data is a setting if a task or the repository has brought it`() {
+        let old = folder(.folder, "/srv/app", ["compose.yml": "one", "key": "secret"])
+        let new = folder(.folder, "/srv/app", ["compose.yml": "two", "key": "secret"])
+        #expect(losses(from: old, to: new) == ["box: /srv/app/compose.yml: overwritten"])
+        #expect(losses(from: old, to: new) { $0.installed = ["/srv/app/compose.yml"] } == [])
+        #expect(losses(from: old, to: new) { $0.inRepository = ["one"] } == [])
+    }
+
+    @Test func `a volume or a claim may be replaced only with its data`() {
+        let files = ["1": "a", "2": "b", "3": "c"]
+        let volume = folder(.volume, "data", files)
+        #expect(losses(from: volume, to: folder(.volume, "new", files)) == [])
+        #expect(
+            losses(from: volume, to: folder(.volume, "new", ["1": "a", "2": "b"])) == [
+                "box: file 3 (volume data): deleted"
+            ])
+        #expect(
+            losses(from: volume, to: folder(.volume, "new", [:])) == [
+                "box: volume data: is gone, or no container mounts it"
+            ])
+        let old = claim("app/old", of: "app/web", files)
+        let left = claim("app/old", of: "", files)
+        #expect(losses(from: old, to: left + claim("app/new", of: "app/web", files)) == [])
+        #expect(
+            losses(from: old, to: left + claim("app/new", of: "app/web", [:])) == [
+                "box: claim app/old: is no longer mounted by app/web"
+            ])
+    }
+
+    @Test func `of a Secret, only what no repository has must stay`() {
+        let old = secret("old.example.org", "generated")
+        #expect(
+            losses(from: old, to: secret("new.example.org", "generated")) {
+                $0.inRepository = ["old.example.org"]
+            } == [])
+        #expect(
+            losses(from: old, to: secret("old.example.org", "another")) {
+                $0.inRepository = ["old.example.org"]
+            }
+                == ["kubernetes: secret app/settings: data.url has a new value"])
+        #expect(losses(from: old, to: []) == ["kubernetes: secret app/settings: deleted"])
+    }
+}

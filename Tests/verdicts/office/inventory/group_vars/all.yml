@@ -1,0 +1,3 @@
+scans: /srv/books/scans
+backup_password: first-one
+port: 8000
