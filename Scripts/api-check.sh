@@ -20,7 +20,7 @@ baseline() {
     local release=$1 targets manifest tree
     shift
     targets=$(printf '"%s", ' "$@")
-    manifest=$(git show "$release:Package.swift" | sed "/\.library(/s/targets: \[.*\]/targets: [$targets]/" | git hash-object -w --stdin)
+    manifest=$(git show "$release:Package.swift" | sed "/\.library(/s/targets: \[[^]]*\]/targets: [$targets]/" | git hash-object -w --stdin)
     tree=$(git ls-tree "$release" | sed -E "s/[0-9a-f]+(\tPackage\.swift)$/$manifest\1/" | git mktree)
     # The same commit each time, so that SwiftPM finds what it has read before.
     GIT_AUTHOR_DATE='@0 +0000' GIT_COMMITTER_DATE='@0 +0000' \
