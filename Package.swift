@@ -134,10 +134,15 @@ let package = Package(
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
                 "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh",
                 "Profile/introduce.sh", "Machine/loop_disk.sh", "OpenTofu/plan.sh",
-            ], python: ["components": ["services", "chain", "disk", "damage", "containers"]]),
+            ],
+            python: [
+                "components": [
+                    "services", "chain", "disk", "damage", "containers", "jobs", "cron", "postgres_client",
+                ]
+            ]),
         module(
             "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams],
-            python: ["plays": ["read_plays"], "components": ["watch_reads"]]),
+            python: ["plays": ["read_plays"], "components": ["watch_reads", "sites"]]),
         module("HostDoctor", ["DrillEngine", "DrillComponents", "ContainerProvider"]),
         module("DrillRunner", engineParts + ["DrillEngine", "DrillComponents"]),
         module(

@@ -21,8 +21,11 @@ public struct DrillError: Error, CustomStringConvertible {
     }
 
     /// The error in one line.
-    public var description: String {
-        [what, lastSeen.map { "last seen: \($0)" }, next.map { "next: \($0)" }]
-            .compactMap(\.self).joined(separator: "; ")
+    public var description: String { explanation.sentence }
+}
+
+extension DrillError: Explained {
+    package var explanation: Explanation {
+        Explanation([what, lastSeen.map { "last seen: \($0)" }].compactMap(\.self), next: next)
     }
 }

@@ -24,10 +24,15 @@ public struct WaitError: Error, Sendable, CustomStringConvertible {
     public var hopeless: Bool
 
     /// What, after how long, and what was last seen.
-    public var description: String {
-        hopeless
-            ? "gave up after \(waited.inWords) waiting until \(what): \(lastSeen)"
-            : "timed out after \(waited.inWords) waiting until \(what); last seen: \(lastSeen)"
+    public var description: String { explanation.sentence }
+}
+
+extension WaitError: Explained {
+    package var explanation: Explanation {
+        guard !hopeless else { return "gave up after \(waited.inWords) waiting until \(what): \(lastSeen)" }
+        return Explanation([
+            "timed out after \(waited.inWords) waiting until \(what)", "last seen: \(lastSeen)",
+        ])
     }
 }
 

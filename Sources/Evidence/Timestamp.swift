@@ -43,6 +43,11 @@ public struct Timestamp: Codable, Sendable, Hashable, Comparable, CustomStringCo
     /// This moment by the host's clock.
     public static var now: Timestamp { Timestamp(Date()) }
 
+    /// Seconds from an earlier moment to this one.
+    package func seconds(since earlier: Timestamp) -> Double {
+        Double(milliseconds - earlier.milliseconds) / 1000
+    }
+
     /// The same moment for Foundation's calendars and formats.
     public var date: Date { Date(timeIntervalSince1970: Double(milliseconds) / 1_000) }
 

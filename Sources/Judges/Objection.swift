@@ -1,7 +1,8 @@
+package import Basics
 package import Evidence
 
 /// One reason why a case does not pass.
-package struct Objection: Error, Codable, Sendable, Equatable, CustomStringConvertible {
+package struct Objection: Error, Codable, Sendable, Equatable, Explained, CustomStringConvertible {
     /// A span of the case that was too short for something to happen.
     package struct Wait: Codable, Sendable, Equatable {
         /// In seconds since the start of the case.
@@ -17,28 +18,45 @@ package struct Objection: Error, Codable, Sendable, Equatable, CustomStringConve
 
     package internal(set) var result: Verdict.Result
     package var cause: Verdict.Cause
-    package var reason: String
+    package var explanation: Explanation
+    /// How many of its facts repeat the findings that the verdict's survey lists.
+    var listedFacts: Int?
     /// The reason in words that quote nothing from the lab, for a case with real backups.
-    var withoutOutput: String?
+    var withoutOutput: Explanation?
     /// The wait that has expired, if that is all that went wrong.
     package private(set) var wait: Wait?
 
     package static func failed(
-        _ cause: Verdict.Cause, _ reason: String, withoutOutput: String? = nil, after wait: Wait? = nil
+        _ cause: Verdict.Cause, _ explanation: Explanation, withoutOutput: Explanation? = nil,
+        after wait: Wait? = nil
     ) -> Self {
-        Objection(result: .failed, cause: cause, reason: reason, withoutOutput: withoutOutput, wait: wait)
+        Objection(
+            result: .failed, cause: cause, explanation: explanation, withoutOutput: withoutOutput, wait: wait)
     }
 
-    package static func unproven(_ cause: Verdict.Cause, _ reason: String) -> Self {
-        Objection(result: .unproven, cause: cause, reason: reason)
+    package static func unproven(_ cause: Verdict.Cause, _ explanation: Explanation, next: String? = nil)
+        -> Self
+    {
+        Objection(result: .unproven, cause: cause, explanation: explanation + Explanation([], next: next))
     }
 
+    package var reason: String { explanation.sentence }
     package var description: String { reason }
+
+    /// The same after some words that say when it was found.
+    package func led(by words: String) -> Self {
+        var longer = self
+        longer.explanation.lead = words + explanation.lead
+        return longer
+    }
 
     /// The same, if it was found only after the machines were restarted.
     package func afterBoot(in record: CaseRecord) -> Self {
-        let words = result == .failed ? "\(record.subject) does not survive a boot: " : "after a boot, "
-        return Objection(result: result, cause: .restart, reason: words + reason, wait: wait)
+        var later = led(
+            by: result == .failed ? "\(record.subject) does not survive a boot: " : "after a boot, ")
+        later.cause = .restart
+        later.withoutOutput = nil
+        return later
     }
 
     /// The same without a word that may quote a real backup.
@@ -56,9 +74,10 @@ package struct Objection: Error, Codable, Sendable, Equatable, CustomStringConve
             default: "the drill ended early"
             }
         var plain = self
-        plain.reason =
-            "\(withoutOutput ?? general); output is withheld, since it may quote the backup; "
-            + "next: git config \(CaseRecord.outputSetting) true"
+        plain.explanation = withoutOutput ?? Explanation([general])
+        plain.explanation.facts.append("output is withheld, since it may quote the backup")
+        plain.explanation.next = "git config \(CaseRecord.outputSetting) true"
+        if withoutOutput == nil { plain.listedFacts = nil }
         return plain
     }
 }

@@ -19,6 +19,7 @@ package struct QuietRunNeed: Sendable {
             let all = survey.compare(reading.after, at: index, by: rules)
             guard isUnproven ? !all.differences.isEmpty : all.hasFindings else { continue }
             let failing = rules.counted(of: all)
+            if failing.differences.contains(where: \.isPlainLoss) { return nil }
             // The change fails whatever a quiet run shows.
             if record.change != nil,
                 Ruling.hasFailedEarly(record) || failing.differences.contains(where: \.isCertain)
@@ -28,7 +29,7 @@ package struct QuietRunNeed: Sendable {
             // A change's jobs run between its two readings.
             let own = QuietRun.Plan(
                 takesBackup: record.backedUp != nil || record.change != nil && index > 0,
-                repeatsRequests: !survey.plainRequests.isEmpty,
+                repeatsRequests: !survey.plainRequests.isEmpty && !all.isHarmedByRequests,
                 restarts: survey.before.hasRestarted(by: reading.after),
                 seconds: QuietRun.Plan.length(covering: reading.length))
             let plain = QuietRun.Plan.plain(restarts: own.restarts)

@@ -16,7 +16,10 @@ package enum Ruling {
             record.cutOff.map { [$0] }
             ?? record.host.excusing(naming(found, in: &verdict, of: record), ofDrill: record.isDrill)
         if let gravest = objections.gravest {
-            (verdict.result, verdict.cause, verdict.reason) = (gravest.result, gravest.cause, gravest.reason)
+            verdict.result = gravest.result
+            verdict.cause = gravest.cause
+            verdict.explain(gravest.explanation)
+            verdict.survey?.factsInReason = gravest.listedFacts
             // A time would read as if the lab had been recovered.
             if found.gravest?.cause != .budget { verdict.recoverySeconds = nil }
         } else {
@@ -84,11 +87,7 @@ package enum Ruling {
     {
         let breaks = record.section.breaks
         if !objections.isEmpty, breaks.count == 1 { verdict.badNight?.afterStep = breaks[0] }
-        return objections.map {
-            var named = $0
-            named.reason = record.section.prefix(for: verdict.badNight) + named.reason
-            return named
-        }
+        return objections.map { $0.led(by: record.section.prefix(for: verdict.badNight)) }
     }
 }
 

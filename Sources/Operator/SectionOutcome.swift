@@ -1,3 +1,4 @@
+package import Basics
 public import Runbooks
 
 /// What happens while a section is followed, for the journal.
@@ -49,5 +50,13 @@ public struct SectionOutcome: Sendable, Equatable {
         case .notRun(let problems): problems.map(\.description).joined(separator: "\n")
         case .interrupted(let line): "\(file):\(line): the run was stopped during this step"
         }
+    }
+}
+
+extension SectionOutcome {
+    /// The parts of ``message``.
+    package var explanation: Explanation? {
+        guard case .failed(let line, let reason) = end else { return message.map { Explanation([$0]) } }
+        return Explanation(steps.last?.facts ?? [reason], at: .init(file: file, line: line))
     }
 }

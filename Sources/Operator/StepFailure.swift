@@ -3,7 +3,13 @@ import Boundary
 /// Why a step failed, and at which Markdown line.
 struct StepFailure: Sendable, Equatable {
     var line: Int
-    var reason: String
+    var facts: [String]
+
+    var reason: String { facts.joined(separator: "; ") }
+
+    private func adding(_ fact: String?) -> Self {
+        StepFailure(line: line, facts: facts + [fact].compactMap(\.self))
+    }
 
     /// Judges the result of a step; nil means success.
     ///
@@ -11,7 +17,7 @@ struct StepFailure: Sendable, Equatable {
     static func of(_ step: ShellStep, _ result: ShellStepResult, turn: HumanTurn?) -> StepFailure? {
         guard var failure = judged(step, result, turn: turn) else { return nil }
         if let rule = WallRule.named(by: said(result, turn)), telling.contains(rule) {
-            failure.reason += "; \(rule.hint)"
+            failure.facts.append(rule.hint)
         }
         return failure
     }
@@ -45,11 +51,9 @@ struct StepFailure: Sendable, Equatable {
         let lastSaid =
             isTest(result.notes.failure?.line, of: step) ? printed ?? complained : complained ?? printed
         let lastWords =
-            FailedTask.of(result.stdout.text).map { "; \($0)" } ?? lastSaid.map {
-                "; its last output: `\($0)`"
-            } ?? ""
+            FailedTask.of(result.stdout.text) ?? lastSaid.map { "its last output: `\($0)`" }
         func at(_ line: Int?, _ reason: String) -> StepFailure {
-            StepFailure(line: line ?? step.firstLine, reason: reason)
+            StepFailure(line: line ?? step.firstLine, facts: [reason])
         }
         switch result.end {
         case .finished where result.notes.isSyntaxError:
@@ -66,7 +70,8 @@ struct StepFailure: Sendable, Equatable {
         case .finished(let status):
             guard step.isStrict, status != 0, !step.expectedExits.contains(status) else { return nil }
             let noted = StatusNote.all(in: result, file: step.file).last { $0.status == status }
-            return at(noted?.line ?? step.lastLine, "the block ended with exit status \(status)\(lastWords)")
+            return at(noted?.line ?? step.lastLine, "the block ended with exit status \(status)").adding(
+                lastWords)
         case .shellEnded:
             return ended(step, result, complaint, lastWords: lastWords, at: at)
         case .deadline(let limit):
@@ -74,7 +79,7 @@ struct StepFailure: Sendable, Equatable {
             if let asked = turn?.unanswered {
                 return at(nil, "\(waited): it asked `\(asked)`, for which human.yml has no answer; add one")
             }
-            return at(nil, waited + (lastSaid == nil ? "; it had printed nothing" : lastWords))
+            return at(nil, waited).adding(lastWords ?? "it had printed nothing")
         case .cancelled:
             return at(nil, "the run was stopped during this step")
         }
@@ -82,18 +87,20 @@ struct StepFailure: Sendable, Equatable {
 
     /// Judges a shell that ended in the middle of a step.
     private static func ended(
-        _ step: ShellStep, _ result: ShellStepResult, _ complaint: BashComplaint?, lastWords: String,
+        _ step: ShellStep, _ result: ShellStepResult, _ complaint: BashComplaint?, lastWords: String?,
         at: (Int?, String) -> StepFailure
     ) -> StepFailure {
         if let failure = result.notes.failure {
             guard failure.line > 0 else {
-                return at(step.lastLine, "the block ended with exit status \(failure.status)\(lastWords)")
+                return at(step.lastLine, "the block ended with exit status \(failure.status)").adding(
+                    lastWords)
             }
             let others = step.expectedExits.subtracting([0]).sorted().map(String.init).joined(separator: ", ")
             let expected = others.isEmpty ? "" : " (0, \(others) were expected)"
             return at(
                 failure.line,
-                "exit status \(failure.status)\(expected)\(lastWords)")
+                "exit status \(failure.status)\(expected)"
+            ).adding(lastWords)
         }
         if let exit = result.notes.exit, exit.line > 0 {
             // A block that gives up says why and exits with an error. `exit 0` would end the section unnoticed.
@@ -101,7 +108,8 @@ struct StepFailure: Sendable, Equatable {
                 exit.line,
                 exit.status == 0
                     ? "`exit` ended the operator's shell in the middle of the section; a block must not exit"
-                    : "the block stopped with `exit \(exit.status)`\(lastWords)")
+                    : "the block stopped with `exit \(exit.status)`"
+            ).adding(exit.status == 0 ? nil : lastWords)
         }
         // An expansion error, such as an unset variable, ends the shell with a message and runs no trap but EXIT.
         if let exit = result.notes.exit {

@@ -26,6 +26,8 @@ public struct StepRecord: Sendable, Equatable {
     public var failedLine: Int?
     /// Why it failed; nil when it succeeded.
     public var reason: String?
+    /// The parts of that reason, if it has run.
+    var facts: [String]?
     /// The commands that failed without ending the step, each once.
     package var failedCommands: [FailedCommand] = []
     /// Whether the step came to its end and did something: a command exited with 0 or as expected, or a person did it.
@@ -66,6 +68,7 @@ extension StepRecord {
             stderr: shown(result.stderr.text), exit: exit, seconds: result.seconds,
             omittedBytes: result.stdout.omitted + result.stderr.omitted + result.terminal.omitted,
             failedLine: failure?.line, reason: (failure?.reason).map(shown))
+        facts = failure?.facts.map(shown)
         if case .deadline = result.end { hasExpired = true }
     }
 }

@@ -164,7 +164,9 @@ struct StepRunner {
         let notes = StatusNote.all(in: result, file: task.file)
         if let host = step.host, let local = failure {
             let line = task.isStrict ? notes.last?.line : nil
-            failure = StepFailure(line: line ?? step.position, reason: "on \(host): \(local.reason)")
+            failure = StepFailure(
+                line: line ?? step.position,
+                facts: ["on \(host): \(local.facts[0])"] + local.facts.dropFirst())
         }
         var record = StepRecord(step, script: transcript(of: step), result, turn: turn, failure: failure)
         if let block = step.block {
@@ -176,6 +178,7 @@ struct StepRunner {
         }
         record.stdout = values.redacted(record.stdout)
         record.stderr = values.redacted(record.stderr)
+        record.facts = record.facts?.map(values.redacted)
         record.reason = record.reason.map(values.redacted)
         return record
     }

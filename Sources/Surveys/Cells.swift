@@ -92,6 +92,10 @@ struct TableChanges {
 }
 
 extension LabSurvey.Item {
+    func columns(comparedDespite mask: Churn.Changes) -> [String] {
+        (columns ?? []).filter { !mask.aspects.contains(.column($0)) && !absentColumns.contains($0) }
+    }
+
     /// The columns in which a later reading lacks one of its values; empty if either is too large to tell.
     func columns(changedIn later: Self) -> [String] {
         guard later.cells != nil else { return [] }

@@ -6,6 +6,8 @@ extension SurveyComparison {
         case onlyCounted
         /// A program rewrites it by itself, and the survey has no reader for that program.
         case rewritten
+        /// Most of it differs, and also changes in a quiet run.
+        case masked(Masked)
         /// It is gone, and a new file beside it has its content.
         case renamed
         /// The files of a machine could not be read, for this reason.
@@ -17,6 +19,7 @@ extension SurveyComparison {
             case .onlyCounted: "was destroyed or changed, and it is so large that it was only counted"
             case .rewritten:
                 "was destroyed or changed, and it cannot be compared, since its program rewrites it"
+            case .masked(let masked): "was destroyed or changed, and \(masked.words)"
             case .renamed: "has another name now, and it is not known whether its program finds it"
             case .unknown(let reason):
                 "has files that could not be read, so it is not known what was destroyed: \(reason)"
@@ -76,6 +79,15 @@ extension SurveyComparison {
             }
         }
 
+        /// Whether it has lost so much that no mask could excuse it.
+        package var isPlainLoss: Bool {
+            if case .fewer(let had, let has) = changes.first {
+                MaskLimit.isExceeded(by: had - has, of: had)
+            } else {
+                false
+            }
+        }
+
         var gravity: Change.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
         /// Whether only `schema: 4` counts it.
@@ -126,8 +138,10 @@ extension [SurveyComparison.Finding] {
         return ranked.sorted { $0.round < $1.round }.map(\.finding)
     }
 
-    /// The first of them in one line, each by its first change: two, and further sorts while the line is short.
-    package var summary: String {
+    package var summary: String { facts.joined(separator: "; ") }
+
+    /// The first of them, each by its first change: two, and further sorts while the line is short.
+    package var facts: [String] {
         let sorts = Set(map(\.sort)).count
         var shown: [String] = []
         for var one in self {
@@ -136,7 +150,6 @@ extension [SurveyComparison.Finding] {
             guard shown.count < 2 || hasRoom else { break }
             shown.append(one.words)
         }
-        return (shown + (count > shown.count ? ["the report has \(count - shown.count) more"] : []))
-            .joined(separator: "; ")
+        return shown + (count > shown.count ? ["the report has \(count - shown.count) more"] : [])
     }
 }

@@ -66,14 +66,12 @@ struct ItemComparison {
             let compared = had - lines.masked
             return lines.lost == 0 && lines.masked <= max(compared, compared > 0 ? Self.fewLines : 0)
         }
-        if let rows, let had = old.count, old.kind == .table, old.cells == nil, old.rows != new.rows {
-            return rows.masked <= max(had / 2, Self.fewRows)
-        }
+
         return old.facts["content"] == new.facts["content"]
     }
 
-    /// So many may change by themselves even if they are the greater part, as in a status file or a table of sessions.
-    private static let fewLines = 5, fewRows = 1000
+    /// So many may change by themselves even if they are the greater part, as in a status file.
+    private static let fewLines = 5
 
     private var lostRows: Change? {
         guard let had = old.count, let has = new.count else { return nil }

@@ -9,11 +9,19 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         /// The kinds of item that may be missing in that place because of it; in a place that is no machine, all if empty.
         package var kinds: [Kind]
         package var reason: String
+        /// True if the reader only ran out of time.
+        package var isTimeout: Bool?
         /// For a program whose dump has failed, the folders and files that it would have answered for.
         var paths: [String]?
 
         package init(place: String, what: String, kinds: [Kind], reason: String) {
             (self.place, self.what, self.kinds, self.reason) = (place, what, kinds, reason)
+        }
+
+        package static func timeout(of what: String, in place: String) -> Self {
+            var late = Unread(place: place, what: what, kinds: [], reason: "it gave no answer in time")
+            late.isTimeout = true
+            return late
         }
 
         package var description: String { "\(place): \(what) (\(reason))" }

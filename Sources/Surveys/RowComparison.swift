@@ -42,9 +42,7 @@ struct RowComparison {
     init?(from old: LabSurvey.Item, to new: LabSurvey.Item, ignoring churn: Churn.Changes) {
         guard let was = old.rows, let now = new.rows else { return nil }
         self.init(from: was, to: now, ignoring: churn)
-        let compared = (old.columns ?? []).filter {
-            !churn.aspects.contains(.column($0)) && !old.absentColumns.contains($0)
-        }
+        let compared = old.columns(comparedDespite: churn)
         guard lost > 0 || masked > 0, let table = TableChanges(from: old, to: new, in: compared) else {
             return
         }

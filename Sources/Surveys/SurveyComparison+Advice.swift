@@ -50,6 +50,11 @@ extension SurveyComparison {
         guard item.kind != .machine else {
             return "Run the case again, since the files of \(item.name) could not be read."
         }
+        if case .masked(let masked) = finding.doubt {
+            let aspects = masked.columns.isEmpty ? [.content] : masked.columns.map(Aspect.column)
+            return
+                "Check `\(item.label)` with an `expect` of the case, and then add `mayDiffer: \(Self.list(aspects.map(item.label)))`."
+        }
         let tried = failedDumps.first { one in
             one.place == item.place
                 && one.paths?.contains {

@@ -12,6 +12,8 @@ package struct SurveyComparison: Sendable {
     package private(set) var excused: [Finding] = []
     /// A sentence for each place where changed rows have passed only by their number.
     package private(set) var allowances: [String] = []
+    /// Whether the section's requests have changed more than a few cells, and so explain nothing.
+    package private(set) var isHarmedByRequests = false
     /// The ids of the items that differ, and that the case was seen to touch.
     private var touched: Set<String> = []
     /// The ids of the files and folders that the fault has destroyed.
@@ -112,6 +114,7 @@ package struct SurveyComparison: Sendable {
             if fails || allowed.cover(finding.item) { add(finding) } else { tolerated.append(finding) }
         }
         reasonToRestart = unread.first.map { "this was not read: \($0)" } ?? impact.changeOnAMachine
+        for finding in impact.maskedFolders { add(finding) }
         findSecondPrimaries(from: before, to: after)
         findChangedPackageFiles(in: after, history)
         findUnreadFiles(in: before)
@@ -134,6 +137,24 @@ package struct SurveyComparison: Sendable {
         reasonToRestart = unread.first.map { "this was not read: \($0)" } ?? kept.changeOnAMachine
     }
 
+    /// Lets the section's own requests explain a few cells, and names those.
+    ///
+    /// - Parameter lenient: The same comparison, with the quiet runs that have repeated these requests.
+    package func explained(by lenient: SurveyComparison) -> SurveyComparison {
+        let left = Set(lenient.differences.map(\.item.id))
+        let explained = differences.filter { !left.contains($0.item.id) }
+        guard explained.map(\.extent).reduce(0, +) <= MaskLimit.few else {
+            var strict = self
+            strict.isHarmedByRequests = true
+            return strict
+        }
+        var result = lenient
+        result.allowances += explained.map {
+            "This also happens in a quiet run that repeats the section's requests: \($0.words)."
+        }
+        return result
+    }
+
     /// Whether there are differences, and a further quiet run might explain each.
     ///
     /// That is so for what the case was not seen to touch, and for rows, which may expire or change at random.
@@ -145,7 +166,7 @@ package struct SurveyComparison: Sendable {
     package var isIncomplete: Bool { !unreadable.isEmpty }
 
     /// Whether it has found something that a quiet run might show to change by itself.
-    package var hasFindings: Bool { !differences.isEmpty || !unseen.isEmpty }
+    package var hasFindings: Bool { !differences.isEmpty || !unseen.allSatisfy(\.isMasked) }
 
     /// Whether waiting may end a difference, because a service that is missing may still be starting.
     package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
@@ -204,11 +225,15 @@ package struct SurveyComparison: Sendable {
         if !comparison.ignoring.aspects.contains(.lines), let gone = comparison.goneRows {
             excuse(gone, of: old, impact)
         }
+        if let masked = comparison.masked {
+            guard !impact.hasHit(old) else { return add(masked, in: old) }
+            allowances.append("In `\(old.label)`, \(masked.words). Damage to them is not noticed.")
+        }
         let hasNewVolume = old.kind == .claim && old.about["volume"] != new.about["volume"]
         let isPartial = old.doubt ?? new.doubt != nil || old.isOnlyCounted || new.isOnlyCounted
         let needsAccount =
             old.trace != nil || old.kind == .server || isPartial
-            || old.kind == .table && !comparison.showsContent
+
         guard hasNewVolume || needsAccount && impact.hasHit(old)
         else {
             return
@@ -227,6 +252,13 @@ package struct SurveyComparison: Sendable {
         {
             retimed.append(old)
         }
+    }
+
+    private mutating func add(_ masked: Masked, in item: LabSurvey.Item) {
+        let finding = Finding(item: item, doubt: .masked(masked))
+        let isDeclared =
+            !masked.columns.isEmpty && masked.columns.allSatisfy { allows(.column($0), of: item) }
+        if isDeclared { declared.append(finding) } else { add(finding) }
     }
 
     private mutating func excuse(_ loss: Change, of item: LabSurvey.Item, _ impact: Impact) {

@@ -1,6 +1,7 @@
 import Evidence
 import Foundation
 import Subprocess
+import Surveys
 import Testing
 import Yams
 
@@ -29,7 +30,25 @@ struct ReplayTests {
             .name("zstd"), arguments: ["-dc", file], output: .bytes(limit: 64 << 20))
         try #require(
             unpacked.terminationStatus.isSuccess, "it is not recorded yet: make recordings FILTER=\(name)")
-        return try JSONDecoder().decode(CaseRecord.self, from: Data(unpacked.standardOutput))
+        var record = try JSONDecoder().decode(CaseRecord.self, from: Data(unpacked.standardOutput))
+        guard var survey = record.survey else { return record }
+        survey.plainRuns = survey.plainRuns.map(learning)
+        for index in survey.readings.indices {
+            survey.readings[index].quietRuns = survey.readings[index].quietRuns.map(learning)
+        }
+        record.survey = survey
+        return record
+    }
+
+    /// The same run with the mask that today's code learns from its surveys, if it has them.
+    private static func learning(_ recorded: QuietRun) -> QuietRun {
+        guard let surveys = recorded.surveys else { return recorded }
+        var run = recorded
+        run.churn =
+            surveys.count == 2
+            ? Churn(from: surveys[0], to: surveys[1])
+            : Churn(from: surveys[0], running: surveys[1], booted: surveys[2])
+        return run
     }
 
     private func replay(_ name: String, changing change: (inout RecoveryRules) -> Void = { _ in })
@@ -62,6 +81,19 @@ struct ReplayTests {
         let file = Self.folder.deletingLastPathComponent().appending(path: "Golden/\(name).txt")
         if ProcessInfo.processInfo.environment["GOLDEN"] == "write" { try Data(printed.utf8).write(to: file) }
         #expect(try printed == String(contentsOf: file, encoding: .utf8))
+    }
+
+    @Test func `the cells that a request explains are named`() async throws {
+        #expect(
+            try await replay("right-request").notes?.contains {
+                $0.contains("requests: box: table account has other values of name in 1 ")
+            } == true)
+    }
+
+    @Test func `a masked column can be declared, and no other one in its place`() async throws {
+        let name = "no-balances-after-a-nightly-job"
+        #expect(try await replay(name) { $0.mayDiffer = ["box: column account.balance"] }.result == .passed)
+        #expect(try await replay(name) { $0.mayDiffer = ["box: column account.name"] }.result == .unproven)
     }
 
     @Test func `each recording is listed`() throws {

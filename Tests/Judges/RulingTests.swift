@@ -64,7 +64,7 @@ struct RulingTests {
         }
         #expect(try late(after: expired) == .health)
         #expect(try late(after: .unproven(.survey, "no answer")) == .budget)
-        #expect(try late(after: .unproven(.cutOff, Verdict.wasCutOff)) == .cutOff)
+        #expect(try late(after: .unproven(.cutOff, Explanation([Verdict.wasCutOff]))) == .cutOff)
     }
 
     @Test(arguments: [(false, "failed"), (true, "unproven")])
@@ -106,7 +106,7 @@ struct RulingTests {
             var survey = SurveyRecord(before: before, plainRuns: [])
             survey.readings = [.init(differs ? LabSurvey() : before, length: 5, wait: .init(from: 0, to: 1))]
             survey.history.afterFault.unread = [
-                .init(place: "box", what: "its files", kinds: [], reason: LabSurvey.Unread.timedOut)
+                .timeout(of: "its files", in: "box")
             ]
             ($0.survey, $0.rules) = (survey, RecoveryRules(areEnforced: true))
             $0.rules?.accountsForDamage = true

@@ -3,12 +3,11 @@ import Testing
 @testable import ProjectSetup
 
 struct ScheduledJobTests {
-    @Test func `a night begins before midnight`() {
-        let lines = ["00 04 upload", "30 23 dump", "*/5 * copy", "5 3,15 pack"]
-        #expect(
-            lines.compactMap(ScheduledJob.timed).sorted { $0.minute < $1.minute }.map(\.text) == [
-                "copy", "dump", "pack", "upload",
-            ])
+    @Test func `a night begins before midnight, and an hourly job also ends it`() {
+        let jobs = ["pack": "00 04", "dump": "30 23", "upload": "*/5 *", "copy": "5 3,15"].map {
+            ScheduledJob(.init(name: $0, time: $1), on: nil)
+        }
+        #expect(ScheduledJob.night(of: jobs).map(\.name) == ["upload", "dump", "copy", "pack", "upload"])
     }
 
     @Test(arguments: [

@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+import time
 from collections import defaultdict
 from pathlib import Path
 
@@ -44,17 +45,27 @@ def shrink(recording):
     return recording
 
 
+def quiet_runs(recording):
+    survey = recording.get("survey", {"plainRuns": [], "readings": []})
+    return survey["plainRuns"] + [run for reading in survey["readings"] for run in reading["quietRuns"]]
+
+
 @pytest.mark.parametrize("name", CASES)
 def test_record(name, new_project, tmp_path):
     entry = CASES[name]
     project = new_project(HERE / entry["lab"])
     (manifest,) = project.folder.glob("drills/*/profile.yml")
+    soon = int(time.time()) + 90
     for old, new in entry.get("edits", {}).items():
-        project.edit(manifest, old, new)
+        project.edit(manifest, old, new.replace("SOON", str(soon)))
+    for old, new in entry.get("rewrites", {}).items():
+        project.edit("RECOVERY.md", old, new)
     choice = ["--case", entry["case"]] if "case" in entry else ["--one-each"]
     runbook = {"CLUSTER_RECOVERY": str(project.folder / entry["runbook"])} if "runbook" in entry else {}
     if "after" in entry:
-        project.drillctl("run", entry["after"])
+        project.drillctl("run", entry["after"], "--record", tmp_path / "earlier")
+    if "SOON" in str(entry):
+        time.sleep(max(0, soon - time.time()))
     if "change" in entry:
         office_changes.make(entry["change"], project)
         project.drillctl("apply", "--record", tmp_path)
@@ -67,7 +78,10 @@ def test_record(name, new_project, tmp_path):
         case.said
     )
     (file,) = tmp_path.glob("*.json")
-    text = json.dumps(shrink(json.loads(file.read_text())), sort_keys=True)
+    recording = json.loads(file.read_text())
+    for run in () if entry.get("learns") else quiet_runs(recording):
+        run.pop("surveys", None)
+    text = json.dumps(recording if entry.get("learns") else shrink(recording), sort_keys=True)
     # Each row of the table `members` has this word.
     assert "Mitglied" not in text
     subprocess.run(["zstd", "-19", "-qfo", RECORDINGS / f"{name}.json.zst"], input=text.encode(), check=True)

@@ -51,7 +51,7 @@ def test_a_section_gets_the_job_that_it_reads_and_the_service_that_it_starts(dra
     assert "/etc/wiki.conf" in cases["TheWikiHasAWrongTitle"]["inject"]["run"]
     assert "/srv/notes" in cases["RestoreTheNotes"]["inject"]["run"]
     packs, copies = cases["RestoreTheLetters"]["backup"]
-    assert "/srv/letters" in packs["run"] and "second.tar" in copies["run"]
+    assert (packs["job"], copies["job"]) == ("/etc/cron.d/nightly: tar (2)", "/etc/cron.d/nightly: cp first.tar")
     assert "stop clock" in cases["NothingTicks"]["inject"]["run"]
 
 

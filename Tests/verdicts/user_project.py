@@ -4,8 +4,11 @@ import json
 import os
 import shutil
 import subprocess
+import tempfile
 from dataclasses import dataclass
 from pathlib import Path
+
+import yaml
 
 
 @dataclass
@@ -80,6 +83,22 @@ class Project:
         print(printed)
         assert command.returncode in (0, 1), printed
         return printed
+
+    def draft(self, *arguments):
+        """Runs `init` while the lab is up, and returns what it has printed."""
+        # The labs and the signing key of this host's user stay as they are.
+        with tempfile.TemporaryDirectory(dir="/var/tmp") as runs:
+            own = {"DRILL_RUNS": runs, "XDG_CONFIG_HOME": str(self.folder.parent)}
+            try:
+                self.drillctl("up", **own)
+                return self.drillctl("init", *arguments, **own)
+            finally:
+                self.drillctl("down", "--all", **own)
+
+    @property
+    def manifest(self):
+        (file,) = self.folder.glob("drills/*/profile.yml")
+        return yaml.safe_load(file.read_text())
 
     def cases(self):
         """The cases of the latest run, by name."""

@@ -5,7 +5,7 @@ import StrictYAML
 /// `argocd.synced-and-healthy`: every Application is Synced and Healthy, by a status that is not left over from before.
 ///
 /// A dead controller leaves its last status standing, so the probe asks for a refresh and waits until that is done. A
-/// refresh only has Argo CD compare now what it would compare within minutes.
+/// refresh only has Argo CD compare now what it would compare within minutes. It would help a section, so there is none during one.
 struct ApplicationsHealthy: RepeatableProbe, Component {
     static let keys = ["namespace", "applications", "except"]
 
@@ -49,7 +49,7 @@ struct ApplicationsHealthy: RepeatableProbe, Component {
             }
     }
 
-    private static let refresh = "argocd.argoproj.io/refresh"
+    static let refresh = "argocd.argoproj.io/refresh"
     private let namespace: String
     private let expected: [String]
     private let excepted: [String]
@@ -61,6 +61,12 @@ struct ApplicationsHealthy: RepeatableProbe, Component {
         excepted = try keys["except"]?.strings() ?? []
     }
 
+    init(namespace: String) {
+        self.namespace = namespace
+        expected = []
+        excepted = []
+    }
+
     var summary: String { "Argo CD's Applications" }
     var interval: Duration { .milliseconds(700) }
 
@@ -70,9 +76,9 @@ struct ApplicationsHealthy: RepeatableProbe, Component {
         return probe
     }
 
-    private var path: String { "/apis/argoproj.io/v1alpha1/namespaces/\(namespace)/applications" }
+    var path: String { "/apis/argoproj.io/v1alpha1/namespaces/\(namespace)/applications" }
 
-    private func askForRefresh(in testbed: Testbed) async throws {
+    func askForRefresh(in testbed: Testbed) async throws {
         // Argo CD can miss a request, and the same value again would not wake it. All values but `hard` mean `normal`.
         let value = "normal-\(UInt32.random(in: 0...UInt32.max))"
         for name in try await testbed.list(Application.self, at: path).map(\.metadata.name) {

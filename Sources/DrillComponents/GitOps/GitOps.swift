@@ -27,6 +27,8 @@ package struct GitOps: Sendable {
     package static let imagesFolder = "images"
     /// The base's probe, which ``follow(in:grace:within:say:)`` includes.
     static let probe = "applications"
+    /// The variable that keeps this probe from asking Argo CD for a refresh, which would help a section.
+    static let withoutRefresh = "GITOPS_NO_REFRESH"
     /// Whether a restored lab is for `watch`, which deploys by itself, since it must go on if that fails.
     @TaskLocal package static var isWatched = false
 
@@ -59,7 +61,7 @@ package struct GitOps: Sendable {
     /// - Parameter original: If the files are a copy, their original folder, which has the images that git ignores.
     init(_ node: YAMLNode, of manifest: ProfileManifest, files: ProfileFiles, original: String?) throws {
         let folder = URL(filePath: manifest.folder).standardizedFileURL.path
-        settings = try GitOpsSettings(node, of: manifest, in: folder, files: files)
+        settings = try GitOpsSettings(node, of: manifest, in: folder, files: files, original: original)
         images = "\(original ?? files.folder)\(folder.dropFirst(files.folder.count))/\(Self.imagesFolder)"
         guard (try? FileManager.default.destinationOfSymbolicLink(atPath: images)) == nil else {
             throw node.error("\(images) is a link, which is never followed; make it a folder")

@@ -20,6 +20,20 @@ struct GitOpsSettings: Sendable, Encodable {
         let projects: [String]
     }
 
+    /// The names that a repository has in production, as far as its clone knows them.
+    struct References: Sendable, Encodable {
+        let defaultBranch: String
+        let tags: [String]
+
+        init(ofCloneIn folder: String) {
+            let name = (try? Branches(in: folder))?.nameOfBase ?? "HEAD"
+            defaultBranch = name == "HEAD" ? "main" : name
+            tags = Git(in: folder).answer(["tag"])?.split(separator: "\n").map(String.init) ?? []
+        }
+    }
+
+    /// By each URL.
+    let references: [String: References]
     /// The folder of each URL.
     let repositories: [String: String]
     let roots: [String]
@@ -44,7 +58,10 @@ struct GitOpsSettings: Sendable, Encodable {
     let unsealsItself: Bool
 
     /// Decodes the key of the profile in a folder.
-    init(_ node: YAMLNode, of manifest: ProfileManifest, in folder: String, files: ProfileFiles) throws {
+    init(
+        _ node: YAMLNode, of manifest: ProfileManifest, in folder: String, files: ProfileFiles,
+        original: String?
+    ) throws {
         let keys = try node.mapping(keys: [
             "repositories", "roots", "namespace", "skip", "authorities", "vault", "postgres",
         ])
@@ -61,6 +78,10 @@ struct GitOpsSettings: Sendable, Encodable {
             places[url] =
                 try files.clones.first { $0.seed.from == from }?.seed.place
                 ?? Self.path(entry.value, among: files)
+        }
+        let top = URL(filePath: original ?? files.folder, directoryHint: .isDirectory)
+        references = try keys.require("repositories").stringsByKey().mapValues {
+            References(ofCloneIn: URL(filePath: $0, relativeTo: top).path)
         }
         let named = try keys.require("roots").oneOrMany().flatMap { try Self.roots(in: $0, among: files) }
         roots = named.map(\.path)

@@ -26,6 +26,9 @@ extension ManifestProfile {
         for name in ["schema", "gitops", "buckets", "provision"] {
             key.add(name, string: try manifest.document.anyMapping()[name]?.canonicalText ?? "")
         }
+        for (url, names) in gitOps.settings.references {
+            key.add("references of \(url)", string: "\(names.defaultBranch) \(names.tags)")
+        }
         key.add("steps", string: ownSteps)
         for (name, value) in operatorSide.environment { key.add("variable \(name)", string: value) }
         for (old, new) in manifest.addressesInFiles { key.add("address \(old)", string: new) }

@@ -5,7 +5,7 @@ import StrictYAML
 package struct CronJobRun: Action, Component {
     static let keys = ["cronJob", "timeout"]
 
-    private let cronJob: ObjectName
+    let cronJob: ObjectName
     private var timeout = Duration.seconds(120)
 
     package init(_ name: String) { cronJob = ObjectName(name) }
@@ -22,6 +22,8 @@ package struct CronJobRun: Action, Component {
     package var script: String {
         #"""
         k() { \#(cronJob.kubectl) "$@"; }
+        suspended=$(k get cronjob \#(cronJob.name) --output='jsonpath={.spec.suspend}')
+        [ "$suspended" != true ] || { echo "it is suspended" >&2; exit \#(JobNeverRuns.status); }
         job=$(k create job "drill-$RANDOM$RANDOM" --from=cronjob/\#(cronJob.name) --output=name)
         trap 'k delete "$job" --wait=false >/dev/null' EXIT
         # A pod that fails is not the end: the job may try again.
@@ -35,11 +37,6 @@ package struct CronJobRun: Action, Component {
     }
 
     func perform(in testbed: Testbed) async throws {
-        do {
-            try await testbed.output(
-                of: ["bash", "-euo", "pipefail", "-c", script], timeout: timeout + .seconds(30))
-        } catch let error as NotYet {
-            throw NotYet("\(summary): \(error)")
-        }
+        try await testbed.runJob(summary, by: script, timeout: timeout + .seconds(30))
     }
 }

@@ -37,7 +37,7 @@ struct Components {
             "data.delete": DataDeletion.self,
             "database.drop": DatabaseDrop.self,
             "claim.delete": ClaimDeletion.self,
-            "cronjob.run": CronJobRun.self,
+            "cronjob.run": CronJobRun.self, "job.run": JobRun.self,
             "git.bad-commit": BadCommit.self,
             "vault.seal": VaultSeal.self,
             "disk.fill": DiskFill.self,

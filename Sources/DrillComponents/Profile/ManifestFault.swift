@@ -10,6 +10,7 @@ final class ManifestFault: RecheckedFault {
     private let schema: ProfileManifest.Version
     private let testbed: Testbed
     private let lasting: LastingFaults
+    private let argo: ArgoReactions?
     /// Why a `confirm` might have held before the fault too; only `schema: 1` goes on then.
     private let earlyDoubt = Mutex<String?>(nil)
     /// Whether a probe or an expectation failed while the fault was there; only `schema: 1` asks.
@@ -19,6 +20,7 @@ final class ManifestFault: RecheckedFault {
     init(of one: ManifestCase, in system: ManifestSystem) {
         (of, health, schema) = (one, system.profile.health, system.profile.manifest.version)
         (testbed, lasting) = (system.testbed, system.lasting)
+        argo = ArgoReactions(in: system.profile)
     }
 
     var kind: String { of.inject.map(\.summary).joined(separator: ", ") }
@@ -80,6 +82,14 @@ final class ManifestFault: RecheckedFault {
         guard !schema.faultMustBeGone else { return }
         let fails = await HealthCheck(probes: health.probes + of.expect.probes).anyFails(in: testbed)
         isSeenOtherwise.store(fails, ordering: .relaxed)
+    }
+
+    func awaitReactions() async -> String? {
+        // The other faults change no object of Kubernetes.
+        let mayChangeObjects = of.inject.contains {
+            $0 is ShellCommand || $0 is ClaimDeletion || $0 is BadCommit || $0 is VolumeObjectsDeletion
+        }
+        return mayChangeObjects ? await argo?.awaitEnd(in: testbed) : nil
     }
 
     func awaitEnd(within longer: Duration?) async throws -> FaultEnd {

@@ -5,22 +5,33 @@ import StrictYAML
 package import Surveys
 
 extension ManifestProfile {
+    /// A step of a case's backup; the machine is nil for the operator's side.
+    package enum BackupStep: Sendable, Equatable {
+        case command(String, machine: String?)
+        case job(String, machine: String?)
+
+        fileprivate init?(_ action: any Action) {
+            switch action {
+            case let command as ShellCommand: self = .command(command.script, machine: command.machine)
+            case let run as JobRun: self = .job(run.job, machine: run.target)
+            case let run as CronJobRun: self = .job("\(run.cronJob)", machine: nil)
+            default: return nil
+            }
+        }
+    }
+
     /// What the text of a case says about its data.
     package struct CaseOutline: Sendable {
         package let drill: String, name: String
         package let targets: Targets
-        /// The commands of its backup; the machine is nil for the operator's side.
-        package let backup: [(script: String, machine: String?)]
+        package let backup: [BackupStep]
     }
 
     package var caseOutlines: [CaseOutline] {
         cases.map { one in
             CaseOutline(
                 drill: one.declared.drill, name: one.declared.name, targets: one.targets,
-                backup: one.backup.compactMap {
-                    ($0 as? ShellCommand).map { ($0.script, $0.machine) }
-                        ?? ($0 as? CronJobRun).map { ($0.script, nil) }
-                })
+                backup: one.backup.compactMap(BackupStep.init))
         }
     }
 

@@ -81,7 +81,8 @@ struct ManifestSystem: SurveyedSystem {
     }
 
     var probes: [(name: String, check: @Sendable () async throws -> Void)] {
-        profile.health.probes.map { name, probe in
+        let testbed = testbed.with { $0.environment[GitOps.withoutRefresh] = "1" }
+        return profile.health.repeated.probes.map { name, probe in
             (
                 name,
                 {

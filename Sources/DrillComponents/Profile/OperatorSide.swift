@@ -72,6 +72,7 @@ struct OperatorSide: Sendable {
             mounts.append(Mount(source: "\(sandbox.folder)/mine", target: "\(Self.home)/lab/mine"))
         }
         var root = OperatorRoot(home: home, mounts: mounts, environment: environment)
+        try OperatorPrograms.add(to: &root, in: sandbox)
         if manifest.downloads?.forDrills != nil || !manifest.buckets.isEmpty || manifest.base != nil {
             PublicAuthorities(sandbox: sandbox.folder).add(to: &root)
         }

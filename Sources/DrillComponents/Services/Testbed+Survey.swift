@@ -80,13 +80,13 @@ extension Testbed {
             if found.unread.isEmpty {
                 return LabSurvey(joining: [found, LabSurvey(running: [request.place])])
             }
-            guard found.unread.contains(where: { $0.reason == LabSurvey.Unread.timedOut }) else { return nil }
+            guard found.unread.contains(where: { $0.isTimeout == true }) else { return nil }
         } catch {
             guard error.isExpiredWait else { return nil }
         }
         var late = LabSurvey()
         late.unread = [
-            .init(place: request.place, what: "its files", kinds: [], reason: LabSurvey.Unread.timedOut)
+            .timeout(of: "its files", in: request.place)
         ]
         return late
     }

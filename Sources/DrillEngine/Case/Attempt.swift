@@ -74,22 +74,28 @@ struct Attempt: Sendable {
         return (try evidence.finish(verdict), evidence)
     }
 
-    /// Keeps the logs, and shortens the reason; the verdict is written even if the journal takes none of this.
+    /// Keeps record and logs, and shortens the reason; the verdict is written even if the journal takes none of this.
     ///
     /// Texts are redacted before they are cut, since half a secret would not be recognised.
     private func explain(_ verdict: inout Verdict) {
         let journal = evidence.journal
+        if verdict.backups == nil, verdict.mutation == nil, record.cutOff == nil {
+            do { try evidence.keep(record: record) } catch {
+                verdict.note("The case's record was not kept: \(error).")
+            }
+        }
         for var log in logs {
             let lines = journal.redact(log.text).split(separator: "\n").suffix(300)
             log.text = lines.map { $0.prefix(600) }.joined(separator: "\n")
             _ = try? journal.record(.logged(log))
         }
-        let reason = journal.redact(verdict.reason)
-        guard lab.system is any ProbedSystem, reason.brief != reason else { return }
-        var log = JournalEntry.Logged(machine: "the drill", text: reason)
+        guard lab.system is any ProbedSystem, let full = verdict.explanation?.map(journal.redact),
+            full.brief != full
+        else { return }
+        var log = JournalEntry.Logged(machine: "the drill", text: full.sentence)
         log.of = "The reason in full"
         _ = try? journal.record(.logged(log))
-        verdict.reason = reason.brief
+        verdict.explain(full.brief)
     }
 }
 

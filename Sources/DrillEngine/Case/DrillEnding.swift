@@ -26,8 +26,8 @@ extension Objection {
     init(_ error: any Error, cause: Verdict.Cause) {
         switch error {
         case let objection as Objection: self = objection
-        case DrillEnding.failed(let reason): self = .failed(cause, reason)
-        case is CancellationError: self = .unproven(.cutOff, Verdict.wasCutOff)
+        case DrillEnding.failed(let reason): self = .failed(cause, Explanation([reason]))
+        case is CancellationError: self = .unproven(.cutOff, Explanation([Verdict.wasCutOff]))
         default: self = .unproven(cause, "\(error)")
         }
     }

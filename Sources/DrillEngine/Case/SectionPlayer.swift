@@ -108,17 +108,17 @@ struct SectionPlayer: Sendable {
     }
 
     private func ending(of outcome: SectionOutcome) -> Objection? {
-        guard let message = outcome.message else { return nil }
+        guard var explanation = outcome.explanation else { return nil }
         let now = journal.elapsed.seconds
         let mayNeedTime = outcome.steps.last?.hasExpired == true && system is any ProbedSystem
-        let next = mayNeedTime ? "; next: If the step needs more time, set the drill's `stepTimeout`." : ""
+        if mayNeedTime { explanation.next = "If the step needs more time, set the drill's `stepTimeout`." }
         return switch outcome.end {
         case .followed: nil
         case .failed, .notRun:
             .failed(
-                .section, message + next, withoutOutput: outcome.failureWithoutOutput,
+                .section, explanation, withoutOutput: outcome.failureWithoutOutput,
                 after: outcome.secondsOfExpiredStep.map { .init(from: now - $0, to: now) })
-        case .unplayed: .unproven(.section, message)
+        case .unplayed: .unproven(.section, explanation)
         case .interrupted(let line): .unproven(.cutOff, "\(Verdict.wasCutOff) at \(outcome.file):\(line)")
         }
     }
@@ -130,10 +130,10 @@ extension String {
 
 extension SectionOutcome {
     /// Where and how the section ended early, without a word that a step has printed; nil if no step failed.
-    var failureWithoutOutput: String? {
+    var failureWithoutOutput: Explanation? {
         guard case .failed(let line, _) = end else { return nil }
-        return
-            "\(file):\(line): \(steps.last?.exit.map { "the step failed with exit status \($0)" } ?? "the step did not end")"
+        let fact = steps.last?.exit.map { "the step failed with exit status \($0)" } ?? "the step did not end"
+        return Explanation([fact], at: .init(file: file, line: line))
     }
 
     /// For how long the step that failed had run, if it only ran out of time: the drill's, or that of its own command.

@@ -54,7 +54,7 @@ struct UnchangedLab: Sendable {
             return try await jobs.run(in: sandbox, surveyedAs: scratch.survey(), changed: [:]) { _ in }
         }
         // A job may have failed by chance, and would then excuse its failure after each later change.
-        if seen.jobs.allSatisfy({ $0.failure == nil }) {
+        if seen.jobs.allSatisfy({ $0.failure == nil || $0.neverRuns == true }) {
             try? await cache.store(JSONEncoder().encode(seen), kind: kind, key: key)
         }
         return seen

@@ -3,9 +3,14 @@ package import Machines
 
 /// A sandbox that is restored before a case asks for it, and that gives way to any other which waits for room.
 package actor SpareLab {
+    /// An older one is replaced, since its jobs make it differ more and more from a fresh lab.
+    private static let lifetime = Duration.seconds(900)
+
+    private var renewing: Task<Void, Never>?
     private var restoring: Task<Sandbox?, Never>?
     private var givingWay: Task<Void, Never>?
     private var reading: Task<Void, Never>?
+    private var began = ContinuousClock.now
     private var latest: EarlyReading?
     /// Whether its restore and its first reading are over, so that it takes little of the host.
     package private(set) var isReady = false
@@ -20,6 +25,7 @@ package actor SpareLab {
         async
     {
         guard (try? await builder.obstacle() == nil) == true, restoring == nil else { return }
+        began = .now
         restoring = Task {
             try? await builder.restore(checkpoint, purpose: "ready for the next saved section")
         }
@@ -27,6 +33,13 @@ package actor SpareLab {
         givingWay = Task {
             while (try? await Task.sleep(for: .seconds(1))) != nil {
                 if (try? await builder.waiting()) != 0, !Task.isCancelled { await discard() }
+                guard .now > began + Self.lifetime, !Task.isCancelled else { continue }
+                // Handing it over cancels this task.
+                renewing = Task {
+                    await handOver()?.value?.close()
+                    if !Task.isCancelled { await prepare(checkpoint, of: profile, by: builder) }
+                }
+                return
             }
         }
     }
@@ -42,13 +55,15 @@ package actor SpareLab {
 
     /// Ends it, or its restore.
     package func discard() async {
+        renewing?.cancel()
+        await renewing.take()?.value
         let restoring = handOver()
         restoring?.cancel()
         await restoring?.value?.close()
     }
 
     /// The sandbox, which the caller then owns; nil if there is none, or it has stopped.
-    func take() async -> (sandbox: Sandbox, reading: EarlyReading?)? {
+    func take() async -> (sandbox: Sandbox, reading: EarlyReading?, age: Duration)? {
         let (found, reading) = (latest, reading)
         guard let restoring = handOver() else { return nil }
         let sandbox = await withTaskCancellationHandler {
@@ -57,7 +72,7 @@ package actor SpareLab {
             restoring.cancel()
         }
         await reading?.value
-        if let sandbox, sandbox.namespace.isOpen { return (sandbox, found) }
+        if let sandbox, sandbox.namespace.isOpen { return (sandbox, found, began.duration(to: .now)) }
         await sandbox?.close()
         return nil
     }

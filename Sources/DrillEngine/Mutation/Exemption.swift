@@ -49,12 +49,9 @@ enum Exemption: Hashable {
         guard asWritten.result == .passed, isAnswered(by: verdict) else { return nil }
         guard verdict.result == .passed else { return verdict.reason }
         guard case .mayDiffer = self else { return nil }
-        // Each sentence begins with a place, a kind and a name. Its counts differ from run to run.
-        let labels = (asWritten.survey?.declared ?? []).map {
-            $0.split(separator: " ").prefix(3).joined(separator: " ") + " "
-        }
-        return verdict.warnings?.first {
-            labels.contains(where: $0.contains) && asWritten.warnings?.contains($0) != true
+        let declared = asWritten.survey?.declaredItems ?? []
+        return verdict.survey?.warnedItems?.first(where: declared.contains).map {
+            "the case warns of `\($0)`"
         }
     }
 }

@@ -44,8 +44,8 @@ struct Apply: Phase {
         record.doubts.append(
             .unproven(
                 .memoryLimit,
-                "the change adds or lowers a memory limit, and these machines enforce none: "
-                    + "\(limited.joined(separator: ", ")); next: drillctl apply --provider qemu"))
+                "the change adds or lowers a memory limit, and these machines enforce none: \(limited.joined(separator: ", "))",
+                next: "drillctl apply --provider qemu"))
     }
 
     /// The services of a lab whose machines enforce no memory limit; nil for any other lab.

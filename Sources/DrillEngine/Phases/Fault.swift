@@ -67,6 +67,9 @@ struct Confirm: Phase {
             await lab.trace(\.afterFault, &record)
             try await lab.clients.tryEveryStore(broken: injected, since: moment) { lab.now }
         }
+        if isEnforced, let busy = await (fault as? any RecheckedFault)?.awaitReactions() {
+            record.draft.note("The section began while \(busy).")
+        }
         if let lateBackup { try await backUpTheDamage(lateBackup, in: lab, &record) }
         if isEnforced || lateBackup != nil { record.draft.addWait(lab.now - moment) }
     }

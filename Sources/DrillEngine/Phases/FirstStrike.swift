@@ -24,10 +24,9 @@ struct FirstStrike: Phase {
         await lab.probing.stop(in: lab, &first)
         await lab.clients.abandon()
         (record.survey, record.draft.steps) = (first.survey, first.draft.steps)
-        guard var ending = first.ending else { return lab.say("the same fault comes again") }
+        guard let ending = first.ending else { return lab.say("the same fault comes again") }
         try Task.checkCancellation()
-        if ending.result == .failed { ending.reason = "after the first fault, \(ending)" }
-        throw ending
+        throw ending.led(by: ending.result == .failed ? "after the first fault, " : "")
     }
 
     private struct StopClients: Phase {

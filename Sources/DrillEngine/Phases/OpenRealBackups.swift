@@ -26,7 +26,8 @@ struct OpenRealBackups: Phase {
         guard !record.section.isByHand else {
             throw Objection.unproven(
                 cause,
-                "a case that reads real backups cannot be recovered by hand, since its lab must be deleted; next: drillctl run"
+                "a case that reads real backups cannot be recovered by hand, since its lab must be deleted",
+                next: "drillctl run"
             )
         }
         let backups = try await open()

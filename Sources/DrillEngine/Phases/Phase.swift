@@ -28,7 +28,7 @@ extension CaseLab {
 func provingNothing<Value>(_ cause: Verdict.Cause, _ words: String, ifThrowing body: () async throws -> Value)
     async throws -> Value
 {
-    do { return try await body() } catch let error where !(error is DrillEnding) {
+    do { return try await body() } catch let error where !(error is DrillEnding || error is Objection) {
         try Task.checkCancellation()
         throw Objection.unproven(cause, "\(words): \(error)")
     }

@@ -26,7 +26,7 @@ struct Settle: Phase {
 
     /// Waits only until the lab is healthy, and serves its clients.
     func awaitService(in lab: CaseLab) async throws {
-        try await awaitWrites(since: health(of: lab).at, in: lab) { "" }
+        try await awaitWrites(since: health(of: lab).at, in: lab) { [] }
     }
 
     /// Waits until the fault is gone, and records it if that is not known.
@@ -45,14 +45,16 @@ struct Settle: Phase {
         } catch let error as FaultRemains {
             let wait = lab.wait(since: began)
             let lost = await lostData(in: lab, record)
-            let remains = FaultRemains(lost + error.sign, next: lost.isEmpty ? error.next : nil)
-            throw Objection.failed(.faultRemains, "\(remains)", after: wait)
+            let signs = Explanation(lost + [error.sign], next: lost.isEmpty ? error.next : nil)
+            throw Objection.failed(.faultRemains, "\(FaultRemains.words): \(signs)", after: wait)
         } catch let error as WaitError {
             throw Objection.failed(.faultRemains, "\(complaint): \(error)", after: lab.wait(since: began))
         } catch let ending as DrillEnding {
             throw Objection(ending, cause: .faultRemains)
         }
-        if case .unproven(let reason) = end { record.doubts.append(.unproven(.faultRemains, reason)) }
+        if case .unproven(let reason) = end {
+            record.doubts.append(.unproven(.faultRemains, Explanation([reason])))
+        }
         if case .noted(let note) = end { record.note(quoting: note) }
         return end
     }
@@ -69,7 +71,7 @@ struct Settle: Phase {
         while try await returnsToBaseline(lab) { (seen, served) = try await health(of: lab) }
         // A lab that is still broken is the truer reason, so this one has waited until now.
         if let silence = record.section.silence {
-            throw Objection.failed(.section, silence, withoutOutput: silence)
+            throw Objection.failed(.section, Explanation([silence]), withoutOutput: Explanation([silence]))
         }
         seen = seen.mapValues(record.shown)
         let healthy = try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
@@ -104,24 +106,23 @@ struct Settle: Phase {
         }
     }
 
-    private func awaitWrites(since moment: Double, in lab: CaseLab, hint: () async -> String) async throws {
+    private func awaitWrites(since moment: Double, in lab: CaseLab, hint: () async -> [String]) async throws {
         let began = lab.now
         do { try await lab.clients.getThrough(since: moment) } catch let error as WaitError {
             let wait = lab.wait(since: began)
             throw Objection.failed(
-                cause, "\(complaint): \(await hint())\(error)",
+                cause, "\(complaint): \(Explanation(await hint()) + error.explanation)",
                 withoutOutput: "a store accepts no writes after the recovery", after: wait)
         }
     }
 
-    /// The data that is gone or has become less, as the beginning of a reason; empty if there is none.
-    private func lostData(in lab: CaseLab, _ record: CaseRecord) async -> String {
+    /// The data that is gone or has become less.
+    private func lostData(in lab: CaseLab, _ record: CaseRecord) async -> [String] {
         guard let rules = record.rules, rules.areEnforced, record.surveysData, let survey = record.survey,
             let after = try? await (lab.system as? any SurveyedSystem)?.survey(
                 withData: true, after: survey.before)
-        else { return "" }
-        let losses = survey.compare(after, by: rules).differences.filter(\.isLostData)
-        return losses.isEmpty ? "" : "\(losses.summary); "
+        else { return [] }
+        return survey.compare(after, by: rules).differences.filter(\.isLostData).facts
     }
 
     /// Waits until everything that the baseline covers is as it was before the fault; returns whether it had to wait.

@@ -41,7 +41,8 @@ struct StayHealthy: Phase {
             _ = try await lab.system.becomesHealthy(within: .seconds(15) * lab.slowdown)
         } catch let error where error is WaitError || error is Unhealthy {
             throw Objection.failed(
-                cause, "\(complaint): \(error)", withoutOutput: complaint, after: lab.wait(since: began))
+                cause, "\(complaint): \(error)", withoutOutput: Explanation([complaint]),
+                after: lab.wait(since: began))
         }
         if await !holds {
             record.draft.note("A probe failed once more after the recovery, and then succeeded again.")

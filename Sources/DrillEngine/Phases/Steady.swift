@@ -78,7 +78,9 @@ struct Steady: Phase {
                 (record.backedUp, record.ledger.backupInterval) = (
                     lab.now, backup.productionInterval?.seconds
                 )
-                try await backup.take()
+                do { try await backup.take() } catch let error as JobNeverRuns {
+                    throw Objection.failed(.backup, "\(error)")
+                }
                 await lab.trace(\.afterBackup, &record)
                 try await lab.clients.getThrough(since: lab.now)
             }

@@ -31,14 +31,16 @@ struct WindUp: Phase {
         lab.learnSecrets()
     }
 
-    /// A drill's body may have caught what a phase has thrown, or have thrown an error of its own.
+    /// What a phase has thrown counts even if the body of a drill has caught it, or has thrown something else.
     private func ending(of record: CaseRecord, isRefused: Bool) -> Objection? {
-        guard let error else { return nil }
+        guard let error else { return record.ending }
         // While the sandboxes are being closed, an error says nothing about the runbook.
         let thrown = Objection(
             OpenSandboxes.areClosing ? CancellationError() : error, cause: isRefused ? .start : cause)
-        // The ruling finds this one by itself.
-        guard thrown.reason != Ruling.finalObjection(to: record)?.reason else { return nil }
-        return thrown.reason == record.ending?.reason ? record.ending : thrown
+        guard thrown.cause != .cutOff else { return record.cutOff ?? thrown }
+        // The ruling finds a final objection by itself.
+        let final = Ruling.finalObjection(to: record)
+        guard let ending = record.ending else { return final == nil ? thrown : nil }
+        return ending == final ? nil : ending
     }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Foundation
 import Judges
 import Machines
@@ -104,7 +105,7 @@ struct QuietRuns: Sendable {
             try await lab.run(plan, in: place) { made in
                 let key = try lab.key(of: made.plan)
                 var run = made
-                run.id = String(key.digest.prefix(16))
+                run.id = try String((key.digest.utf8 + JSONEncoder().encode(made)).sha256.prefix(16))
                 if run.doubt == nil {
                     try? await cache.store(JSONEncoder().encode(run), kind: Self.kind, key: key)
                 }

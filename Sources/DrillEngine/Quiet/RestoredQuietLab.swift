@@ -18,12 +18,15 @@ struct RestoredQuietLab: QuietLab {
     /// For a change, what runs in the place of a case's backup.
     var jobs: (any ScheduledJobs)?
 
+    private var isRecorded: Bool { fixture.subject.settings.recordings != nil }
+
     func key(of plan: QuietRun.Plan) throws -> CacheKey {
         var key = CacheKey()
         try key.add("checkpoint", file: fixture.checkpoint.entry.manifest)
         key.add("engine", string: PackageVersion.number)
         for (name, source) in SurveyRequest.modules { key.add("reader \(name)", string: source) }
         try profile.addSurveyInputs(to: &key, withBackupOf: plan.takesBackup ? one : nil)
+        if isRecorded { key.add("with its surveys", string: "") }
         key.add("plan", string: plan.words)
         if plan.repeatsRequests {
             key.add("requests", string: requests.map(\.source).joined(separator: "\n"))
@@ -62,6 +65,7 @@ struct RestoredQuietLab: QuietLab {
                     ? try await afterBoot(stage, of: system, from: first, running: running)
                     : QuietRun(stage, churn: Churn(from: first, to: running))
                 run.lacksRequest = lacksRequest
+                run.surveys = isRecorded ? [first, running] + (run.surveys ?? []) : nil
                 guard try await goesOn(run) else { return }
             }
         }
@@ -104,7 +108,10 @@ struct RestoredQuietLab: QuietLab {
                 readsTwice: false
             ) { SurveyComparison(from: first, to: $0, churn: churn) }
             churn = Churn(from: first, running: running, booted: booted)
-            if churn.boot.late.isEmpty { return QuietRun(stage, churn: churn) }
+            guard churn.boot.late.isEmpty else { continue }
+            var run = QuietRun(stage, churn: churn)
+            run.surveys = [booted]
+            return run
         }
         let late = churn.boot.late.joined(separator: ", ")
         return QuietRun(

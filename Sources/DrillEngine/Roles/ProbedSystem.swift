@@ -2,7 +2,7 @@
 ///
 /// Every lab of a manifest is one.
 package protocol ProbedSystem: SystemUnderTest {
-    /// Its probes, each of which throws unless it holds.
+    /// Its probes, each of which throws unless it holds, and asks no controller to do anything.
     var probes: [(name: String, check: @Sendable () async throws -> Void)] { get }
     /// Whether something that kept dying even before the fault makes a case unproven, and is not only noted.
     var mustBeginCalm: Bool { get }
@@ -56,6 +56,10 @@ package struct Service: Decodable, Sendable, Equatable {
 package protocol RecheckedFault: FaultInjector {
     /// Finds out what else can see the fault, while it is certain to be there.
     func didConfirm() async
+    /// Waits until the lab's controllers have reacted to it, as they have long before an operator begins.
+    ///
+    /// - Returns: What still goes on when the time is over.
+    func awaitReactions() async -> String?
     /// Waits until the fault is gone.
     ///
     /// - Parameter timeout: A longer wait than the fault's own, for a person who is still at work.

@@ -1,3 +1,4 @@
+package import Basics
 package import Machines
 package import Surveys
 
@@ -25,18 +26,18 @@ package protocol SurveyedProfile: Profile {
 }
 
 /// A lab has not become healthy after a boot.
-package struct FailedBoot: Error, CustomStringConvertible {
+package struct FailedBoot: Error, Explained, CustomStringConvertible {
     /// The probes and the units that have failed.
     let names: Set<String>
-    package let description: String
+    package let explanation: Explanation
+    package var description: String { explanation.sentence }
     /// Whether more time might have helped.
     let isTimeout: Bool
 
     /// - Parameter units: The last error of each unit that has failed, by words such as `unit nginx.service on web`.
     package init(_ health: Unhealthy, units: [String: String]) {
         names = Set(health.names + units.keys)
-        description = (units.sorted(by: <).map { "\($0) has failed: \($1)" } + ["\(health)"]).joined(
-            separator: "; ")
+        explanation = Explanation(units.sorted(by: <).map { "\($0) has failed: \($1)" }) + health.explanation
         isTimeout = units.isEmpty
     }
 }

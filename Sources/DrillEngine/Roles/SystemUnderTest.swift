@@ -1,3 +1,4 @@
+package import Basics
 public import Boundary
 import DrillManifest
 public import Evidence
@@ -55,15 +56,17 @@ public protocol Baseline: Sendable {
 }
 
 /// Everything that kept a lab from being healthy.
-public struct Unhealthy: Error, CustomStringConvertible {
+public struct Unhealthy: Error, Explained, CustomStringConvertible {
     /// All of it, in one line.
     public let description: String
     /// The names of the failed checks: for a manifest, the probes' names.
     let names: [String]
+    package let explanation: Explanation
 
     /// Makes the error from one line for each part.
     public init(_ parts: [String]) {
-        description = parts.joined(separator: "; ")
+        explanation = Explanation(parts)
+        description = explanation.sentence
         names = parts.map { String($0.prefix { $0 != ":" }) }
     }
 }

@@ -94,6 +94,11 @@ public actor CurrentRun {
                 if spare?.reading?.holds(for: fixture.environment.profile) == true {
                     draft.earlyReading = spare?.reading
                 }
+                if let age = spare?.age, age > .seconds(60) {
+                    draft.verdict.note(
+                        "The lab had waited for \(age.inWords), and its jobs may have run. `drillctl run` uses a fresh one."
+                    )
+                }
                 try await missed.open(draft.run, blank: draft.verdict)
                 hasLab = true
                 return try await body(sandbox, draft)
@@ -132,6 +137,7 @@ public actor CurrentRun {
                 try await fixture.observesAgain ? inspection.observe() : inspection.observe(onceFor: fixture)
             try run.update { record in
                 record.observed = parity.observations
+                record.observedAt = parity.taken
                 record.substitutions = parity.substitutions
             }
             return parity

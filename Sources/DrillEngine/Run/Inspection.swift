@@ -12,6 +12,9 @@ struct Inspection: Sendable {
         let observations: [ParityObservation]
         /// What is not as in prod.
         let substitutions: [Substitution]
+        var taken = Timestamp.now
+
+        var isRecent: Bool { (0...900).contains(Timestamp.now.seconds(since: taken)) }
 
         /// The observed versions by component.
         var versions: [String: String] {
@@ -49,7 +52,7 @@ struct Inspection: Sendable {
         try IsolationPolicy().admit(checks)
     }
 
-    /// What runs in every restore of a checkpoint; if that is as declared, it is kept in the cache for later runs.
+    /// What runs in every restore of a checkpoint; if that is as declared, the runs of the next 15 minutes use it too.
     func observe(onceFor fixture: DrillFixture) async throws -> Parity {
         guard let profile = profile as? any SurveyedProfile else { return try await observe() }
         var key = CacheKey()
@@ -61,7 +64,7 @@ struct Inspection: Sendable {
         key.add("kernel", string: HostFiles.text("/proc/version") ?? "")
         let cache = fixture.environment.cache
         if let data = try? await cache.data(kind: "parity", key: key),
-            let known = try? JSONDecoder().decode(Parity.self, from: data)
+            let known = try? JSONDecoder().decode(Parity.self, from: data), known.isRecent
         {
             return known
         }

@@ -31,7 +31,7 @@ struct BreakSearch {
         var last = attempt
         let finding = result == .passed ? "No single break fails this case, but it" : "This case"
         let reason = first.evidence.journal.redact(first.verdict.reason).brief
-        last.verdict.note("\(finding) failed with many breaks in a row: \(reason)")
+        last.verdict.warn("\(finding) failed with many breaks in a row: \(reason)")
         return last
     }
 

@@ -5,6 +5,7 @@ package struct CaseFiles {
     package static let journal = "journal.jsonl"
     package static let ledger = "ledger.jsonl"
     package static let verdict = "verdict.json"
+    package static let record = "record.json"
     /// The names of all files in a case's folder that the chain covers.
     static let names = [journal, ledger, verdict]
     /// The name of the run's record, in the run's folder.

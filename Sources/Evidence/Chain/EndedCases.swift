@@ -13,7 +13,8 @@ extension EvidenceStore {
             guard open.contains(CaseFiles(folder: one.folder, root: root).path) else { return one }
             var verdict = one.verdict
             (verdict.result, verdict.cause) = (.unproven, .cutOff)
-            verdict.reason = "\(Verdict.wasCutOff) before its verdict was entered in the chain"
+            verdict.explain("\(Verdict.wasCutOff) before its verdict was entered in the chain")
+            verdict.survey?.factsInReason = nil
             return VerdictList.Case(folder: one.folder, verdict: verdict)
         }
     }

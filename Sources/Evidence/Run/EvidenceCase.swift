@@ -54,6 +54,23 @@ public final class EvidenceCase: Sendable {
         }
     }
 
+    /// Keeps what the verdict was judged from, without secrets; the chain does not cover it.
+    package func keep(record: some Encodable) throws {
+        var search = LastSearch(knowing: journal.redactor)
+        func isClean(_ data: Data) -> Bool {
+            let text = String(decoding: data, as: UTF8.self)
+            return search.clean(text).utf8.elementsEqual(data)
+        }
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .withoutEscapingSlashes
+        var data = try encoder.encode(record)
+        if !isClean(data) {
+            data = try encoder.encode(search.clean(JSONDecoder().decode(JSONValue.self, from: data)))
+            guard isClean(data) else { throw DrillError("a part of it looks like a secret") }
+        }
+        try Files.replace(folder.appending(path: CaseFiles.record), with: data)
+    }
+
     /// The file of the verdict, `verdict.json`.
     public var verdictFile: URL { folder.appending(path: CaseFiles.verdict) }
 
@@ -78,7 +95,8 @@ public final class EvidenceCase: Sendable {
             return written
         } catch {
             verdict.result = .unproven
-            verdict.reason = "its result could not be recorded in the chain: \(error)"
+            verdict.explain("its result could not be recorded in the chain: \(error)")
+            verdict.survey?.factsInReason = nil
             // A full disk may take no second copy; a case without a verdict counts as unproven too.
             if (try? Self.write(verdict, journal.redactor, to: folder)) == nil {
                 try? FileManager.default.removeItem(at: verdictFile)

@@ -31,6 +31,8 @@ public struct RunRecord: Codable, Sendable, Equatable {
     public var substitutions: [Substitution]
     /// What was observed in the guests, compared with prod and with what the profile declares.
     public var observed: [ParityObservation]
+    /// When that was observed, which may have been in an earlier run of the same checkpoint.
+    package var observedAt: Timestamp?
     /// The commit of the checkout; absent outside one.
     public var commit: String?
     /// Whether the checkout differed from that commit.

@@ -16,30 +16,24 @@ package struct Diagnosis: Sendable {
     package init?(_ verdict: Verdict) {
         guard verdict.result != .passed else { return nil }
         // A probe quotes the answer of a web server, whose error page only repeats its status.
-        let clauses = verdict.reason.clauses.map { $0.replacing(/(?i) <(!doctype|html)\b[^`]*/, with: "") }
-        var facts = Array(clauses.prefix { !$0.hasPrefix("next: ") })
-        let own = clauses.dropFirst(facts.count).joined(separator: "; ").trimmingPrefix("next: ")
-        next = own.isEmpty ? verdict.advice?.first ?? Self.usualStep(after: verdict) : String(own)
+        var own = (verdict.explanation ?? Explanation([verdict.reason])).map {
+            $0.replacing(/(?i) <(!doctype|html)\b[^`]*/, with: "")
+        }
+        next = own.next ?? verdict.advice?.first ?? Self.usualStep(after: verdict)
 
         // A change has a list of its own.
         let survey = verdict.change == nil ? verdict.survey : nil
         let found = (verdict.cause == .notSeen ? survey?.notSeen : survey?.differences) ?? []
         let more = found.count > Self.mostDifferences ? ["`drillctl report` lists more."] : []
         differences = found.prefix(Self.mostDifferences) + more
-        // A reason that comes from these quotes the first few, each after its place, kind and name.
-        let labels = found.map { $0.split(separator: " ").prefix(3).joined(separator: " ") }
-        if let first = facts.first, let start = labels.first.flatMap({ first.firstRange(of: $0) }) {
+        if let count = survey?.factsInReason, !found.isEmpty {
             let words =
                 verdict.cause == .notSeen
                 ? "it is not known whether all data is restored" : "the lab is not as it was before the fault"
-            facts =
-                [first[..<start.lowerBound] + words]
-                + facts.dropFirst().filter { fact in
-                    !(labels + ["the report has "]).contains(where: fact.hasPrefix)
-                }
+            own.facts = [words] + own.facts.dropFirst(count)
         }
-        facts = Self.namingCommandsOnce(facts)
-        headline = facts.first ?? verdict.reason
+        let facts = Self.namingCommandsOnce(own.lines)
+        headline = facts[0]
         let place = verdict.section.map { "in the section \"\($0.title)\", which begins at line \($0.line)" }
         details = (verdict.steps.isEmpty ? [] : [place].compactMap(\.self)) + facts.dropFirst()
     }

@@ -1,3 +1,4 @@
+package import Basics
 package import Foundation
 
 /// The outcome of one case of a drill: the content of `verdict.json`.
@@ -57,6 +58,8 @@ public struct Verdict: Codable, Sendable, Equatable {
     public var result: Result
     /// The reason, in one sentence that names the line of the runbook if one is to blame.
     public var reason: String
+    /// The parts that the reason was made from; absent in a pass, and before 1.6.0.
+    package private(set) var explanation: Explanation?
     /// The kind of that reason, for programs; absent in a pass.
     package var cause: Cause?
     /// What a reader should know besides, one sentence each, such as what a loss means at prod's backup schedule.
@@ -134,6 +137,12 @@ public struct Verdict: Codable, Sendable, Equatable {
 }
 
 extension Verdict {
+    /// Sets the reason, and keeps its parts.
+    package mutating func explain(_ explanation: Explanation) {
+        self.explanation = explanation
+        reason = explanation.sentence
+    }
+
     /// Adds what a reader should know besides.
     package mutating func note(_ sentence: String) { notes = (notes ?? []) + [sentence] }
 

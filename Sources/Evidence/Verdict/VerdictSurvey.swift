@@ -37,12 +37,17 @@ extension Verdict {
         package private(set) var hit: [Hit]?
         /// What was hit, and is neither shown to be back nor shown to be different, one sentence each.
         package private(set) var notSeen: [String]?
-        /// The quiet runs that have shown ``changesByItself``, each by its name in the cache and what was done in it.
+        /// The quiet runs that have shown ``changesByItself``, each by a digest of what it saw, and what was done in it.
         package var quietRuns: [String]?
         /// The databases, volumes and data folders that the fault has destroyed, as the table of all data names them.
         package var destroyed: [String]?
         /// Those of which it has left some files, or of which the case's `mayDiffer` has excused some.
         package var partlyDestroyed: [String]?
+
+        /// How many facts of the verdict's reason repeat ``differences`` or ``notSeen``.
+        package var factsInReason: Int?
+        /// The labels of the items in ``declared``, and of those that only get a warning.
+        package var declaredItems: [String]?, warnedItems: [String]?
 
         /// Keeps the first hundred entries of each list.
         package init(

@@ -25,21 +25,24 @@ struct AllowedLoss {
     }
 
     /// How many writes are lost, from when, and why that is not allowed.
-    func words(for lost: [WriteHistory.Write]) -> String {
+    func words(for lost: [WriteHistory.Write]) -> Explanation {
         // No key is offered for this, since it would hide that the section destroys what the fault has spared.
         if since == nil, !discards, lost.contains(where: { $0.number == firstInFault?.number }) {
-            return
-                "\(store): the section has rolled this store back, although it kept working through the fault; "
-                + "\(lost.count == 1 ? "1 write is" : "\(lost.count) writes are") lost; next: restore only what was damaged"
+            return Explanation(
+                [
+                    "\(store): the section has rolled this store back, although it kept working through the fault",
+                    "\(lost.count == 1 ? "1 write is" : "\(lost.count) writes are") lost",
+                ], next: "restore only what was damaged")
         }
         let groups = Dictionary(grouping: lost, by: whyNot).sorted { $0.value[0].number < $1.value[0].number }
-        return groups.map { why, writes in
+        let facts = groups.map { why, writes in
             let (first, last) = (moment(writes[0].ended), moment(writes[writes.count - 1].ended))
             let numbers = LedgerAccount.ranges(writes.map(\.number))
             return writes.count == 1
                 ? "\(store): 1 write is lost (number \(numbers), from \(first) the fault): it is \(why)"
                 : "\(store): \(writes.count) writes are lost (numbers \(numbers), from \(first) to \(last) the fault): they are \(why)"
-        }.joined(separator: "; ")
+        }
+        return Explanation(facts)
     }
 
     private func moment(_ time: Double) -> String {

@@ -44,9 +44,9 @@ struct BackupCheck {
             guard let failure = job.failure else { continue }
             let old = before.jobs.first { successor(of: $0)?.id == job.id }
             if old?.failure != nil {
-                found.append("The job \(job.name) already fails without the change: \(failure)")
+                found.append("The job \(job.name) \(job.verb), also without the change: \(failure)")
             } else if old?.leavesCopy != true {
-                found.append("The job \(job.name) fails after the change: \(failure)")
+                found.append("The job \(job.name) \(job.verb) after the change: \(failure)")
             }
         }
         let explained = before.parts.flatMap(\.jobs) + before.parts.compactMap(\.likelyJob)
@@ -116,7 +116,7 @@ struct BackupCheck {
         guard missed > 0, isSure, let job = jobs.first else { return nil }
         let why =
             successor(of: job).map { new in
-                new.failure.map { "fails: \($0)" }
+                new.failure.map { "\(new.verb): \($0)" }
                     ?? (new.leavesCopy ? "succeeds without reading it" : "leaves no copy")
             } ?? "is no longer scheduled"
         let share = missed < saved.count ? "\(missed.withCommas) of \(saved.count.counting("file")) are " : ""

@@ -31,14 +31,12 @@ struct ChangeCheck {
 
         var data = surveys.first?.objections ?? []
         var boot = late?.cause == .restart ? blaming(late, filling: &verdict) : []
-        for var objection in surveys.dropFirst().flatMap(\.objections) {
+        for objection in surveys.dropFirst().flatMap(\.objections) {
             if objection.result == .failed, record.rebooted != nil {
                 boot.append(objection.afterBoot(in: record))
             } else {
-                if objection.result == .failed {
-                    objection.reason = "after the scheduled jobs, \(objection.reason)"
-                }
-                data.append(objection)
+                data.append(
+                    objection.led(by: objection.result == .failed ? "after the scheduled jobs, " : ""))
             }
         }
         if verdict.checks?.allSatisfy(\.holds) == true {
@@ -110,9 +108,9 @@ struct ChangeCheck {
 
     private var nothingApplied: [Objection] {
         guard change.fileCount > 0, change.notApplied.count == change.fileCount else { return [] }
-        let files = unappliedFiles.map(\.words).joined(separator: "; ")
+        let facts = ["no changed file can take effect in the lab"] + unappliedFiles.map(\.words)
         let next = "If production gets such a file, say how under `provision` or `changes` in the manifest."
-        return [.unproven(.notApplied, "no changed file can take effect in the lab; \(files); next: \(next)")]
+        return [.unproven(.notApplied, Explanation(facts, next: next))]
     }
 
     private var backups: [Objection] {
@@ -120,8 +118,7 @@ struct ChangeCheck {
         return [
             .failed(
                 .backup,
-                (["a backup no longer works"] + gaps.map { "\($0.what): \($0.words)" }).joined(
-                    separator: "; "))
+                Explanation(["a backup no longer works"] + gaps.map { "\($0.what): \($0.words)" }))
         ]
     }
 
@@ -145,7 +142,7 @@ struct ChangeCheck {
             return []
         }
         failure.result = .unproven
-        failure.reason = "the lab does not survive a boot even without the change: \(base.doubt ?? "")"
+        failure.explanation = "the lab does not survive a boot even without the change: \(base.doubt ?? "")"
         return [failure]
     }
 }

@@ -40,11 +40,12 @@ enum CourseCheck {
         guard let recovery = record.draft.recoverySeconds, let budget = record.draft.budgetSeconds,
             recovery > budget
         else { return nil }
-        let words = "recovery took \(recovery.asTime), the budget is \(budget.asTime)"
+        let words: Explanation = "recovery took \(recovery.asTime), the budget is \(budget.asTime)"
         guard !record.host.isEmulating else {
             return .unproven(
                 .budget,
-                "\(words); on emulated machines, which are slower than prod's, that proves nothing; next: use a host with KVM, or containers if the case needs no VMs"
+                words + "on emulated machines, which are slower than prod's, that proves nothing",
+                next: "use a host with KVM, or containers if the case needs no VMs"
             )
         }
         return .failed(
@@ -71,7 +72,7 @@ enum CourseCheck {
         }
         return .unproven(
             .section,
-            "no step of the section \(record.draft.steps.isEmpty ? "ran" : "succeeded"), so the lab came back by "
-                + "itself; next: `drillctl runbook check` shows what is run")
+            "no step of the section \(record.draft.steps.isEmpty ? "ran" : "succeeded"), so the lab came back by itself",
+            next: "`drillctl runbook check` shows what is run")
     }
 }

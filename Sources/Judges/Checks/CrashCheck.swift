@@ -6,7 +6,11 @@ enum CrashCheck {
         let (crashes, complaint) = (record.crashes, "the lab did not stay healthy")
         guard crashes.dying.isEmpty else {
             let names = crashes.dying.joined(separator: ", ")
-            return [.failed(.health, "\(complaint): these keep crashing: \(names)", withoutOutput: complaint)]
+            return [
+                .failed(
+                    .health, "\(complaint): these keep crashing: \(names)",
+                    withoutOutput: Explanation([complaint]))
+            ]
         }
         let old = crashes.stillDying.map { "\($0) was already crashing before the fault" }
         if crashes.mustBeginCalm, let words = old.first {

@@ -78,7 +78,8 @@ package struct LedgerCheck {
     }
 
     private var objectionToWrites: Objection? {
-        var (losses, others) = ([String](), [String]())
+        var losses: [Explanation] = []
+        var others: [String] = []
         for var account in accounts {
             let lost = writes(account.judgement.unconceded, of: account.store)
             if !lost.isEmpty, let allowed = allowedLoss(of: account.store) {
@@ -87,21 +88,21 @@ package struct LedgerCheck {
             }
             if let other = account.complaint { others.append(other) }
         }
-        let complaints = (losses + others).joined(separator: "; ")
+        let complaints = losses.reduce(Explanation([]), +) + Explanation(others)
         guard !accounts.contains(where: { $0.judgement.isSound == false }) else {
             return .failed(
                 .ledger, complaints,
                 withoutOutput: losses.first.map { "the restore has replaced a store's data: \($0)" })
         }
         if let complaint = record.ledger.reportedLoss.flatMap(accounts.lossBeyond) {
-            return .failed(.ledger, complaint)
+            return .failed(.ledger, Explanation([complaint]))
         }
-        guard accounts.count == record.ledger.stores.count, complaints.isEmpty else {
+        guard accounts.count == record.ledger.stores.count, complaints.facts.isEmpty else {
             return .unproven(.ledger, "it is not known whether writes were lost: \(complaints)")
         }
         let gone = accounts.filter { $0.outage == nil }.map(\.store)
         guard record.injected != nil, !gone.isEmpty else { return nil }
-        let words =
+        let words: Explanation =
             "the lab was healthy, but then these stores stopped accepting writes again: \(gone.joined(separator: ", "))"
         return record.ledger.slowStores.isSuperset(of: gone)
             ? .unproven(.ledger, words) : .failed(.ledger, words)
@@ -117,7 +118,7 @@ package struct LedgerCheck {
         }
         .mapValues { max(0, $0 - (record.injected ?? 0)) }
         return record.ledger.budget?.excess(of: ledger, discarded: discarded).map {
-            .failed(.ledger, $0, withoutOutput: $0)
+            .failed(.ledger, Explanation([$0]), withoutOutput: Explanation([$0]))
         }
     }
 

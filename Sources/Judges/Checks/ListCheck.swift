@@ -23,13 +23,13 @@ enum ListCheck {
                     seen: isHarmed ? complaints : "all \(count) acknowledged writes are there"))
             if record.host.isEmulating, !outage.holds, !isHarmed, accounts.allSatisfy({ $0.outage != nil }) {
                 let words = "on emulated machines, which are slower than prod's, a long outage proves nothing"
-                return [.unproven(.check, "\(words); outage: \(outage.seen)")]
+                return [.unproven(.check, Explanation([words, "outage: \(outage.seen)"]))]
             }
         }
         let checks = verdict.checks ?? []
         let problems = checks.filter { !$0.holds }.map { "\($0.name): \($0.seen.prefix { !$0.isNewline })" }
-        let reason = ([ending?.reason].compactMap(\.self) + problems).joined(separator: "; ")
-        ending?.reason = reason
+        let reason = (ending?.explanation ?? Explanation([])) + Explanation(problems)
+        ending?.explanation = reason
         ending?.cause = .check
         return [
             ending,

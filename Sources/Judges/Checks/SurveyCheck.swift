@@ -1,5 +1,5 @@
 package import Evidence
-package import Surveys
+import Surveys
 
 /// Decides whether a lab has all that it had before the fault, whether or not its author has thought of it.
 package struct SurveyCheck {
@@ -55,45 +55,61 @@ package struct SurveyCheck {
         guard found.differences.isEmpty else {
             // Without the traces, what the backup or the fault has changed would be blamed on the section.
             return [
-                timeout(in: traces, besides: "; these differ: \(found.differences.summary)") ?? difference
+                timeout(in: traces, besides: "these differ: \(Explanation(found.differences.facts))")
+                    ?? difference
             ]
         }
-        let unread =
-            "what was read before \(record.event) cannot be read now: \(found.unread.joined(separator: "; "))"
+        let unread: Explanation =
+            "what was read before \(record.event) cannot be read now: \(Explanation(found.unread))"
         return [
             found.isIncomplete ? .unproven(.survey, unread) : nil,
             rules.accountsForDamage ? timeout(in: [survey.before, reading.after] + traces) : nil,
-            found.unseen.isEmpty ? nil : .unproven(.notSeen, found.unseen.summary),
+            found.unseen.isEmpty ? nil : notSeen,
         ].compactMap(\.self)
     }
 
+    private var notSeen: Objection {
+        var objection = Objection.unproven(.notSeen, Explanation(found.unseen.facts))
+        objection.listedFacts = objection.explanation.facts.count
+        return objection
+    }
+
     private var difference: Objection {
-        let words = record.change == nil ? found.differences.summary : Effect.summary(of: found.differences)
+        let facts = Explanation(
+            record.change == nil ? found.differences.facts : Effect.facts(of: found.differences))
+        var objection = Objection.failed(
+            .survey, facts + Explanation(likelyCauses), withoutOutput: facts,
+            after: found.mayAllPass ? reading.wait : nil)
         // A lab with `skipRestart` may be known not to survive a boot, and must still be able to fail.
         if let last = reading.quietRuns.last, let doubt = last.doubt,
             rules.skipRestart == nil || !last.plan.restarts
         {
-            return .unproven(
+            objection = .unproven(
                 .survey,
-                "\(words); this may also change without a fault, but the quiet run that would show it has failed: \(doubt)"
+                facts
+                    + "this may also change without a fault, but the quiet run that would show it has failed: \(doubt)"
             )
+        }
+        objection.listedFacts = facts.facts.count
+        return objection
+    }
+
+    private var likelyCauses: [String] {
+        let words = "the likely cause is the request at"
+        if all.isHarmedByRequests, let request = survey.plainRequests.last {
+            return ["\(words) \(request), which may change no more than \(MaskLimit.few) cells"]
         }
         let requests =
             survey.otherRequests + (quietRuns.contains(where: \.lacksRequest) ? survey.plainRequests : [])
-        let hint = requests.last.map {
-            "; the likely cause is the request at \($0), which a quiet run cannot repeat"
-        }
-        return .failed(
-            .survey, words + (found.hasOnlyOtherValues ? hint ?? "" : ""), withoutOutput: words,
-            after: found.mayAllPass ? reading.wait : nil)
+        return found.hasOnlyOtherValues
+            ? requests.suffix(1).map { "\(words) \($0), which a quiet run cannot repeat" } : []
     }
 
-    private func timeout(in surveys: [LabSurvey], besides more: String = "") -> Objection? {
-        surveys.flatMap(\.unread).first { $0.reason == LabSurvey.Unread.timedOut }.map {
+    private func timeout(in surveys: [LabSurvey], besides more: Explanation = Explanation([])) -> Objection? {
+        surveys.flatMap(\.unread).first { $0.isTimeout == true }.map {
             .unproven(
-                .survey,
-                "a reading ran out of time: \($0.place): \($0.what)\(more); next: run the case again on an idle host"
-            )
+                .survey, "a reading ran out of time: \($0.place): \($0.what)" + more,
+                next: "run the case again on an idle host")
         }
     }
 
@@ -114,10 +130,11 @@ package struct SurveyCheck {
             compared: found.compared, differences: found.differences.map(\.words),
             declared: found.declared.map(\.words), changesByItself: found.churning,
             onlyCounted: found.onlyCounted, notRead: unread, seconds: survey.seconds)
-        var named: Set<QuietRun.Plan> = []
-        part.quietRuns = quietRuns.filter { named.insert($0.plan).inserted }.map {
-            "\($0.id): \($0.plan.words)"
-        }
+        part.quietRuns = quietRuns.map { "\($0.id): \($0.plan.words)" }.distinct
+        let counted = rules.areEnforced ? found.differences + found.unseen : []
+        part.warnedItems =
+            counted.isEmpty ? (all.differences + all.unseen + all.tolerated + all.excused).labels : nil
+        part.declaredItems = found.declared.labels
         return part
     }
 
@@ -141,9 +158,8 @@ package struct SurveyCheck {
     }
 }
 
-extension LabSurvey.Unread {
-    /// The reason that the readers give if their time is over.
-    package static let timedOut = "it gave no answer in time"
+extension [SurveyComparison.Finding] {
+    fileprivate var labels: [String]? { isEmpty ? nil : prefix(100).map(\.item.label) }
 }
 
 extension Verdict.Survey.Hit {

@@ -60,7 +60,7 @@ struct SurveyWords {
     /// A sentence that ends in a list; none if the list is empty.
     private func sentence(_ words: String, _ list: [String], then more: String? = nil) -> [String] {
         list.isEmpty
-            ? [] : ["\(words): \(list.joined(separator: "; ").brief)." + (more.map { " \($0)" } ?? "")]
+            ? [] : ["\(words): \(Explanation(list).brief.sentence)." + (more.map { " \($0)" } ?? "")]
     }
 
     private func warning(of found: SurveyComparison, underSchema schema: Int) -> String {

@@ -3,7 +3,7 @@ package import Foundation
 
 /// All that the phases of a case have seen, and all that ``Ruling`` gets.
 ///
-/// Saved as JSON, it is a recording that a test can judge again. It is no evidence, and only the version that has written
+/// Saved as JSON, it can be judged again. It is no evidence, and only the version that has written
 /// it can read it. All moments are seconds since the start of the case.
 package struct CaseRecord: Codable, Sendable {
     /// What the operator has done.
@@ -113,7 +113,7 @@ extension Verdict {
         if advice?.contains(sentence) != true { advice = (advice ?? []) + [sentence] }
     }
 
-    mutating func warn(_ sentence: String) { warnings = ((warnings ?? []) + [sentence]).distinct }
+    package mutating func warn(_ sentence: String) { warnings = ((warnings ?? []) + [sentence]).distinct }
 
     package mutating func add(_ check: Check) { checks = (checks ?? []) + [check] }
 }

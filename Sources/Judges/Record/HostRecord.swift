@@ -25,19 +25,21 @@ package struct HostRecord: Codable, Sendable {
 
     /// The objections that remain once the host is accounted for.
     func excusing(_ objections: [Objection], ofDrill isDrill: Bool) -> [Objection] {
-        let seen = objections.gravest.map { "; last seen: \($0)" } ?? ""
-        if let stop { return [.unproven(.host, stop)] }
-        if let harm, !objections.isEmpty { return [.unproven(.host, harm + seen)] }
+        let seen: Explanation = objections.gravest.map { "last seen: \($0)" } ?? Explanation([])
+        if let stop { return [.unproven(.host, Explanation([stop]))] }
+        if let harm, !objections.isEmpty { return [.unproven(.host, Explanation([harm]) + seen)] }
         guard let slept else {
             return objections.map { one in
-                one.wait.flatMap(excuse).map { .unproven(.host, "\($0); last seen: \(one)") } ?? one
+                one.wait.flatMap(excuse).map { .unproven(.host, Explanation([$0]) + "last seen: \(one)") }
+                    ?? one
             }
         }
         let words =
             "this host slept for \(slept.asTime) in the middle of the drill, so the drill "
             + "proves nothing: keep the host awake and drill again"
         // Sleep explains neither a wrong command nor a lost write.
-        return [.unproven(.host, words + seen)] + objections.filter { isDrill && $0.wait == nil }
+        return [.unproven(.host, Explanation([words]) + seen)]
+            + objections.filter { isDrill && $0.wait == nil }
     }
 
     /// Says how the host has taken the time that a wait has lacked; nil if it has not.

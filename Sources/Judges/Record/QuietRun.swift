@@ -43,7 +43,9 @@ package struct QuietRun: Codable, Sendable {
     }
 
     package let plan: Plan
-    let churn: Churn
+    var churn: Churn
+    /// What that was learned from; only this project's own recordings have it.
+    package var surveys: [LabSurvey]?
     /// What has gone wrong, so that more may change by itself than it shows.
     package let doubt: String?
     /// Whether one of the section's requests could not be repeated.
@@ -52,7 +54,7 @@ package struct QuietRun: Codable, Sendable {
     package var failedAtBoot: Set<String>?
     /// True if it was made for this case, and did not come from the cache.
     package var isFresh: Bool?
-    /// Its name in the cache.
+    /// The digest of its inputs and of all that it saw.
     package var id = ""
 
     package init(_ plan: Plan, churn: Churn, doubt: String? = nil) {
@@ -64,4 +66,8 @@ package struct QuietRun: Codable, Sendable {
         self.init(plan, churn: Churn(), doubt: failure)
         id = "failed"
     }
+}
+
+extension [QuietRun] {
+    var churn: Churn { reduce(into: Churn()) { $0.add($1.churn) } }
 }

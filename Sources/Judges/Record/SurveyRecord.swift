@@ -49,7 +49,7 @@ package struct SurveyRecord: Codable, Sendable {
     }
 
     func churn(for after: LabSurvey, at index: Int) -> Churn {
-        quietRuns(for: after, at: index).reduce(into: Churn()) { $0.add($1.churn) }
+        quietRuns(for: after, at: index).churn
     }
 
     /// What a change has done by the time of the first reading, besides its losses; nil for a recovery.
@@ -69,7 +69,16 @@ package struct SurveyRecord: Codable, Sendable {
         {
             return known
         }
-        let churn = churn(for: after, at: index)
+        let runs = quietRuns(for: after, at: index)
+        let strict = compare(
+            after, at: index, by: rules, churn: runs.filter { !$0.plan.repeatsRequests }.churn)
+        guard runs.contains(where: \.plan.repeatsRequests) else { return strict }
+        return strict.explained(by: compare(after, at: index, by: rules, churn: runs.churn))
+    }
+
+    private func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules, churn: Churn)
+        -> SurveyComparison
+    {
         if let origins {
             var kept = KeptData(from: before, to: after, origins: origins, churn: churn)
             if index > 0, readings[0].after.hasBooted(by: after) {

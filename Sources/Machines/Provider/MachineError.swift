@@ -1,3 +1,4 @@
+package import Basics
 import Foundation
 
 /// A machine or a sandbox that could not be made, started, frozen or reached.
@@ -23,10 +24,7 @@ public struct MachineError: Error, CustomStringConvertible {
     public var isLostForGood: Bool { lastSeen == Self.noDisk }
 
     /// The error in one line.
-    public var description: String {
-        [what, lastSeen.map { "last seen: \($0)" }, next.map { "next: \($0)" }]
-            .compactMap(\.self).joined(separator: "; ")
-    }
+    public var description: String { explanation.sentence }
 
     package static func isOff(_ machine: String) -> MachineError {
         MachineError("\(machine) is switched off", next: "switch it on first")
@@ -35,5 +33,11 @@ public struct MachineError: Error, CustomStringConvertible {
     /// The error of a failed system call, with the reason that `errno` gives.
     package static func system(_ what: String, _ code: Int32 = errno, next: String? = nil) -> MachineError {
         MachineError(what, lastSeen: String(cString: strerror(code)), next: next)
+    }
+}
+
+extension MachineError: Explained {
+    package var explanation: Explanation {
+        Explanation([what, lastSeen.map { "last seen: \($0)" }].compactMap(\.self), next: next)
     }
 }

@@ -41,12 +41,17 @@ struct RunningLab: Sendable {
     init(_ testbed: Testbed, of profile: ManifestProfile) {
         (id, machines) = ("\(testbed.sandbox.id)", profile.manifest.machines.map(\.name))
         execute = { words, machine, input in
+            let output: Testbed.Output
             do {
-                return try await testbed.output(of: words, on: machine, input: input, timeout: .seconds(150))
+                output = try await testbed.run(words, on: machine, input: input, timeout: .seconds(150))
             } catch  where !Task.isCancelled {
                 // A job may never end, and a section may switch a machine off.
                 throw NotYet("\(error)")
             }
+            guard output.exit != 0 else { return output.stdout }
+            var error = NotYet(output.lastLine ?? "exit status \(output.exit)")
+            error.exit = output.exit
+            throw error
         }
     }
 

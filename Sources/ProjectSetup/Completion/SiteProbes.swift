@@ -1,75 +1,102 @@
+import Basics
 import DrillComponents
+import Foundation
 import Surveys
 
-/// Finds the web sites behind a port, and drafts a probe for each with the status that it gives now.
+/// Finds the web sites behind the ports of a lab, and drafts a probe for each with the status that it gives now.
 struct SiteProbes {
-    private(set) var probes: [(name: String, command: LabCommand)] = []
-    /// The sites that have answered with an error.
-    private(set) var gaps: [String] = []
+    /// A line of `sites.py`.
+    private struct Site: Decodable {
+        /// Nil if it is only declared.
+        let scheme: String?
+        let name: String
+        let path: String
+    }
 
-    /// Prints the scheme of `$port`, and then each name for which it answers differently than for an unknown one.
-    ///
-    /// No server lists its sites. So each word in its settings is tried that looks like a host's name.
-    private static let findNames = #"""
-        set +e; shopt -s nullglob
-        ask() { curl -ksL -m 3 --max-redirs 5 -o /dev/null -w "%{http_code}${3:-}" --connect-to "$2::$host:" "$1://$2:$port/"; }
-        scheme=http plain=$(ask http "$host")
-        if [[ $plain = 400 || $plain = 000 ]]; then
-            said=$(curl -ksS -m 2 -o /dev/null "https://$host:$port/" 2>&1)
-            # A server may refuse a handshake that names none of its sites.
-            if [[ -z $said || $said = *alert* ]]; then scheme=https; elif [ "$plain" = 000 ]; then exit 0; fi
-        fi
-        echo $scheme
-        settings() {
-            for name in "$@"; do [ -z "$name" ] || find -L /etc/"$name" -type f -size -64k -exec cat {} +; done
-            [[ $1 = docker* ]] || return
-            docker ps --format '{{.Labels}}'
-            docker ps --quiet --filter "publish=$port" | xargs -r docker inspect --format '{{range .Mounts}}{{println .Source}}{{end}}' |
-                while read -r mount; do find -L "$mount" -maxdepth 3 -type f -size -64k | head -n 100 | xargs -rd '\n' cat; done
+    /// The sites whose probe gets a page, and why each other one does not.
+    private var reached: Set<String> = [], doubts: [String: String] = [:]
+    private var names: Set<String> = []
+
+    /// The sites that no probe shows to work, on any port.
+    var gaps: [String] {
+        doubts.filter { !reached.contains($0.key) }.sorted(by: <).map { site, why in
+            "no probe shows that \(site) works, since \(why); next: add a probe that reaches its app"
         }
-        size=' %{size_download}'
-        [ "$(ask $scheme x.invalid "$size")" = "$(ask $scheme x.invalid "$size")" ] || size=
-        settings "$program" "$unit" 2>/dev/null | sed 's/#.*//' | grep -aoP '(?<![\w/.$-])(https?://)?\K([a-z0-9-]+\.)+[a-z]{2,}(?![\w.-])' |
-            sort -u | head -n 100 | while read -r name; do
-                [ "$(ask $scheme "$name" "$size")" = "$(ask $scheme "${name//[a-z]/x}" "$size")" ] || echo "$name"
-            done; true
-        """#
+    }
 
     /// The first probe is that of the port itself, if it answers without a site's name.
-    init(of port: LabSurvey.Item, in lab: RunningLab) async throws {
+    mutating func probes(of port: LabSurvey.Item, in lab: RunningLab) async -> [(
+        name: String, command: LabCommand
+    )] {
         let isLocal = port.about["reach"] == "local"
-        let (host, machine) = (isLocal ? "localhost" : port.place, isLocal ? port.place : nil)
+        let host = isLocal ? "localhost" : port.place
+        let sites = await sites(behind: port, at: host, in: lab)
+        var probes: [(name: String, command: LabCommand)] = []
+        for site in sites {
+            let path = site.path == "/" ? "" : site.path
+            let name = site.name == host ? "port \(port.name)\(path) on \(port.place)" : site.name + path
+            // A rule may allow only production's network and the machine itself.
+            let ways: [(host: String, machine: String?)] =
+                (isLocal ? [] : [(host, nil)]) + [("localhost", port.place)]
+            guard let best = await bestAnswer(of: site, port: port.name, by: ways, in: lab) else {
+                if site.name != host {
+                    doubts[name] =
+                        doubts[name] ?? "it gives no page in the lab, as when it has no certificate there"
+                }
+                continue
+            }
+            if best.status < 300 {
+                reached.insert(name)
+            } else if best.status >= 500 {
+                doubts[name] = "it answers \(best.status)"
+                continue
+            } else if site.name != host || !path.isEmpty || sites.count == 1 && best.status != 404 {
+                doubts[name] = "a proxy can give its answer \(best.status) without the app"
+            }
+            probes.append(
+                (
+                    names.insert(name).inserted ? name : "\(name) at port \(port.name) on \(port.place)",
+                    best.probe
+                ))
+        }
+        return probes
+    }
+
+    private func sites(behind port: LabSurvey.Item, at host: String, in lab: RunningLab) async -> [Site] {
         let unit = String(port.about["unit", default: ""].prefix { !"@.".contains($0) })
-        let variables = [
-            "host": host, "port": port.name, "program": port.about["program", default: ""], "unit": unit,
+        let program = String(decoding: PackageResources.sites_py, as: UTF8.self)
+        let words = [
+            "python3", "-IS", "-c", program, host, port.name, port.about["program", default: ""], unit,
         ]
-        let script = variables.map { "\($0)=\($1.asShellWord)\n" }.joined() + Self.findNames
-        let found = (try? await lab.lines(of: LabCommand(script, on: port.place))) ?? []
-        guard let scheme = found.first else { return }
-        for site in [host] + found.dropFirst() {
-            let url = "\(scheme)://\(site):\(port.name)/"
-            let request =
-                "-m 10 -o /dev/null -w %{http_code} "
-                + (site == host ? "" : "--connect-to \(site)::\(host): ") + url
+        let lines = try? await lab.lines(
+            of: LabCommand(words.map(\.asShellWord).joined(separator: " "), on: port.place))
+        return (lines ?? []).compactMap { try? JSONDecoder().decode(Site.self, from: Data($0.utf8)) }
+    }
+
+    /// The first way that gets a page, or else the first that gets an answer.
+    private func bestAnswer(
+        of site: Site, port: String, by ways: [(host: String, machine: String?)], in lab: RunningLab
+    ) async -> (status: Int, probe: LabCommand)? {
+        guard let scheme = site.scheme else { return nil }
+        var first: (status: Int, probe: LabCommand)?
+        for (host, machine) in ways {
+            let route = site.name == host ? "" : "--connect-to \(site.name)::\(host): "
             // A redirect that leads out of the lab is the answer itself.
-            for curl in ["curl -ksSL \(request)", "curl -ksS \(request)"] {
+            for options in ["-ksSL", "-ksS"] {
+                let curl =
+                    "curl \(options) -m 10 -o /dev/null -w %{http_code} \(route)\(scheme)://\(site.name):\(port)\(site.path)"
                 guard
                     let status = (try? await lab.output(of: LabCommand(curl, on: machine))).flatMap({
                         Int($0)
                     })
                 else { continue }
-                if status < 500 {
-                    let check = #"status=$(\#(curl)); echo "status $status"; test "$status" = \#(status)"#
-                    probes.append(
-                        (
-                            site == host ? "port \(port.name) on \(port.place)" : site,
-                            LabCommand(check, on: machine)
-                        ))
-                } else {
-                    gaps.append("\(url) answers \(status), so it has no probe")
-                }
+                let probe = LabCommand(
+                    #"status=$(\#(curl)); echo "status $status"; test "$status" = \#(status)"#, on: machine)
+                guard status >= 300 else { return (status, probe) }
+                first = first ?? (status, probe)
                 break
             }
         }
+        return first
     }
 }

@@ -7,6 +7,7 @@ import Surveys
 /// The services, probes and stores of a lab's machines that have worked when they were tried.
 struct TriedLab {
     private let lab: RunningLab
+    private var sites = SiteProbes()
     private(set) var contents = LabContents()
     /// Those that ran when the plays ended, and have not come back after the boot that followed.
     private(set) var notBooted: [FoundService] = []
@@ -25,6 +26,7 @@ struct TriedLab {
         // Their ports and databases are open only now.
         let survey = try await lab.survey()
         for port in survey.items(.port).sorted(by: { $0.label < $1.label }) { try await addProbe(of: port) }
+        contents.gaps += sites.gaps
         for machine in lab.machines where !contents.services.contains(where: { $0.machine == machine }) {
             contents.probes.append(("ssh on \(machine)", LabCommand("ssh \(machine) true").yaml))
         }
@@ -37,12 +39,10 @@ struct TriedLab {
     private mutating func addProbe(of port: LabSurvey.Item) async throws {
         let program = port.about["program", default: ""]
         guard !FoundService.stock.contains(program), !program.hasPrefix("systemd-") else { return }
-        let (sites, name) = (try await SiteProbes(of: port, in: lab), "port \(port.name) on \(port.place)")
-        // A site may answer on two ports, of which one only leads to the other.
-        let known = contents.probes.map(\.name)
-        contents.probes += sites.probes.filter { !known.contains($0.name) }.map { ($0, $1.yaml) }
-        contents.gaps += sites.gaps
-        guard sites.probes.first?.name != name else { return }
+        let name = "port \(port.name) on \(port.place)"
+        let found = await sites.probes(of: port, in: lab)
+        contents.probes += found.map { ($0, $1.yaml) }
+        guard found.first?.name != name else { return }
         let socket = LabCommand("ss -Hltn sport = :\(port.name) | grep LISTEN", on: port.place)
         guard try await lab.succeeds(socket) else {
             return contents.gaps.append("\(port.label) does not stay open")

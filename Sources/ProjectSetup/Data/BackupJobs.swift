@@ -12,6 +12,8 @@ struct BackupJobs {
         let scheduled: ScheduledJob
         /// The files that it has written, and the files of data that it has read, by their machines.
         var files: [String: Set<String>] = [:], read: [String: Set<String>] = [:]
+        /// The databases in one file that were first read once it had started a service again, which may have done that.
+        var perhapsRead: [String: Set<String>] = [:]
         /// The labels of the databases that it has read through their servers.
         var dumped: Set<String> = []
         var writesObjects = false
@@ -23,8 +25,8 @@ struct BackupJobs {
 
     /// Those that have succeeded, by their numbers: each store took a record with that number just before the job ran.
     private var jobs: [Int: Job] = [:]
-    /// The last words of the others.
-    private(set) var failures: [Int: String] = [:]
+    /// The errors of the others.
+    private(set) var failures: [Int: NotYet] = [:]
     /// What they have written that may be a copy, by machines.
     private(set) var newCopies: [String: Set<String>] = [:]
     private(set) var coverage: DataCoverage
@@ -47,6 +49,7 @@ struct BackupJobs {
             Reporter.shared.tell("running job \(number) of \(found.count): \(job.name)")
             await lab.write(number, to: stores)
         }
+        coverage.idleJobs = coverage.idleJobs.map(scratch.redact)
         coverage.remarks = coverage.remarks.map(scratch.redact)
     }
 
@@ -70,12 +73,11 @@ struct BackupJobs {
         var counts = await readCounts(of: stores)
         try await Task.sleep(until: idleUntil)
         let alwaysRead = try await idle.end().read
-        var remarks = survey.unread.map { "This could not be read: \($0)." }
+        let remarks = survey.unread.map { "This could not be read: \($0)." }
         for (number, one) in zip(1..., found) {
             await begins(number, one)
             do { jobs[number] = try await run(one, watching: watched) } catch let error as NotYet {
-                failures[number] = "\(error)"
-                remarks.append("The job \(one.name) fails in the lab: \(error)")
+                failures[number] = error
             }
             let now = await readCounts(of: stores)
             jobs[number]?.dumped = Set(now.filter { $1 > counts[$0] ?? .max }.keys)
@@ -93,6 +95,13 @@ struct BackupJobs {
         coverage = DataCoverage(
             data: withBackups, jobs: jobs, alwaysRead: alwaysRead, counted: Set(counts.keys),
             remarks: remarks)
+        // An hourly job may have had nothing to upload at first.
+        coverage.idleJobs = failures.sorted { $0.key < $1.key }.compactMap { number, error in
+            let job = found[number - 1]
+            guard !found[number...].contains(where: { $0.yaml == job.yaml }) else { return nil }
+            return
+                "\(job.title) \(error.exit == JobNeverRuns.status ? "never runs" : "fails in the lab"): \(error)"
+        }
     }
 
     private func run(_ scheduled: ScheduledJob, watching data: [String: Set<String>]) async throws -> Job {
@@ -103,7 +112,15 @@ struct BackupJobs {
         let began = Date()
         try await lab.output(of: scheduled.command)
         let events = try await watch.end()
-        (job.read, job.sources) = (events.read, Set(sources(of: events).keys))
+        job.read = events.read
+        job.sources = Set(sources(of: events).keys)
+        for file in coverage.data.files
+        where file.item.kind == .database
+            && events.readAfterRestart[file.machine]?.contains(file.path) == true
+        {
+            job.read[file.machine]?.remove(file.path)
+            job.perhapsRead[file.machine, default: []].insert(file.path)
+        }
         job.files = try await lab.lines(on: lab.machines) { machine in
             let pruned = (Self.notBackups + survey.rewrittenPaths(on: machine)).map {
                 "-path \($0.asShellWord) -prune -o "
@@ -177,7 +194,7 @@ struct BackupJobs {
     }
 
     /// For each job of which files have been read, and not written, one of them.
-    func sources(of events: (read: [String: Set<String>], written: [String: Set<String>])) -> [Int: String] {
+    func sources(of events: FileReads.Events) -> [Int: String] {
         jobs.compactMapValues { job in
             var used = job
             for (machine, own) in job.files {
@@ -193,8 +210,11 @@ extension DataCoverage {
     /// The lines of a case's `backup`, for some jobs with the sentences that say why they are needed.
     func backupKey(_ needed: [Int: String]) -> [String] {
         let inOrder = needed.sorted(by: <)
+        let steps = inOrder.compactMap { jobs[$0.key]?.scheduled.yaml }.reduce(into: [String]()) {
+            if $0.last != $1 { $0.append($1) }
+        }
         return DraftedDrill.key(
-            "backup", inOrder.compactMap { jobs[$0.key]?.scheduled.yaml },
+            "backup", steps,
             because: inOrder.map(\.value).distinct.joined(separator: " "))
     }
 }

@@ -16,6 +16,8 @@ struct DataCoverage {
     /// The databases of which it is known how often they were read, by their labels.
     var counted: Set<String> = []
     var remarks: [String] = []
+    /// The jobs that never run or fail, each with the reason.
+    var idleJobs: [String] = []
     /// The job from whose backup a section has put a part back, by the label of that part.
     var restoredFrom: [String: Int] = [:]
 
@@ -44,6 +46,11 @@ struct DataCoverage {
 
     /// Whether a job would have been seen to save a part; a server may hand out its data without reading a file.
     func isWatched(_ part: LabData.Part) -> Bool {
+        let mayBeRead = jobs.values.contains { job in
+            !job.places.isEmpty
+                && part.files.contains { job.perhapsRead[$0.machine]?.contains($0.path) == true }
+        }
+        guard !mayBeRead else { return false }
         let isSeen = part.server == nil ? !members(of: part).isEmpty : counted.contains(part.label)
         return isSeen || jobs.values.allSatisfy(\.places.isEmpty)
     }
@@ -60,6 +67,7 @@ struct DataCoverage {
         let cases = profile.caseOutlines
         var (rows, unused) = ([DataTable.Row](), [String]())
         for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
+            if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
             let restores = cases.compactMap { one in
                 Restore(
                     of: part, in: one, verdict: verdicts.last { ($0.drill, $0.case) == (one.drill, one.name) }
@@ -67,10 +75,10 @@ struct DataCoverage {
             }
             let best = restores.min { $0.rank < $1.rank }
             // A job that reads such a folder may only use the program or the Compose file in it.
-            if part.isUnused,
+            if part.isUnused || data.isLeftOver(part),
                 restores.allSatisfy({ !$0.outline.targets.machines.isEmpty })
             {
-                unused.append(part.label)
+                unused.append(data.title(of: part))
             } else {
                 rows.append(row(of: part, restore: best))
             }
@@ -79,25 +87,32 @@ struct DataCoverage {
             ("These folders have files too, but no service was seen to use them", unused),
             ("These databases are empty in the lab, so it is not known what saves them", data.emptyDatabases),
         ].filter { !$1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))." }
-        return DataTable(profile: profile.name, rows: rows, remarks: remarks + withoutRows)
+        return DataTable(
+            profile: profile.name, rows: rows,
+            remarks: idleJobs.map { "The job \($0)" } + remarks + withoutRows)
     }
 
     private func row(of part: LabData.Part, restore: Restore?) -> DataTable.Row {
         var (savers, isWhole) = savers(of: part)
-        if savers.isEmpty { (savers, isWhole) = (source(of: part, by: restore).map { [$0] } ?? [], true) }
+        if savers.isEmpty {
+            savers = sources(of: part, by: restore)
+            isWhole = true
+        }
         let restoredIn = restore?.words ?? "no drill"
         guard !savers.isEmpty else {
             let isKnown = isWatched(part)
             return .init(
-                data: part.label, savedBy: isKnown ? "nothing seen" : "not known",
+                data: data.title(of: part), savedBy: isKnown ? "nothing seen" : "not known",
                 copyIsOn: isKnown ? "-" : "not known",
                 restoredIn: restoredIn, standing: isKnown ? .notSaved : .notKnown)
         }
         let places = withCarriers(savers).flatMap { jobs[$0]?.places ?? [] }.distinct
         let elsewhere = places.filter { place in !part.files.contains { $0.machine == place } }
-        let names = savers.compactMap { jobs[$0]?.scheduled.name }.distinct.joined(separator: ", ")
+        let names = savers.compactMap { jobs[$0]?.scheduled }.map {
+            $0.name + ($0.listed == nil ? " (nothing schedules it)" : "")
+        }.distinct.joined(separator: ", ")
         return .init(
-            data: part.label, savedBy: names + (isWhole ? "" : " (in part)"),
+            data: data.title(of: part), savedBy: names + (isWhole ? "" : " (in part)"),
             copyIsOn: places.isEmpty
                 ? "not known" : elsewhere.isEmpty ? "the same machine" : elsewhere.joined(separator: ", "),
             restoredIn: restoredIn,
@@ -105,14 +120,19 @@ struct DataCoverage {
                 ? .onSameMachine : restore?.state == .passed ? .restored : .notRestored)
     }
 
-    /// The job from whose backup a server's data has come back, in a trial or in a case that runs no other.
-    private func source(of part: LabData.Part, by restore: Restore?) -> Int? {
-        guard part.server != nil, let restore, restore.state == .passed, restore.outline.backup.count == 1
-        else {
-            return restoredFrom[part.label]
+    /// The jobs from whose backups a server's data has come back, in a trial or in a case.
+    ///
+    /// Of a case's several jobs, those count that leave a copy and were not seen to save anything else.
+    private func sources(of part: LabData.Part, by restore: Restore?) -> [Int] {
+        guard part.server != nil, let restore, restore.state == .passed else {
+            return restoredFrom[part.label].map { [$0] } ?? []
         }
-        let (script, machine) = restore.outline.backup[0]
-        return jobs.first { $1.scheduled.isRun(by: script, on: machine) }?.key
+        let all = restore.outline.backup.compactMap { step in
+            jobs.filter { $1.scheduled.isRun(by: step) }.keys.min()
+        }
+        let ofOthers = data.parts.flatMap { savers(of: $0).jobs }
+        return all.count == 1
+            ? all : all.filter { jobs[$0]?.places.isEmpty == false && !ofOthers.contains($0) }
     }
 }
 
@@ -139,6 +159,8 @@ private struct Restore {
                 ?? .notRun
             return
         }
+        // A fault that only overwrites settings, which the plays then put right, shows no restore.
+        guard !outline.backup.isEmpty || outline.targets.touches(part) else { return nil }
         let isWhole = whole.contains(part.label)
         guard isWhole || verdict.survey?.partlyDestroyed?.contains(part.label) == true else { return nil }
         state =

@@ -2,6 +2,14 @@ import DrillComponents
 
 /// Sees which of some files are read in a scratch lab.
 struct FileReads {
+    /// Files by their machines.
+    struct Events {
+        let read: [String: Set<String>]
+        let written: [String: Set<String>]
+        /// Those that were first read after a unit or a container had been started again.
+        let readAfterRestart: [String: Set<String>]
+    }
+
     private static let watched = "/run/drill-watched", log = "/run/drill-reads"
 
     private let lab: RunningLab
@@ -22,8 +30,7 @@ struct FileReads {
         }
     }
 
-    /// Ends the watch, and returns the files that were read and those that were written, by their machines.
-    func end() async throws -> (read: [String: Set<String>], written: [String: Set<String>]) {
+    func end() async throws -> Events {
         let events = try await lab.lines(on: machines) { _ in
             "systemctl stop drill-reads && cat \(Self.log) || true"
         }
@@ -32,6 +39,6 @@ struct FileReads {
                 Set($0.filter { $0.hasPrefix(mark) }.map { String($0.dropFirst(mark.count)) })
             }
         }
-        return (files("read "), files("written "))
+        return Events(read: files("read "), written: files("written "), readAfterRestart: files("late "))
     }
 }

@@ -26,14 +26,20 @@ package struct LabJobs: ScheduledJobs {
         let coverage = seen.coverage
         let jobs = zip(1..., found).map { number, scheduled in
             var job = SavedData.Job(name: scheduled.name, id: scheduled.id)
-            job.failure = seen.failures[number]
+            job.failure = seen.failures[number]?.description
+            job.neverRuns = seen.failures[number]?.exit == JobNeverRuns.status
             job.leavesCopy = coverage.jobs[number]?.places.isEmpty == false
             job.readsChangedFile = changed.contains {
                 coverage.jobs[number]?.read[$0]?.isDisjoint(with: $1) == false
             }
             return job
         }
-        return SavedData(jobs: jobs, parts: coverage.data.parts.map(coverage.saving), copies: seen.newCopies)
+        let lastRuns = jobs.indices.filter { index in
+            !jobs[(index + 1)...].contains { $0.id == jobs[index].id }
+        }
+        return SavedData(
+            jobs: lastRuns.map { jobs[$0] }, parts: coverage.data.parts.map(coverage.saving),
+            copies: seen.newCopies)
     }
 
     /// A store in each database of a server, whose count of reads shows a dump.
@@ -53,7 +59,7 @@ package struct LabJobs: ScheduledJobs {
 
 extension ScheduledJob {
     /// Its command may have a password.
-    fileprivate var id: String { String(yaml.utf8.sha256.prefix(16)) }
+    fileprivate var id: String { String((yaml + (listed?.command ?? "")).utf8.sha256.prefix(16)) }
 }
 
 extension DataCoverage {

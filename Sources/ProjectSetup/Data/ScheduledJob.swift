@@ -1,45 +1,39 @@
 import Basics
 import DrillComponents
+import Foundation
 import Runbooks
 import Surveys
 
 /// A cron job, a timer or a CronJob of a lab, or a command with which a drill takes its backup.
 struct ScheduledJob {
+    /// A job as `jobs.py` lists it.
+    struct Listed: Decodable {
+        let name: String
+        /// Its minute and its hour.
+        let time: String
+        var command = ""
+
+        /// The minutes since noon; nil for a job of every hour.
+        var minute: Int? {
+            let numbers = time.split(separator: " ").map { Int($0.prefix(while: \.isNumber)) }
+            guard numbers.count == 2, let hour = numbers[1] else { return nil }
+            return 60 * ((hour + 12) % 24) + (numbers[0] ?? 0)
+        }
+    }
+
+    /// What starts it.
     let command: LabCommand
-    /// The action that runs it.
+    /// The action that does the same.
     let yaml: String
     /// How a table names it.
     let name: String
+    /// Nil if nothing schedules it.
+    private(set) var listed: Listed?
 
-    /// Prints the minute, the hour and the command of each cron job and timer that no package has brought.
-    private static let list = #"""
-        set +e; shopt -s nullglob
-        for timer in /etc/systemd/system/timers.target.wants/*; do
-            timer=${timer##*/}
-            dpkg -S "$timer" &>/dev/null && continue
-            at=$(systemctl show --value --property=TimersCalendar "$timer" | sed -En '1s/^[^;]* ([^ :]+):([^ :]+):.*/\2 \1/p')
-            echo "${at:-* *} systemctl start --wait $(systemctl show --value --property=Unit "$timer")"
-        done
-        for file in /etc/cron.*ly/*; do
-            at=$(grep -m 1 "^[0-9*].*${file%/*}" /etc/crontab | awk '{print $1, $2}')
-            dpkg -S "$file" &>/dev/null || echo "${at:-* *} $file"
-        done
-        for table in /etc/crontab /etc/cron.d/* /var/spool/cron/crontabs/*; do
-            [[ $table = /etc/cron.d/* ]] && dpkg -S "$table" &>/dev/null && continue
-            [[ $table = /var/* ]] && owner=${table##*/} || owner=
-            variables=$(sed -En 's/^\s*(\w+)\s*=\s*/export \1=/p' "$table" | grep -Ev '^export (MAILTO|SHELL)=' | tr '\n' ';')
-            shell=$(sed -En 's/^SHELL\s*=\s*//p' "$table" | tail -n 1)
-            sed -En "/run-parts.*cron\./d; s/\\\\%/%/g; s/^\s*@hourly/0 * * * */; s/^\s*@(\w+ly|midnight)/0 0 * * */
-                s/^\s*([0-9*]\S*\s+\S+)(\s+\S+){3}\s/\1 $owner /p" "$table" |
-                while read -r minute hour user line; do
-                    line=$variables$line; echo "$minute $hour runuser -l $user -s ${shell:-/bin/sh} -c ${line@Q}"
-                done
-        done; true
-        """#
     private static let listCronJobs = #"""
-        kubectl get cronjobs --all-namespaces --request-timeout=10s --output=json | jq -r '.items[]
-            | (.spec.schedule | sub("@hourly"; "0 *") | sub("@.*"; "0 0") | [splits(" +")][:2] | join(" ")) as $at
-            | "\($at) \(.metadata.namespace)/\(.metadata.name)"'
+        kubectl get cronjobs --all-namespaces --request-timeout=10s --output=json | jq -c '.items[] | {
+            name: "\(.metadata.namespace)/\(.metadata.name)", command: "",
+            time: .spec.schedule | sub("@hourly"; "0 *") | sub("@.*"; "0 0") | [splits(" +")][:2] | join(" ")}'
         """#
 
     /// Those of a lab in the order of a night, and then the other commands that its drills take as backups.
@@ -47,69 +41,83 @@ struct ScheduledJob {
         -> [ScheduledJob]
     {
         var jobs = try await scheduled(in: lab, survey: survey)
-        for (script, machine) in profile.caseOutlines.flatMap(\.backup)
-        where !jobs.contains(where: { $0.isRun(by: script, on: machine) }) {
-            jobs.append(ScheduledJob(LabCommand(script, on: machine)))
+        for step in profile.caseOutlines.flatMap(\.backup) where !jobs.contains(where: { $0.isRun(by: step) })
+        {
+            if case .command(let script, let machine) = step {
+                jobs.append(ScheduledJob(LabCommand(script, on: machine)))
+            }
         }
         return jobs
     }
 
     /// Those that something schedules, in the order of a night.
     static func scheduled(in lab: RunningLab, survey: LabSurvey) async throws -> [ScheduledJob] {
-        var found: [(minute: Int, job: ScheduledJob)] = []
-        let listed = try await lab.lines(on: lab.machines) { _ in list }
-        for machine in lab.machines {
-            found += listed[machine, default: []].compactMap(timed).map {
-                ($0, ScheduledJob(LabCommand($1, on: machine)))
+        func jobs(_ lines: [String]?, on machine: String?) throws -> [ScheduledJob] {
+            try (lines ?? []).map {
+                try ScheduledJob(JSONDecoder().decode(Listed.self, from: Data($0.utf8)), on: machine)
             }
         }
+        let listed = try await lab.lines(on: lab.machines) { _ in JobRun.script(starting: nil) }
+        var found = try lab.machines.flatMap { try jobs(listed[$0], on: $0) }
         if !survey.items(.node).isEmpty {
-            found += ((try? await lab.lines(of: LabCommand(listCronJobs))) ?? []).compactMap(timed).map {
-                (
-                    $0,
-                    ScheduledJob(
-                        command: LabCommand(CronJobRun($1).script),
-                        yaml: "{use: cronjob.run, cronJob: \($1)}", name: $1)
-                )
-            }
+            found += try jobs(try? await lab.lines(of: LabCommand(listCronJobs)), on: nil)
         }
-        return found.sorted { $0.minute < $1.minute }.map(\.job)
+        return night(of: found)
     }
 
-    /// The minutes since noon of a line such as `30 3 TEXT`, with its text.
-    ///
-    /// A job of every hour comes before all others.
-    static func timed(_ line: String) -> (minute: Int, text: String)? {
-        let words = line.split(separator: " ", maxSplits: 2)
-        guard words.count == 3 else { return nil }
-        let (minute, hour) = (
-            Int(words[0].prefix(while: \.isNumber)), Int(words[1].prefix(while: \.isNumber))
-        )
-        return (60 * (hour.map { ($0 + 12) % 24 } ?? -1) + (minute ?? 0), String(words[2]))
+    /// A job of every hour runs before the others, and again after them.
+    static func night(of jobs: [ScheduledJob]) -> [ScheduledJob] {
+        let hourly = jobs.filter { $0.listed?.minute == nil }
+        let others = jobs.filter { $0.listed?.minute != nil }.sorted {
+            $0.listed?.minute ?? 0 < $1.listed?.minute ?? 0
+        }
+        return hourly + others + (others.isEmpty ? [] : hourly)
     }
 
-    func isRun(by script: String, on machine: String?) -> Bool {
-        machine == command.machine && Self.gist(of: script) == Self.gist(of: command.script)
+    func isRun(by step: ManifestProfile.BackupStep) -> Bool {
+        guard case .command(let script, let machine) = step else {
+            return step == .job(listed?.name ?? "", machine: command.machine)
+        }
+        let own = listed?.command.replacing("\\%", with: "%") ?? command.script
+        return machine == command.machine && Self.gist(of: script) == Self.gist(of: own)
     }
 
     /// A command without what only starts it.
     fileprivate static func gist(of script: String) -> String {
-        let inner = script.wholeMatch(of: /runuser -l \S+ -s \S+ -c '(?:export [^;]*;)*(.*)'/)?.1
+        let inner = script.wholeMatch(of: /runuser -l \S+ (?:-s \S+ )?-c '(?:export [^;]*;)*(.*)'/)?.1
         let unit = script.wholeMatch(of: /systemctl start (?:--wait )?(\S+?)(?:\.service)?/)?.1
         return String(inner ?? unit ?? script[...])
+    }
+
+    /// Its first words; an option or a variable may have a password.
+    fileprivate static func name(of script: String) -> String? {
+        let words = gist(of: script).replacing(/^(cd|test|\[) [^;&]+[;&]+/, with: "").split(
+            whereSeparator: \.isWhitespace
+        )
+        .drop { ["bash", "sh"].contains($0) || $0.contains("=") }
+        let plain = words.prefix { $0.wholeMatch(of: /[\w\/.][\w\/.@-]*/) != nil }.prefix(2)
+        return plain.isEmpty ? nil : plain.map { String($0).fileName }.joined(separator: " ")
     }
 }
 
 extension ScheduledJob {
     init(_ command: LabCommand) {
-        let words = Self.gist(of: command.script).replacing(/^cd [^;&]+[;&]+/, with: "").split(
-            whereSeparator: \.isWhitespace
-        ).drop {
-            ["bash", "sh"].contains($0)
-        }
-        // An option or a variable may have a password.
-        let plain = words.drop { $0.contains("=") }.prefix { $0.wholeMatch(of: /[\w\/.][\w\/.@-]*/) != nil }
-        let name = plain.prefix(2).map { String($0).fileName }.joined(separator: " ")
-        self.init(command: command, yaml: command.yaml, name: name.isEmpty ? "a script" : name)
+        self.init(command: command, yaml: command.yaml, name: Self.name(of: command.script) ?? "a script")
     }
+
+    /// - Parameter machine: Nil for a CronJob.
+    init(_ job: Listed, on machine: String?) {
+        listed = job
+        name = Self.name(of: job.command) ?? job.name
+        if let machine {
+            command = LabCommand(JobRun.script(starting: job.name), on: machine)
+            yaml = "{use: job.run, on: \(machine), job: \(ProjectDraft.quoted(job.name))}"
+        } else {
+            command = LabCommand(CronJobRun(job.name).script)
+            yaml = "{use: cronjob.run, cronJob: \(job.name)}"
+        }
+    }
+
+    /// Its whole name, with its machine.
+    var title: String { "`\(listed?.name ?? name)`" + (command.machine.map { " on \($0)" } ?? "") }
 }

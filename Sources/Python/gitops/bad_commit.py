@@ -19,7 +19,7 @@ WORKLOADS = {"Service": "v1", "Deployment": "apps/v1", "StatefulSet": "apps/v1",
 class Target:
     name: str
     repository: Repository
-    branch: str
+    reference: str
     key: str
     files: list[Path]
 
@@ -53,11 +53,12 @@ def targets(kube: Kube, project: Project) -> list[Target]:
     for item in filter(workloads, kube.all(ARGO, "Application", project.namespace)):
         for source in mappings(item["spec"]):
             if "path" in source and (own := project.repository(source.get("repoURL"))):
-                branch = str(source.get("targetRevision") or "HEAD").removeprefix("refs/heads/").replace("HEAD", "main")
+                reference = own.reference(str(source.get("targetRevision") or "HEAD"))
                 texts = {file: read(file) for file in files_of(own.folder / source["path"].lstrip("/"))}
                 for key in MISTAKES:
-                    if files := [file for file, text in texts.items() if re.search(rf"\b{key}: +\S", text)]:
-                        found.append(Target(item["metadata"]["name"], own, branch, key, files))
+                    files = [file for file, text in texts.items() if with_mistake(text, key) != text]
+                    if reference and files:
+                        found.append(Target(item["metadata"]["name"], own, reference, key, files))
     return sorted(found, key=lambda one: list(MISTAKES).index(one.key))
 
 
@@ -67,11 +68,13 @@ def push(target: Target) -> None:
     def git(*arguments: str | Path) -> str:
         return run("git", *arguments, cwd=target.repository.folder)
 
+    is_tag = target.reference.startswith("refs/tags/")
+    branch = target.repository.default_branch if is_tag else target.reference.removeprefix("refs/heads/")
     shutil.rmtree(target.repository.folder / ".git", ignore_errors=True)
-    git("init", "--quiet", f"--initial-branch={target.branch}")
+    git("init", "--quiet", f"--initial-branch={branch}")
     git("remote", "add", "--fetch", "origin", target.repository.url)
-    git("reset", "--quiet", f"origin/{target.branch}")
-    git("branch", f"--set-upstream-to=origin/{target.branch}")
+    git("reset", "--quiet", f"origin/{branch}")
+    git("branch", f"--set-upstream-to=origin/{branch}")
     for file in target.files:
         file.write_text(with_mistake(read(file), target.key), errors="surrogateescape")
     git("add", "--force", *target.files)
@@ -79,6 +82,9 @@ def push(target: Target) -> None:
     # The lab's repository has an empty runbook, and `git pull --rebase` would refuse that difference.
     git("update-index", "--skip-worktree", "--", *git("diff", "--name-only", "-z").split("\0")[:-1])
     git("push", "--quiet")
+    if is_tag:
+        git("update-ref", target.reference, "HEAD")
+        git("push", "--quiet", "--force", "origin", target.reference)
 
 
 def application(kube: Kube, project: Project, name: str) -> Object:

@@ -68,7 +68,9 @@ def files(project: Project) -> dict[str, str]:
         "argocd.env": f"NAMESPACE={project.namespace}",
         "git-ports.sh": "\n".join(redirects),
         "hosts": f"127.0.0.1 localhost\n{GIT_ADDRESS} {' '.join(hosts)}",
-        "repositories": "\n".join(f"{remote.user} {remote.path}" for remote in remotes),
+        "repositories": "\n".join(
+            f"{own.remote.user} {own.remote.path} {own.default_branch}" for own in project.repositories
+        ),
         "ssh_known_hosts": f"{','.join(ssh_hosts)} {host_key}",
         "traefik/project.yml": json.dumps({"http": routes(remotes, in_files), "tls": tls}),
     }

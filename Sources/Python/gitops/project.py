@@ -6,7 +6,7 @@ import re
 import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
@@ -86,6 +86,19 @@ class Repository:
     url: str
     remote: Remote
     folder: Path
+    default_branch: str = "main"
+    tags: list[str] = field(default_factory=list, repr=False)
+
+    def reference(self, revision: str) -> str | None:
+        """The branch or the tag that a `targetRevision` follows. A range of versions follows none."""
+        if any(sign in revision for sign in "*^~<> {"):
+            return None
+        if revision.startswith("refs/"):
+            return revision
+        # A shallow clone has no tags.
+        if revision in self.tags or not self.tags and re.fullmatch(r"v?\d+\.\d+\.\d+", revision):
+            return f"refs/tags/{revision}"
+        return f"refs/heads/{self.default_branch if revision == 'HEAD' else revision}"
 
 
 class Project:
@@ -115,7 +128,8 @@ class Project:
         for url, place in sorted(settings["repositories"].items()):
             if not (remote := Remote.parse(url)):
                 raise Failure(f"gitops.repositories: {url} is not the URL of a Git repository")
-            self.repositories.append(Repository(url, remote, LAB / place))
+            names = settings["references"][url]
+            self.repositories.append(Repository(url, remote, LAB / place, names["defaultBranch"], names["tags"]))
 
     def in_lab(self, text: str) -> str:
         """A text with the lab's addresses in place of production's, as the lab's copy of each file has them."""

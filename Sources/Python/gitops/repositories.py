@@ -29,7 +29,7 @@ def push_all(project: Project, drill_files: Sequence[str]) -> None:
     has_clones = any(own.folder.is_relative_to(LAB / "clones") for own in project.repositories)
     with remembered("pushed") as pushed:
         for own in project.repositories:
-            last = pushed.get(own.remote.path) or {"branches": ["main", "master"]}
+            last = pushed.get(own.remote.path) or {"references": usual_references(own)}
             if "tree" not in last:
                 git(own, "init", "--quiet")
             git(own, "add", "--all", "--force", ".", *([":!clones"] if has_clones and own.folder == LAB else []))
@@ -39,8 +39,12 @@ def push_all(project: Project, drill_files: Sequence[str]) -> None:
             elif tree == last["tree"] or not needs_commit(own, last["tree"], tree, drill_files):
                 continue
             commit = git(own, "commit-tree", "-p", last["commit"], "-m", "The working tree", tree)
-            push(own, commit, last["branches"])
+            push(own, commit, last["references"])
             pushed[own.remote.path] = last | {"tree": tree, "commit": commit}
+
+
+def usual_references(repository: Repository) -> list[str]:
+    return [f"refs/heads/{name}" for name in sorted({"main", "master", repository.default_branch})]
 
 
 def earlier_commit(repository: Repository, tree: str) -> str:
@@ -67,18 +71,16 @@ def needs_commit(repository: Repository, old: str, new: str, drill_files: Sequen
     return is_named or finds("apiVersion", new, "--", *changed, ":!*.md", ":!.*")
 
 
-def push(repository: Repository, commit: str, branches: list[str]) -> None:
-    targets = [f"{commit}:refs/heads/{branch}" for branch in branches]
+def push(repository: Repository, commit: str, references: list[str]) -> None:
+    targets = [f"{commit}:{reference}" for reference in references]
     git(repository, "push", "--quiet", "--force", f"git@pi1:{repository.remote.path}", *targets)
 
 
 def commit_of(repository: Repository, revision: str) -> str:
-    """The commit of the working tree, which from now on is also the branch that an Application follows."""
-    branch = revision.removeprefix("refs/heads/")
+    """The commit of the working tree, which from now on is also the branch or tag that an Application follows."""
     with remembered("pushed") as pushed:
         last = pushed[repository.remote.path]
-        is_range = any(sign in branch for sign in "*^~<> {")
-        if branch not in ["HEAD", *last["branches"]] and not is_range:
-            push(repository, last["commit"], [branch])
-            last["branches"].append(branch)
+        if (reference := repository.reference(revision)) and reference not in last["references"]:
+            push(repository, last["commit"], [reference])
+            last["references"].append(reference)
         return str(last["commit"])

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 
 import layouts
 import manifests
-from place import KUBERNETES, POD_SUFFIX, Json, Place, Unreadable, predecessors
+from place import KUBERNETES, POD_SUFFIX, Json, Place, TimedOut, Unreadable, predecessors
 
 # These groups and kinds only record what happens, or ask for something to be done once.
 RECORDS = ("coordination.k8s.io", "metrics.k8s.io", "Event", "Job", "CertificateSigningRequest")
@@ -202,7 +202,7 @@ def read(place: Place) -> None:
         server = place.add("server", "Kubernetes", place=KUBERNETES, isExtra=True)
         for kind, url in kinds:
             if time.monotonic() > place.deadline:
-                raise Unreadable("it gave no answer in time")
+                raise TimedOut
             listed = None
             with place.reading(f"the kind {kind}", place=KUBERNETES):
                 listed = api.get(url)["items"] or []

@@ -34,6 +34,11 @@ class Unreadable(Exception):
     """A program has refused to answer."""
 
 
+class TimedOut(Unreadable):
+    def __init__(self) -> None:
+        super().__init__("it gave no answer in time")
+
+
 def label(item: Json) -> str:
     """How messages and `mayDiffer` name an item."""
     return f"{item['place']}: {item['kind']} {item['name']}"
@@ -147,7 +152,11 @@ class Place:
             if not isinstance(what, str):
                 what["doubt"], place = f"it could not be read: {reason}", what["place"]
                 what = what["name"] if what["kind"] == "server" else f"{what['kind']} {what['name']}"
-            self.survey["unread"].append({"place": place or self.name, "what": what, "kinds": kinds, "reason": reason})
+            unread: Json = {"place": place or self.name, "what": what, "kinds": kinds, "reason": reason}
+            # urllib wraps the error of its socket.
+            if isinstance(error, TimedOut) or isinstance(getattr(error, "reason", error), TimeoutError):
+                unread["isTimeout"] = True
+            self.survey["unread"].append(unread)
 
     def lines(self, command: Sequence[str], text: str = "", variables: dict[str, str] | None = None) -> Iterator[bytes]:
         """The lines that a command prints, as they come. `text` is its input."""
@@ -164,7 +173,7 @@ class Place:
             ) as child:
                 yield from child.stdout or ()
             if child.returncode == 124:
-                raise Unreadable("it gave no answer in time")
+                raise TimedOut
             if child.returncode != 0:
                 errors.seek(0)
                 raise Unreadable(errors.readline().decode(errors="replace").strip() or f"exit {child.returncode}")
@@ -196,12 +205,16 @@ class Place:
         """The inodes of the files that are open for writing."""
         return {file for process in self.processes.values() for file in process.written_files()}
 
+    @functools.cached_property
+    def mapped_files(self) -> set[int]:
+        return {number for process in self.processes.values() for number in process.mapped_files()}
+
     def is_written(self, status: os.stat_result) -> bool:
         return "traces" not in self.request["readers"] and inode(status) in self.written_files
 
     def remember(self, what: object, status: os.stat_result, value: object) -> None:
-        """A program may write to an open file through a mapping, which does not always give it a new ctime."""
-        if not self.is_written(status):
+        """A program may write to a file through a mapping, which does not always give it a new ctime."""
+        if not self.is_written(status) and status.st_ino not in self.mapped_files:
             self.memory.learn(what, status, value)
 
     def servers(self, *programs: str) -> list[Process]:

@@ -5,6 +5,7 @@ import ctypes
 import functools
 import glob
 import os
+import re
 import socket
 import stat
 from collections.abc import Iterator
@@ -65,6 +66,11 @@ class Process:
         for path in self.written_descriptors():
             with contextlib.suppress(OSError):
                 yield inode(self.status(path))
+
+    def mapped_files(self) -> Iterator[int]:
+        """The inode numbers of the files that it can write through a mapping, which outlives its descriptor."""
+        with contextlib.suppress(OSError):
+            yield from map(int, re.findall(r" rw.s \S+ \S+ (\d+)", self.read("maps")))
 
     def addresses(self) -> list[Address]:
         """Where it listens. An address that stands for all is given as the loopback's."""

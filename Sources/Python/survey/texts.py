@@ -41,6 +41,12 @@ def skeleton() -> list[bytes | None]:
     return [read(path) for path in glob.glob("/etc/skel/*", include_hidden=True) if os.path.isfile(path)]
 
 
+def is_stock(path: str, text: bytes) -> bool:
+    """Whether it is as each new user gets it, or is the page that a web server's package has copied."""
+    pages = glob.glob("/usr/share/*/*/index.html") if path.startswith("/var/www/html/index.") else []
+    return text in skeleton() or text in map(read, pages)
+
+
 def add_lines(place: Place, item: Json, path: str, status: os.stat_result, earlier: Json) -> None:
     """It is not known yet which files will change. Those that are likely to have room of their own."""
     is_open = place.is_written(status)
@@ -49,7 +55,7 @@ def add_lines(place: Place, item: Json, path: str, status: os.stat_result, earli
     most = place.room[room] if is_live else min(place.room[room], MOST_LINES * place.growth)
     if status.st_size > most * BYTES_OF_A_LINE or (text := read(path)) is None:
         return
-    if worth := "key" if PRIVATE_KEY.search(text) else "none" if text in skeleton() else None:
+    if worth := "key" if PRIVATE_KEY.search(text) else "none" if is_stock(path, text) else None:
         item["worth"] = worth
     if place.is_for_change and len(text) <= MOST_BYTES_OF_A_SETTING:
         item["namedFolders"] = sorted(one.decode() for one in set(PATH.findall(text)) if os.path.isdir(one))

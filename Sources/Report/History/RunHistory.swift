@@ -76,8 +76,3 @@ package struct RunHistory: Sendable, Encodable {
             section: verdict.section?.sha256)
     }
 }
-
-extension Timestamp {
-    /// Seconds from an earlier moment to this one.
-    func seconds(since earlier: Timestamp) -> Double { Double(milliseconds - earlier.milliseconds) / 1000 }
-}

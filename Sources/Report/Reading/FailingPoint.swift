@@ -11,14 +11,14 @@ struct FailingPoint: Equatable {
 extension FailingPoint {
     /// Finds the point; nil for a case that passed.
     ///
-    /// If the reason begins with a file and a line, a step failed, and it was the last one. Otherwise the journal shows
+    /// If the reason has a place in the runbook, a step failed, and it was the last one. Otherwise the journal shows
     /// how far the case came.
     init?(of one: CaseEvidence, steps: [StepSpan]) {
         guard one.verdict.result != .passed else { return nil }
         if let last = steps.last, last.end == nil, one.moment(.verdict) == nil {
             self.init(words: "cut off in the step at line \(last.line)", step: steps.count - 1)
-        } else if let last = steps.last, let match = one.verdict.reason.firstMatch(of: #/^[^:\n]+:(\d+): /#) {
-            let line = Int(match.1) == last.line ? "" : ", in line \(match.1)"
+        } else if let last = steps.last, let place = one.verdict.explanation?.place {
+            let line = place.line == last.line ? "" : ", in line \(place.line)"
             self.init(words: "the step at line \(last.line)\(line)", step: steps.count - 1)
         } else if let phase = Self.phase(of: one) {
             self.init(words: phase, step: nil)

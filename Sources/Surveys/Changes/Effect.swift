@@ -33,13 +33,12 @@ package struct Effect: Sendable {
         joiningFiles(findings.map { Effect(kind, of: $0) })
     }
 
-    /// The first few differences in one line.
-    package static func summary(of differences: [SurveyComparison.Finding]) -> String {
+    /// The first few differences, after what they come to.
+    package static func facts(of differences: [SurveyComparison.Finding]) -> [String] {
         let lines = all(.lost, of: differences).map { "\($0.what): \($0.detail)" }
         let isOfServices = differences.allSatisfy { $0.item.kind.starts || $0.item.kind == .firewall }
         let more = lines.count > 3 ? ["and \(lines.count - 3) more"] : []
-        return ([isOfServices ? "a service is missing" : "data is lost"] + lines.prefix(3) + more).joined(
-            separator: "; ")
+        return [isOfServices ? "a service is missing" : "data is lost"] + lines.prefix(3) + more
     }
 
     static func joiningFiles(_ effects: [Effect]) -> [Effect] {

@@ -6,9 +6,13 @@ package struct SavedData: Codable, Sendable {
         package let id: String
         /// Its last words, if it has failed.
         package var failure: String?
+        /// Whether its scheduler does not start it.
+        package var neverRuns: Bool?
         package var leavesCopy = false
         /// Whether it has read a file that the change has written, such as its own script.
         package var readsChangedFile = false
+
+        package var verb: String { neverRuns == true ? "never runs" : "fails" }
 
         package init(name: String, id: String) {
             self.name = name

@@ -12,8 +12,12 @@ package struct LabData: Sendable {
         /// Whether it is only a folder among those of installed programs, which no service was seen to use.
         package var isUnused = false
 
-        /// Whether it is one of some top folders.
-        package func isAmong(_ folders: [String]) -> Bool { folders.contains { label.hasSuffix(": \($0)") } }
+        /// Whether it is one of some top folders, or a server without databases that has its files there.
+        package func isAmong(_ folders: [String]) -> Bool {
+            folders.contains { label.hasSuffix(": \($0)") }
+                || server != nil && database == nil
+                    && files.allSatisfy { folders.contains(where: $0.path.isAt) }
+        }
     }
 
     package private(set) var parts: [Part] = []
@@ -106,6 +110,30 @@ package struct LabData: Sendable {
             var seen: Set<String> = []
             return own.map { $0.path.foldersAbove.compactMap { byPath[$0] }.last ?? $0 }
                 .filter { seen.insert($0.path).inserted }
+        }
+    }
+
+    /// How the table names a part: by its own folder, if its top folder also has other parts.
+    package func title(of part: Part) -> String {
+        guard !neighbours(of: part).isEmpty else { return part.label }
+        let own = paths(around: part.files)
+        return own.count == 1 ? "\(own[0].machine): \(own[0].path)" : part.label
+    }
+
+    /// Whether it is only a second store beside that of a server, and nothing has it open, as after a package's first start.
+    package func isLeftOver(_ part: Part) -> Bool {
+        part.files.allSatisfy { $0.item.isWhole && $0.isFolder && $0.item.trace?.openFiles?.isEmpty != false }
+            && neighbours(of: part).contains { $0.server != nil }
+    }
+
+    /// The files of servers and of other top folders that are inside a part's top folder.
+    private func neighbours(of part: Part) -> [LabFile] {
+        guard part.server == nil, let own = part.files.first, own.root.kind == .folder,
+            own.item.kind != .database
+        else { return [] }
+        return files.filter {
+            $0.machine == own.machine && $0.path.isAt(own.root.path)
+                && ($0.server != nil || $0.root.id != own.root.id)
         }
     }
 

@@ -3,6 +3,7 @@ import Boundary
 import DrillKit
 import Evidence
 import Foundation
+import Judges
 import Ledger
 
 /// Judges the ledger of a finished case again.
@@ -15,6 +16,8 @@ struct Recheck: ParsableCommand {
             --since. If the verdict allows the loss of writes whose only copy was destroyed, they are \
             reported as lost, but not as an error.
 
+            A case that has not passed also keeps record.json. Name that file to judge the whole case again.
+
             Exits 0 when every store was read back and nothing is lost, duplicated, corrupted or invented, \
             1 otherwise, 2 when the ledger cannot be read.
 
@@ -22,7 +25,7 @@ struct Recheck: ParsableCommand {
               $ drillctl recheck evidence/latest/NodeKill/pi2-not-leading
             """)
 
-    @Argument(help: "The folder of a case, or a ledger's journal.") var path: String
+    @Argument(help: "The folder of a case, its ledger.jsonl, or its record.json.") var path: String
     @Option(
         help: ArgumentHelp(
             "Seconds from the case's start to the fault. By default read from its journal.",
@@ -35,6 +38,7 @@ struct Recheck: ParsableCommand {
     }
 
     func run() throws {
+        guard !path.hasSuffix(CaseFiles.record) else { return try replay() }
         let isFolder = HostFiles.isFolder(path)
         let ledger = isFolder ? "\(path)/\(CaseFiles.ledger)" : path
         guard FileManager.default.fileExists(atPath: ledger) else {
@@ -58,6 +62,20 @@ struct Recheck: ParsableCommand {
         }
         for complaint in accounts.compactMap(\.complaint) { tell(complaint) }
         if !accounts.allSatisfy({ $0.judgement.isSound == true }) { throw ExitStatus.no }
+    }
+
+    private func replay() throws {
+        let record: CaseRecord
+        do {
+            record = try JSONDecoder().decode(CaseRecord.self, from: Data(contentsOf: URL(filePath: path)))
+        } catch {
+            throw DrillError(
+                "\(path) cannot be read", lastSeen: error.localizedDescription,
+                next: "check the path, and use the version of drillctl that has written it")
+        }
+        let verdict = Ruling.verdict(on: record)
+        print(VerdictList(run: "of this record", with: verdict).table(), terminator: "")
+        if verdict.result != .passed { throw ExitStatus.no }
     }
 
     /// What the case's other evidence says about its fault and the losses that are allowed; nil without a journal.

@@ -4,7 +4,9 @@
 #   drill      its first case runs, unless `case` names another
 #   change     instead of a drill, an entry of Tests/verdicts/office_changes.py that is applied
 #   runbook    followed in place of the lab's own
-#   edits      changes of the manifest, as old text and new text
+#   edits      changes of the manifest, as old text and new text; SOON is a time between `after` and the case
+#   rewrites   the same for RECOVERY.md
+#   learns     the surveys of its quiet runs are saved too, and the replay learns the masks from them
 #   after      a drill that runs first, and leaves its quiet runs in the cache
 #   variables  set for the run
 #   result     the verdict that is right, and in `says` the words that its reason must have
@@ -125,6 +127,32 @@ no-devices:
    says: ["state.json has lost or changed 100 of its 102 keys and values"]}
 request-not-repeated:
   {lab: one-verdict, drill: Post, result: failed, says: ["the likely cause is the request at RECOVERY.md:"]}
+request-erases-names:
+  lab: one-verdict
+  drill: Get
+  edits: {"name = name || '!' where id = 7": "name = null"}
+  learns: true
+  result: failed
+  says: [has other values of name in 500 of its 500 rows, which may change no more than 20 cells]
+no-balances-after-a-nightly-job:
+  lab: one-verdict
+  drill: NoBalances
+  edits: {"where id = 1": "where id = 1 or unixepoch() < SOON"}
+  after: Till
+  learns: true
+  result: unproven
+  says: [500 of its 500 rows differ in balance]
+no-balances-in-a-slow-case:
+  lab: one-verdict
+  drill: NoBalances
+  edits:
+    enable --now till: enable --now till tick
+    "sleep 40; do date >/var/lib/tick/stamp": "sleep 50; do till-sql 'update account set balance = balance + 1'"
+    "  NoBalances:\n": "  NoBalances:\n    stepTimeout: 3m\n"
+  rewrites: {"## No balances\n": "## No balances\n\n```sh\nsleep 30\n```\n"}
+  learns: true
+  result: unproven
+  says: [500 of its 500 rows differ in balance]
 
 right-request: {lab: one-verdict, drill: Get, result: passed}
 right-archive: {lab: one-verdict, drill: Archive, result: passed}

@@ -1,0 +1,81 @@
+/// What has gone wrong, in parts that nobody has to find in a sentence.
+///
+/// A literal is one fact. An ``Explained`` error in it continues that fact, and adds its other facts and its next step.
+package struct Explanation: Codable, Sendable, Equatable {
+    /// A line of a runbook.
+    package struct Place: Codable, Sendable, Equatable {
+        package let file: String
+        package let line: Int
+
+        package init(file: String, line: Int) {
+            self.file = file
+            self.line = line
+        }
+    }
+
+    /// The words that come before all else, such as `after a boot, `.
+    package var lead = ""
+    package var place: Place?
+    /// The most telling first.
+    package var facts: [String]
+    package var next: String?
+
+    package init(_ facts: [String], at place: Place? = nil, next: String? = nil) {
+        self.facts = facts
+        self.place = place
+        self.next = next
+    }
+
+    /// Its facts, with the lead and the place before the first.
+    package var lines: [String] {
+        let location = place.map { "\($0.file):\($0.line): " } ?? ""
+        return [lead + location + (facts.first ?? "")] + facts.dropFirst()
+    }
+
+    package var sentence: String {
+        (lines + [next].compactMap { $0.map { "next: \($0)" } }).joined(separator: "; ")
+    }
+
+    /// The facts of both; the first one's next step wins.
+    package static func + (first: Self, second: Self) -> Self {
+        var both = first
+        both.facts += second.facts.isEmpty ? [] : second.lines
+        both.next = first.next ?? second.next
+        return both
+    }
+
+    /// The same with each text changed, as by a redactor.
+    package func map(_ change: (String) -> String) -> Self {
+        var changed = self
+        changed.facts = facts.map(change)
+        changed.next = next.map(change)
+        return changed
+    }
+}
+
+/// An error that has more than one fact, or a next step.
+package protocol Explained {
+    var explanation: Explanation { get }
+}
+
+extension Explanation: Explained, ExpressibleByStringInterpolation {
+    package struct StringInterpolation: StringInterpolationProtocol {
+        fileprivate var built = Explanation([""])
+
+        package init(literalCapacity: Int, interpolationCount: Int) {}
+
+        package mutating func appendLiteral(_ text: String) { built.facts[built.facts.count - 1] += text }
+
+        package mutating func appendInterpolation(_ value: Any) {
+            guard let inner = (value as? any Explained)?.explanation else { return appendLiteral("\(value)") }
+            appendLiteral(inner.lines[0])
+            built.facts += inner.lines.dropFirst()
+            built.next = built.next ?? inner.next
+        }
+    }
+
+    package init(stringLiteral fact: String) { self.init([fact]) }
+    package init(stringInterpolation: StringInterpolation) { self = stringInterpolation.built }
+
+    package var explanation: Explanation { self }
+}

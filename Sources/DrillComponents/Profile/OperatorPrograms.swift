@@ -1,0 +1,24 @@
+import Boundary
+import Foundation
+import Machines
+
+/// Programs that come first on the operator's PATH, so that what he types does not depend on the host.
+enum OperatorPrograms {
+    static let folder = "/wrappers"
+
+    /// Writes them once for a sandbox, and gives them to the operator.
+    static func add(to root: inout OperatorRoot, in sandbox: Sandbox) throws {
+        // The sandbox does not see this part of its own folder, so nobody inside can leave a link there.
+        let source = sandbox.folder + folder
+        try HostFiles.makePrivateFolder(source)
+        for name in ["pg_dump", "pg_dumpall", "pg_restore", "pg_basebackup"]
+        where !FileManager.default.isExecutableFile(atPath: "\(source)/\(name)") {
+            try Data(PackageResources.postgres_client_py).write(
+                to: URL(filePath: "\(source)/\(name)"), options: .atomic)
+            chmod("\(source)/\(name)", 0o755)
+        }
+        root.mounts.append(Mount(source: source, target: folder))
+        root.environment["PATH"] =
+            "\(folder):\(CleanEnvironment.values(root.environment)["PATH", default: ""])"
+    }
+}

@@ -1,0 +1,23 @@
+package import Basics
+
+/// A scheduler does not start a job, so production has no backup from it.
+package struct JobNeverRuns: Error, Explained, CustomStringConvertible {
+    /// The exit status with which a command says so.
+    package static let status = 78
+
+    let job: String
+    package let why: String
+
+    package init(_ job: String, because why: String) {
+        self.job = job
+        self.why = why
+    }
+
+    package var explanation: Explanation {
+        Explanation(
+            ["\(job) never runs", why],
+            next: "Correct the job, and check whether production has a backup from it.")
+    }
+
+    package var description: String { "\(job) never runs: \(why)" }
+}
