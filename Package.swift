@@ -97,7 +97,7 @@ let package = Package(
                     "kubernetes", "vault", "postgres", "mariadb", "sqlite", "redis", "etcd", "roots",
                     "lasting", "dumps", "manifests", "folders", "files", "repositories", "rewritten",
                     "texts", "accounts", "packages", "resident", "layers", "memory", "layouts",
-                    "certificates",
+                    "certificates", "tls", "archiving", "large_tables",
                 ]
             ]),
         module("Evidence", ["Basics", "Ledger", "StrictYAML", "CCrypto"]),
@@ -138,6 +138,7 @@ let package = Package(
             python: [
                 "components": [
                     "services", "chain", "disk", "damage", "containers", "jobs", "cron", "postgres_client",
+                    "run_ansible",
                 ]
             ]),
         module(
@@ -151,7 +152,8 @@ let package = Package(
         module(
             "DrillKit",
             engineParts + [
-                "DrillEngine", "DrillComponents", "HostDoctor", "ContainerProvider", "QEMUProvider",
+                "DrillEngine", "DrillComponents", "HostDoctor", "ProjectSetup", "ContainerProvider",
+                "QEMUProvider",
                 subprocess,
             ]),
         module("DrillTesting", ["DrillKit", "DrillRunner", "Evidence"]),

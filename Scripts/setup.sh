@@ -75,7 +75,7 @@ wanted=(
     git ca-certificates
     # to run the lab: the machines' image, the sandbox around them, and what runs inside
     postgresql-client python3-pip mmdebstrap e2fsprogs zstd bubblewrap util-linux iproute2 procps socat
-    openssh-client openssl ansible-core python3 curl jq debian-archive-keyring gpg
+    openssh-client openssl ansible-core python3 curl jq make rsync debian-archive-keyring gpg
     # the sandbox's resolver; this package has the program and no service
     dnsmasq-base
     # to show what it did

@@ -12,6 +12,8 @@ public struct DrillError: Error, CustomStringConvertible {
     public let next: String?
     /// Whether something gave no answer in time, so that nothing was seen at all.
     package var isTimeout = false
+    /// What has failed, in words that quote nothing from the lab.
+    package var withoutOutput: String?
 
     /// Makes an error; empty observations are left out of its text.
     public init(_ what: String, lastSeen: String? = nil, next: String? = nil) {

@@ -100,7 +100,7 @@ extension ProfileManifest {
             mayDiffer = try nodes("mayDiffer").map { node in
                 let expected = "a place and a name in quotes, such as \"db: table sessions\""
                 guard !node.isMapping else { throw node.error("expected \(expected)") }
-                return try node.string(matching: /[^:]+: .+/, expected)
+                return try node.string(matching: /[^:]+: .+|backup of job .+/, expected)
             }
         }
     }

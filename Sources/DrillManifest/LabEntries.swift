@@ -60,7 +60,7 @@ extension ProfileManifest {
                 return try MachineEntry(
                     name: name, aliases: aliases,
                     replaces: (keys["replaces"]?.oneOrMany() ?? []).map {
-                        try $0.string(matching: /[0-9]+(?:\.[0-9]+){3}/, "an IPv4 address")
+                        try $0.string(matching: /[0-9]+(?:\.[0-9]+){3}(?::[0-9]+)?/, "an IPv4 address")
                     }, cpus: keys["cpus"]?.int(in: 1...64) ?? 1,
                     memoryMB: keys["memory"]?.mebibytes() ?? 1024,
                     disks: keys["disks"]?.oneOrMany().map(Disk.init) ?? [])

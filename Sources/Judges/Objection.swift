@@ -60,7 +60,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     }
 
     /// The same without a word that may quote a real backup.
-    var withheld: Self {
+    package var withheld: Self {
         let general =
             switch cause {
             case .section: "the section could not be followed"
@@ -71,6 +71,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
             case .survey: "the lab could not be surveyed"
             case .backup: "the backup no longer works"
             case .restart: "the recovery does not survive a boot"
+            case .login: "a new SSH login with sudo no longer works"
             default: "the drill ended early"
             }
         var plain = self

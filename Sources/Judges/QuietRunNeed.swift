@@ -19,7 +19,11 @@ package struct QuietRunNeed: Sendable {
             let all = survey.compare(reading.after, at: index, by: rules)
             guard isUnproven ? !all.differences.isEmpty : all.hasFindings else { continue }
             let failing = rules.counted(of: all)
-            if failing.differences.contains(where: \.isPlainLoss) { return nil }
+            if failing.differences.contains(where: {
+                $0.isFinal(named: survey.named) || survey.restored?.has($0.item) == true
+            }) {
+                return nil
+            }
             // The change fails whatever a quiet run shows.
             if record.change != nil,
                 Ruling.hasFailedEarly(record) || failing.differences.contains(where: \.isCertain)

@@ -246,8 +246,8 @@ struct StepRunner {
         }
         let text = ((try? file.text()) ?? "").trimmingCharacters(in: .whitespacesAndNewlines)
         guard !text.isEmpty else { throw OperatorError("\(what) printed nothing") }
-        guard StepValues.isPlainWord(text) || !values.isSpelt(value, in: step) else {
-            throw OperatorError("\(what) printed `\(text.prefix(80))`; it must print one plain word")
+        guard StepValues.arePlainWords(text) || !values.isSpelt(value, in: step) else {
+            throw OperatorError("\(what) printed `\(text.prefix(80))`; it must print one line of plain words")
         }
         return text
     }

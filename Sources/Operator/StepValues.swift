@@ -28,6 +28,9 @@ struct StepValues {
             && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._:/@+=,%-".contains($0)) }
     }
 
+    /// Whether it is such words with spaces between them, as a time is.
+    static func arePlainWords(_ text: String) -> Bool { isPlainWord(text.replacing(" ", with: "")) }
+
     /// The values that a step names, but for fixed placeholders, which are in its script already.
     func needed(by step: Step) -> [PlaceholderValue] {
         all.filter { value in isSpelt(value, in: step) || isRead(value, in: step) }
@@ -53,7 +56,7 @@ struct StepValues {
             if case .fixed = value.source { return [] }
             // A value that is no plain word is only ever a variable's; its spelling can be left in a comment.
             return known[value.key].flatMap { text in
-                Self.isPlainWord(text) ? value.spellings.map { ($0, text) } : nil
+                Self.arePlainWords(text) ? value.spellings.map { ($0, text) } : nil
             } ?? []
         }
         return Replacement(pairs, of: .placeholder)(script)

@@ -59,12 +59,15 @@ package struct NewProject: Sendable {
         let found = runbooks.first
         let page = found?.path ?? "\(folder)/RECOVERY.md"
         let headings = found?.procedures.map { $0.sections.map(\.title) } ?? [[ProjectDraft.emptySection]]
-        let draft = ProjectDraft(name: name, lab: lab, runbook: page, procedures: headings)
+        let draft = ProjectDraft(
+            name: name, lab: lab, runbook: page, procedures: headings, prefaces: found?.prefaces ?? [:],
+            stepRules: found?.stepRules ?? [])
         let hosts = lab.inventory.production.hosts
         let copy = try lab.inventory.rewritten(
             machines: hosts.map(\.machine), users: lab.users, networks: draft.networks,
             spares: SpareAddresses.of(
-                draft.networks, besides: hosts.compactMap(\.address), machines: hosts.count))
+                draft.networks, besides: hosts.compactMap(\.address) + lab.servers.map(\.host),
+                machines: hosts.count + lab.servers.count))
         var result = Result(choices: lab.choices, notes: (lab.notes + copy.notes + skipped).distinct)
         var files = [
             ("\(folder)/profile.yml", draft.manifest), (draft.inventoryFile, copy.text),
@@ -174,7 +177,9 @@ package struct NewProject: Sendable {
     ) {
         if let path = try named.map(relative) {
             guard let choice = try RunbookChoice(path, in: tree.folder) else {
-                throw DrillError("\(path) has no section with a command")
+                throw DrillError(
+                    "\(path) has no section with a command",
+                    next: "`drillctl runbook check \(path)` shows how it is read")
             }
             // One in the profile's folder is an earlier draft's, and is written again.
             return (path.isInside(folder) ? [] : [choice], [])

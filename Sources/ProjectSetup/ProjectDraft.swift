@@ -10,14 +10,21 @@ struct ProjectDraft {
     let runbook: String
     /// The headings of each procedure of the runbook; the first gets a drill, and the others a waiver.
     let procedures: [[String]]
+    /// The heading that the text puts before some procedures, by their titles.
+    var prefaces: [String: String] = [:]
+    /// The entries of `runbook.steps`.
+    var stepRules: [String] = []
 
     var folder: String { "drills/\(name)" }
     var inventoryFile: String { "\(folder)/inventory.yml" }
     var standInsFile: String { "\(folder)/stand-ins.yml" }
     var preparationFile: String { "\(folder)/prepare.sh" }
-    var preparation: Preparation { Preparation(for: lab.tasks, on: lab.system.release) }
+    var preparation: Preparation { Preparation(for: lab.tasks, on: lab.system.release, servers: lab.servers) }
     /// The addresses that are known to be production's.
-    var networks: [String] { hosts.compactMap(\.address) + lab.neighbours }
+    var networks: [String] {
+        (lab.inventory.production.addresses + lab.neighbours + lab.servers.filter(\.isAddress).map(\.host))
+            .distinct
+    }
 
     private var hosts: [ProductionInventory.Host] { lab.inventory.production.hosts }
     /// The procedures' titles in the map.
@@ -88,7 +95,7 @@ struct ProjectDraft {
 
             runbook:
               path: \(Self.quoted(runbook))
-              reading: wide  # Whatever a person would type is a step, and not only fences marked `sh`.\(sequences)
+              reading: wide  # Whatever a person would type is a step, and not only fences marked `sh`.\(sequences)\(steps)
 
             # The lab is healthy when all of these exit with 0. They run on the operator's side, or with `on:` on a machine.
             probes:
@@ -104,17 +111,25 @@ struct ProjectDraft {
     }
 
     private var sequences: String {
-        let entries = procedures.filter { $0.count > 1 }.map {
-            "\n    \(Self.quoted($0[0])): \(Self.list($0))"
+        let entries = procedures.compactMap { own in
+            let all = [prefaces[own[0]]].compactMap(\.self) + own
+            return all.count > 1 ? "\n    \(Self.quoted(own[0])): \(Self.list(all))" : nil
         }
         guard !entries.isEmpty else { return "" }
-        return "\n  sections:  # Numbered headings are one procedure. The key is its title in the map."
+        return "\n  sections:  # These headings are one procedure. The key is its title in the map."
             + entries.joined()
+    }
+
+    private var steps: String {
+        stepRules.isEmpty
+            ? "" : "\n  steps:  # These commands are in no block." + stepRules.map { "\n    \($0)" }.joined()
     }
 
     private var preparationSteps: String {
         guard preparation.script != nil else { return "" }
-        return hosts.map { "\n  - {on: \($0.machine), script: \(preparationFile)}" }.joined()
+        return (hosts.map(\.machine) + lab.servers.map(\.machine)).map {
+            "\n  - {on: \($0), script: \(preparationFile)}"
+        }.joined()
     }
 
     private var production: String {
@@ -124,7 +139,7 @@ struct ProjectDraft {
             ? "TODO: \(source) seems to be a sample. Name your own with `drillctl init --inventory`, or write its path here"
             : source
         let remark =
-            hosts.contains { $0.address == nil }
+            hosts.contains { $0.address ?? $0.forwarded == nil }
             ? "  # Add the networks of hosts that have no address in the inventory."
             : lab.neighbours.isEmpty ? "" : "  # The hosts' addresses, and other addresses in your files."
         return """
@@ -132,16 +147,20 @@ struct ProjectDraft {
             production:
               inventory: \(Self.quoted(inventory))
               networks: \(Self.list(networks))\(remark)
-              names: \(Self.list(hosts.flatMap(\.aliases).filter { $0.contains(".") }))
+              names: \(Self.list((hosts.flatMap(\.aliases) + lab.servers.filter { !$0.isAddress }.map(\.host)).filter { $0.contains(".") }))
             """
     }
 
     private var machines: String {
         let size = hasCluster ? "cpus: 2, memory: \(lab.installs.longhorn ? 4 : 2)GiB" : nil
         let entries = hosts.map { host in
+            let replaced = [host.address.flatMap { $0.contains(":") ? nil : $0 }, host.forwarded].compactMap(
+                \.self)
             let keys = [
                 host.aliases.isEmpty ? nil : "aliases: \(Self.list(host.aliases))",
-                host.address.flatMap { $0.contains(":") ? nil : "replaces: \($0)" }, size,
+                replaced.first.map {
+                    "replaces: \(replaced.count == 1 ? Self.quoted($0) : Self.list(replaced))"
+                }, size,
             ]
             return "  \(host.machine): {\(keys.compactMap(\.self).joined(separator: ", "))}"
         }
@@ -151,7 +170,7 @@ struct ProjectDraft {
             # and the address that a machine replaces is replaced in the sandbox's copy of your files.
             # Remove those that you do not drill, and run `drillctl init --refresh`.
             machines:
-            \((entries + (needsVMs ? [needs] : [])).joined(separator: "\n"))
+            \((entries + lab.servers.map(\.entry) + (needsVMs ? [needs] : [])).joined(separator: "\n"))
             """
     }
 
@@ -165,9 +184,16 @@ struct ProjectDraft {
         lines.append(
             "# Debian packages that apt finds in the sandbox. They are installed where and when a play does so."
         )
-        lines.append("offers: \(Self.list(packages.names))")
+        let offers = packages.names.map {
+            packages.withStandIns.contains($0) ? MissingPackages.standIns[$0] ?? $0 : $0
+        }
+        lines.append("offers: \(Self.list(offers.distinct))")
         lines += packages.unresolved.map { "# Add the packages that are named by a variable at \($0)" }
-        let stock = Set(packages.presumed + (lab.system.derivative?.stock ?? [])).sorted()
+        // Both ends need these programs.
+        let ofServers =
+            lab.servers.isEmpty
+            ? [] : ["openssh-client", "rsync"] + packages.names.filter { $0 == "borgbackup" }
+        let stock = Set(ofServers + packages.presumed + (lab.system.derivative?.stock ?? [])).sorted()
         if !stock.isEmpty {
             let system = lab.system.derivative.map { ", or \($0.name) comes with them" } ?? ""
             lines += [
@@ -263,7 +289,8 @@ struct ProjectDraft {
                 reason: a drill must not touch the real ones
                 cannotShow: [faults of hardware, how long things take in production\(system.map { ", what only \($0) has" } ?? "")]
 
-            """
+            """ + lab.servers.map(\.parity).joined()
+                + (preparation.missingPackages.isEmpty ? "" : MissingPackages.parity)
     }
 
     /// The map, with a waiver for each section that has no drill yet.

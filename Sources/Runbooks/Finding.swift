@@ -86,6 +86,7 @@ public struct Finding: Sendable, Hashable {
         /// The same entry of `steps` for the block at each of some lines.
         case blocks([Int], String)
         case file(String)
+        case several([Suggestion])
     }
 
     /// The line of the runbook, counted from 1.
@@ -118,6 +119,13 @@ public struct Finding: Sendable, Hashable {
 
     /// Whether it only says how the text is read, and leaves the section drillable.
     public var isNote: Bool { weight == .note }
+
+    /// Whether it is about a command in a paragraph, which `run: always` would run.
+    var isOfCommandInText: Bool {
+        if case .rule(.prose, _, "run: always") = suggestion { isLeftOut } else { false }
+    }
+
+    var isOfUnplayedCommand: Bool { isOfCommandInText || [.undecided, .notRun].contains(kind) && !isNote }
 
     /// Whether it notes something that a person might do, and that no setting speaks of.
     package var isLeftOut: Bool { omission != nil && omission != .excluded }

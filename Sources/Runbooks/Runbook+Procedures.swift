@@ -1,3 +1,5 @@
+import Basics
+
 extension Runbook {
     /// The title by which a row of the map asks whether the lab comes back by itself.
     package static let noSection = "(no runbook)"
@@ -21,6 +23,7 @@ extension Runbook {
         /// Its title in the map, which is that of its first heading.
         package var title: String { sections[0].title }
         package var hasSteps: Bool { sections.contains { !$0.steps.isEmpty } }
+        package var hasCommands: Bool { sections.contains(where: \.hasCommands) }
     }
 
     /// The procedures that cover the whole runbook.
@@ -48,6 +51,19 @@ extension Runbook {
         return Procedure(sections: parent.flatMap { isOneSequence($0) ? [$0] : nil } ?? row)
     }
 
+    /// The entries of `steps` that run the commands which a section has on lines of their own, outside any block.
+    package func rulesForCommandsInText(of section: Section) -> [String] {
+        let alone = section.findings.filter { finding in
+            finding.isOfCommandInText
+                && (finding.kind != .inlineCommand
+                    || builder.outline.prose.on(finding.line...finding.line, by: \.line).allSatisfy { prose in
+                        prose.code.contains { prose.text.filter { $0 != "`" }.hasPrefix($0) }
+                    })
+        }
+        return alone.compactMap(\.suggestion).flatMap { Suggestions.entries(for: $0, in: builder.outline) }
+            .map(\.text).distinct
+    }
+
     /// The numbered steps of which a section is one.
     func sequence(with section: Section) -> [Section]? {
         builder.sequences[section.line]?.flatMap { sections.on($0.line...$0.line, by: \.line) }
@@ -63,6 +79,9 @@ extension Runbook {
 }
 
 extension Section {
+    /// Whether it has steps, or commands that only a setting would run.
+    package var hasCommands: Bool { !steps.isEmpty || findings.contains(where: \.isOfUnplayedCommand) }
+
     /// Whether it has nested headings and nothing of its own, so that it needs no drill.
     var isOnlyTitle: Bool { !subsections.isEmpty && ownSteps.isEmpty && ownProblems.isEmpty }
 

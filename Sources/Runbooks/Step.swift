@@ -47,6 +47,9 @@ public struct Step: Sendable, Hashable {
     /// The machine on which it is typed; nil for the operator's side.
     public var host: String? { logins.compactMap(\.host).last }
 
+    /// The hosts that it logs in to, or that its commands name.
+    package var hosts: [String] { blocks.flatMap { HostCheck.hosts(in: $0.script) } }
+
     /// Its block, and those of its logins.
     package var blocks: [Block] { logins.compactMap(\.block) + (block.map { [$0] } ?? []) }
 

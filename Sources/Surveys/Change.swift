@@ -44,6 +44,7 @@ package enum Change: Sendable, Equatable {
     case lostColumn(String, values: Int?)
     /// Its data may still be there, but its service no longer has it, as these words say.
     case leftBehind(String)
+    case unprotected(Protection.Lapse)
 
     /// What it is to an item that a later survey lacks.
     init(missing item: LabSurvey.Item) {
@@ -58,6 +59,7 @@ package enum Change: Sendable, Equatable {
     package var aspect: Aspect {
         switch self {
         case .gone, .lostFiles, .secondPrimary, .leftBehind: .existence
+        case .unprotected(let lapse): .part(lapse.aspect)
         case .lostColumn(let name, _): .column(name)
         case .lostState(let state): .state(state.rawValue)
         case .fewer, .otherRows: .rows
@@ -85,7 +87,7 @@ package enum Change: Sendable, Equatable {
         case .gone, .fewer, .lostFiles, .lostState(.runs), .lostState(.listens), .lostColumn, .leftBehind:
             .loss
         case .otherRows(_, _, []), .otherFact("size", _, "0"): .damage
-        case .lostState, .lostPart, .repeated, .behind, .secondPrimary: .damage
+        case .lostState, .lostPart, .repeated, .behind, .secondPrimary, .unprotected: .damage
         case .otherLines(_, let had, let has, _): has < had ? .loss : .damage
         case .otherRows, .otherPart, .otherFact("content", _, _), .otherFact("type", _, _): .otherContent
         case .otherFact: .otherSetting
@@ -123,6 +125,7 @@ package enum Change: Sendable, Equatable {
         case .otherFact(let name, let was, let now): "had \(name) \(was), has \(now)"
         case .lostColumn(let name, _): "no longer has column \(name)"
         case .leftBehind(let words): words
+        case .unprotected(let lapse): lapse.words
         case .lostPart(let name): "no longer has \(name)"
         case .otherPart(let name): "has \(name), but not as it was"
         case .secondPrimary(let others):

@@ -80,6 +80,12 @@ package struct Churn: Codable, Sendable, Equatable {
         boot.add(other.boot)
     }
 
+    /// Leaves nothing out of data that its quiet run has not had.
+    package mutating func forget(_ restored: RestoredData) {
+        for id in restored.ids { changes[id] = nil }
+        for (family, names) in restored.names { lastingNames[family]?.formUnion(names) }
+    }
+
     func hasGrown(_ item: LabSurvey.Item) -> Bool { grown?.contains(item.id) == true }
 
     /// Whether an item is one of those that come and go, or is in such a folder.

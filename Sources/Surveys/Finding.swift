@@ -1,3 +1,5 @@
+import Basics
+
 extension SurveyComparison {
     /// Why it is not known whether something that was hit is back.
     enum Doubt: Sendable, Equatable {
@@ -36,6 +38,10 @@ extension SurveyComparison {
         var isInChangingColumns = false
         /// That of the item; for a folder that is gone, that of the best file in it.
         var worth = LabSurvey.Worth.data
+        /// The names of the settings that differ in a file.
+        var settings: [String] = []
+        /// The machine on which its service runs now.
+        var newHome: String?
 
         /// It in a sentence, such as `db: table payments had 3000 rows, has 0 (database shop)`.
         package var words: String {
@@ -43,7 +49,10 @@ extension SurveyComparison {
                 changes.prefix(3).map { $0.words(for: item.kind) } + (changes.count > 3 ? ["more"] : [])
             let clauses = [listed.joined(separator: ", and "), doubt?.words ?? ""].filter { !$0.isEmpty }
             let whereabouts = item.within.isEmpty || item.name.hasPrefix("/") ? "" : " (\(item.within))"
-            return "\(item.label) \(clauses.joined(separator: ", "))\(whereabouts)"
+            let more =
+                newHome.map { " (it has moved to \($0))" }
+                ?? (settings.isEmpty ? "" : " (settings: \(settings.inWords))")
+            return "\(item.label) \(clauses.joined(separator: ", "))\(whereabouts)\(more)"
         }
 
         /// Whether it has fewer rows, keys, commits or files.
@@ -55,7 +64,30 @@ extension SurveyComparison {
         }
 
         /// Whether it is only that a service does not run, which may still be starting.
-        var mayPass: Bool { item.kind.starts && changes.count == 1 && changes[0].isNotStarted }
+        var mayPass: Bool {
+            lapse?.mayPass
+                ?? (item.kind.starts && changes.count == 1 && changes[0].isNotStarted && newHome == nil)
+        }
+
+        /// How it no longer protects data, if that is what was found.
+        var lapse: Protection.Lapse? {
+            if case .unprotected(let lapse) = changes.first { lapse } else { nil }
+        }
+
+        /// Whether a recovery may be meant to do this: it has edited a value or a setting, or moved a service.
+        var mayBeIntended: Bool {
+            let isSetting = item.kind == .dump ? item.worth == .none : item.isConfiguration
+            return gravity > .damage || newHome != nil || isSetting && isOfRecords && gravity > .loss
+        }
+
+        /// Whether no quiet run could excuse it after a recovery.
+        ///
+        /// - Parameter named: The paths in the section's commands.
+        package func isFinal(named: Targets?) -> Bool {
+            let isEditedBySection =
+                item.kind == .file && item.isConfiguration && named?.paths[""]?.contains(item.name) == true
+            return isPlainLoss || lapse != nil || newHome != nil || isEditedBySection
+        }
 
         /// Whether it is only of rows, keys or lines, which a program may update, or delete when their time is over.
         var isOfRecords: Bool {
@@ -92,7 +124,7 @@ extension SurveyComparison {
 
         /// Whether only `schema: 4` counts it.
         var isExtra: Bool {
-            item.isExtra
+            item.isExtra || lapse != nil
                 || changes.allSatisfy { change in
                     switch change.aspect {
                     case .repeats, .lines: true

@@ -101,6 +101,10 @@ extension LabSurvey {
         var lines: Checksums?
         /// Whether those are the keys and values of a JSON document instead.
         var isJSON: Bool?
+        /// For a file of settings, a checksum for the values of each name.
+        var settings: [String: Int]?
+        /// For a port with TLS, what it serves for each name that a client sends; the empty name stands for none.
+        var certificates: [String: ServedCertificate]?
         /// For a machine's root folder, the files of packages that have changed since the first survey.
         var packageFiles: [PackageFile]?
         /// What shows whether a file or a folder was touched.
@@ -167,7 +171,7 @@ extension LabSurvey.Item: Codable {
     private enum CodingKeys: CodingKey {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
         case trace, server, doubt, isWhole, looksLike, isExtra, extras, lines, isJSON, packageFiles, worth
-        case columnIDs, namedFolders, words, packages
+        case columnIDs, namedFolders, words, packages, settings, certificates
     }
 
     /// The readers leave out what is empty.
@@ -188,6 +192,8 @@ extension LabSurvey.Item: Codable {
         (trace, server, doubt) = try (value(.trace), value(.server), value(.doubt))
         (looksLike, extras) = try (value(.looksLike), value(.extras))
         (lines, isJSON, packageFiles) = try (value(.lines), value(.isJSON), value(.packageFiles))
+        settings = try value(.settings)
+        certificates = try value(.certificates)
         columnIDs = try value(.columnIDs)
         namedFolders = try value(.namedFolders)
         words = try value(.words)

@@ -5,11 +5,11 @@
 extension SurveyComparison {
     private static let mostNotes = 8
 
-    /// One note for all that is lost, and one for each other finding, the gravest first.
+    /// One note for all that is lost, one for all that may be intended, and one for each thing that was not seen.
     package var advice: [String] {
-        let losses = differences.filter { $0.gravity <= .damage }
+        let losses = differences.filter { !$0.mayBeIntended }
         let isService = { (one: Finding) in
-            one.changes.allSatisfy { if case .state = $0.aspect { true } else { false } }
+            one.lapse != nil || one.changes.allSatisfy { if case .state = $0.aspect { true } else { false } }
         }
         let notes =
             Self.note(
@@ -17,7 +17,7 @@ extension SurveyComparison {
                 "Fix the runbook or the backup. Data is lost or damaged in")
             + Self.note(
                 on: losses.filter(isService), "Add a step to the runbook that makes this work as before:")
-            + differences.filter { $0.gravity > .damage }.map(Self.advice(onChanged:))
+            + Self.advice(onChanged: differences.filter(\.mayBeIntended))
             + unseen.map(advice(onUnseen:))
         guard notes.count > Self.mostNotes else { return notes }
         return notes.prefix(Self.mostNotes) + ["Begin with these. The report lists all other findings."]
@@ -29,20 +29,34 @@ extension SurveyComparison {
         return findings.isEmpty ? [] : ["\(words) \(names)\(more)."]
     }
 
-    private static func advice(onChanged finding: Finding) -> String {
+    private static func advice(onChanged findings: [Finding]) -> [String] {
+        guard let first = findings.first else { return [] }
+        // Nobody means to change so many things, and would not read their entries.
+        guard findings.count <= MaskLimit.few else { return note(on: findings, "Have the runbook restore") }
+        let entries = findings.flatMap {
+            $0.newHome == nil ? aspects(of: $0).map($0.item.label) : [$0.item.label]
+        }
+        guard findings.count == 1, first.newHome == nil else {
+            return [
+                "Check that each of these changes is intended, and have the runbook undo the others. Then add `mayDiffer: \(list(entries))` to the case. The drill no longer compares what these entries name."
+            ]
+        }
+        let what = aspects(of: first).map(\.name).joined(separator: " and ")
+        return [
+            "Have the runbook restore the \(what) of `\(first.item.label)`. If the change is intended, add "
+                + "`mayDiffer: \(list(entries))` to the case. Then the drill no longer notices a wrong \(what) there."
+        ]
+    }
+
+    private static func aspects(of finding: Finding) -> [Aspect] {
         var names: Set<String> = []
-        let aspects = finding.changes.flatMap { change -> [Aspect] in
-            if case .otherRows(_, _, let columns) = change {
+        return finding.changes.flatMap { change -> [Aspect] in
+            if case .otherRows(_, _, let columns) = change, !columns.isEmpty {
                 columns.map(Aspect.column)
             } else {
                 [change.aspect]
             }
         }.filter { names.insert($0.name).inserted }
-        let what = aspects.map(\.name).joined(separator: " and ")
-        return
-            "Have the runbook restore the \(what) of `\(finding.item.label)`. If the change is intended, add "
-            + "`mayDiffer: \(list(aspects.map(finding.item.label)))` to the case. "
-            + "Then the drill no longer notices a wrong \(what) there."
     }
 
     private func advice(onUnseen finding: Finding) -> String {

@@ -120,6 +120,7 @@ package struct SurveyComparison: Sendable {
         findUnreadFiles(in: before)
         findEmptyData(in: before, impact)
         weighDifferences(in: before)
+        describeDifferences(from: before, to: after, now: now)
         destroyed = Set(then.filter { impact.wasDestroyed($1, id: $0) }.keys)
         (differences, unseen) = (differences.mostTellingFirst, unseen.mostTellingFirst)
         touched = history.afterFault.changedPackageFiles.union(
@@ -135,6 +136,13 @@ package struct SurveyComparison: Sendable {
         for finding in kept.findings { add(finding) }
         differences = differences.mostTellingFirst
         reasonToRestart = unread.first.map { "this was not read: \($0)" } ?? kept.changeOnAMachine
+    }
+
+    /// Adds what no longer protects the data; no mask applies to that.
+    package mutating func addProtection(from before: LabSurvey, to after: LabSurvey) {
+        let retired = Set(declared.filter { $0.item.kind == .machine }.map(\.item.place))
+        for finding in Protection(before: before, after: after, retired: retired).findings { add(finding) }
+        differences = differences.mostTellingFirst
     }
 
     /// Lets the section's own requests explain a few cells, and names those.
@@ -294,6 +302,18 @@ package struct SurveyComparison: Sendable {
             let worths = files[item.parentID ?? item.id, default: []]
                 .filter { $0.name.isAt(item.name) && ($0.kind != .folder || $0.isWhole) }.map(\.worth)
             differences[index].worth = [.key, .data].first(where: worths.contains) ?? .none
+        }
+    }
+
+    /// Names the settings that differ in each file, and where each service has moved.
+    private mutating func describeDifferences(
+        from before: LabSurvey, to after: LabSurvey, now: [String: LabSurvey.Item]
+    ) {
+        let moves = differences.isEmpty ? [] : before.movedServices(in: after)
+        for (index, item) in differences.map(\.item).enumerated() {
+            differences[index].newHome = moves.first { $0.from.id == item.id }?.to
+            guard let old = item.settings, let new = now[item.id]?.settings else { continue }
+            differences[index].settings = Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }.sorted()
         }
     }
 

@@ -43,6 +43,8 @@ package struct SurveyRequest: Encodable, Sendable {
     /// Vault's address, if no variable has it.
     package var vault: String?
     package var programs: [Program] = []
+    /// The host names for which a port is asked for a certificate, by its number.
+    package var sites: [String: [String]] = [:]
     /// Whether to read what only the comparison around a change needs.
     package var isForChange = false
     /// The files that tasks have installed; a folder whose files are too many to be named leaves them out.
@@ -57,7 +59,8 @@ package struct SurveyRequest: Encodable, Sendable {
         let others = Set(first?.items(.machine).map(\.place) ?? []).subtracting([place])
         earlier = first?.items.filter { item in
             item.trace == nil
-                ? [.server, .claim, .firewall].contains(item.kind) || item.kind == .secret && !item.isExtra
+                ? [.server, .claim, .firewall].contains(item.kind) || item.certificates != nil
+                    || item.kind == .secret && !item.isExtra
                 : readsFiles && !item.about.isEmpty && !others.contains(item.place)
         }.map(Known.init)
     }
@@ -85,7 +88,9 @@ package struct SurveyRequest: Encodable, Sendable {
         "accounts": PackageResources.accounts_py, "packages": PackageResources.packages_py,
         "resident": PackageResources.resident_py, "layers": PackageResources.layers_py,
         "memory": PackageResources.memory_py, "certificates": PackageResources.certificates_py,
-        "layouts": PackageResources.layouts_py, "layouts.toml": PackageResources.layouts_toml,
+        "tls": PackageResources.tls_py, "archiving": PackageResources.archiving_py,
+        "large_tables": PackageResources.large_tables_py, "layouts": PackageResources.layouts_py,
+        "layouts.toml": PackageResources.layouts_toml,
     ].mapValues(text)
 
     /// The standard input of ``command``.

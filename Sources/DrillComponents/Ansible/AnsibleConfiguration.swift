@@ -44,6 +44,12 @@ package struct AnsibleConfiguration: Sendable {
         if text != nil { values["ANSIBLE_CONFIG"] = "\(lab)/\(path)" }
         // Ansible refuses to start without the file. Nothing is decrypted, so any text will do.
         if self["vault_password_file"] != nil { values["ANSIBLE_VAULT_PASSWORD_FILE"] = "/etc/drill-sandbox" }
+        // The machines are reached directly and by SSH, however production is.
+        if self["transport"] != nil { values["ANSIBLE_TRANSPORT"] = "ssh" }
+        for key in ["ssh_args", "ssh_common_args", "ssh_extra_args"]
+        where self[key]?.contains(/(?i)proxy|(^| )-[FJ]/) == true {
+            values["ANSIBLE_\(key.uppercased())"] = "-o ControlPersist=60s"
+        }
         // The key of SOPS stays outside as well.
         if self["vars_plugins_enabled"]?.contains("sops") == true {
             values["ANSIBLE_VARS_ENABLED"] = "host_group_vars"

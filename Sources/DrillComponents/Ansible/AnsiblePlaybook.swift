@@ -28,15 +28,21 @@ struct AnsiblePlaybook: Provisioner {
     static func all(in node: YAMLNode, files: ProfileFiles) throws -> [AnsiblePlaybook] {
         let keys = try node.mapping(keys: ["playbook", "inventory", "vars", "tags", "skipTags"])
         let inventory = try files.path(keys.require("inventory"))
-        var options = try (keys["vars"]?.oneOrMany() ?? []).map { "--extra-vars=@\(try files.path($0))" }
-        // Variables beside a playbook outrank the inventory's, and may name production's port.
-        if files.tree != nil { options.append("--extra-vars=ansible_port=22 ansible_ssh_port=22") }
+        var options = try options(
+            withVariablesIn: (keys["vars"]?.oneOrMany() ?? []).map(files.path), of: files)
         for (key, option) in [("tags", "--tags"), ("skipTags", "--skip-tags")] {
             options += try (keys[key]?.oneOrMany() ?? []).map { "\(option)=\(try $0.string())" }
         }
         return try keys.require("playbook").oneOrMany().map {
             AnsiblePlaybook(playbook: try files.path($0), inventory: inventory, options: options)
         }
+    }
+
+    /// The options that give a playbook its stand-ins.
+    static func options(withVariablesIn paths: [String], of files: ProfileFiles) -> [String] {
+        // Variables beside a playbook outrank the inventory's, and may name production's port.
+        paths.map { "--extra-vars=@\($0)" }
+            + (files.tree == nil ? [] : ["--extra-vars=ansible_port=22 ansible_ssh_port=22"])
     }
 
     /// The arguments of `ansible-playbook`.
@@ -58,6 +64,9 @@ struct AnsiblePlaybook: Provisioner {
         options.compactMap { $0.wholeMatch(of: /--extra-vars=@(.+)/).map { String($0.1) } }
     }
 
+    /// The options that leave tasks out by their tags.
+    var skipping: [String] { options.filter { $0.hasPrefix("--skip-tags") } }
+
     /// Its playbook with its tags, since two steps may run parts of one.
     var title: String {
         ([playbook] + options.filter { !$0.hasPrefix("--extra-vars") }).joined(separator: " ")
@@ -76,11 +85,14 @@ struct AnsiblePlaybook: Provisioner {
         try await InstalledFiles(in: testbed.sandbox).add(results.installs ?? [], in: testbed)
         guard exit != 0 else { return }
         let (cause, details) = results.cause(log: log)
-        var seen = details
-        if seen.contains("journalctl") { seen += await secrets.redact(Self.failedUnits(in: testbed)) }
-        throw DrillError(
-            "\(cause ?? "Ansible exited with \(exit)") (\(playbook))", lastSeen: seen,
-            next: Self.remedy(for: seen))
+        let units = await secrets.redact(testbed.failedUnits())
+        var error = DrillError(
+            "\(cause ?? "Ansible exited with \(exit)") (\(playbook))", lastSeen: details + units,
+            next: Self.remedy(
+                for: details.contains("journalctl") ? details + units : details,
+                hasFailedUnits: !units.isEmpty))
+        error.withoutOutput = "\(results.failedTask ?? "Ansible exited with \(exit)") (\(playbook))"
+        throw error
     }
 
     /// Runs it with further options, and calls `began` with each play.
@@ -121,7 +133,7 @@ struct AnsiblePlaybook: Provisioner {
     }
 
     /// What to do about an error; some are no mistake of the play, but the sandbox's difference from a server.
-    static func remedy(for error: String) -> String {
+    static func remedy(for error: String, hasFailedUnits: Bool = false) -> String {
         if error.contains(/No package matching|Unable to locate package/) {
             return "if Debian has the package, add it to `image.offers`"
         }
@@ -165,21 +177,7 @@ struct AnsiblePlaybook: Provisioner {
         if error.contains(/certificate verify failed|signed by unknown authority|SSL certificate problem/) {
             return "if your network or server has its own CA, install that in a `run` step before the plays"
         }
-        return "fix the play and run again"
-    }
-
-    /// What systemd's failed units have logged last, since their machines may be gone when the error is read.
-    private static func failedUnits(in testbed: Testbed) async -> String {
-        let script = """
-            for unit in $(systemctl list-units --state=failed,auto-restart --plain --no-legend | cut -d' ' -f1); do
-                journalctl --unit "$unit" --lines 6 --output cat
-            done
-            """
-        var seen = ""
-        for machine in testbed.sandbox.machines.keys.sorted() {
-            let log = (try? await testbed.output(of: ["sh", "-c", script], on: machine)) ?? ""
-            if !log.isEmpty { seen += "\n\(machine) logged: \(log.suffix(1000))" }
-        }
-        return seen
+        return hasFailedUnits
+            ? "look at the failed units first, since they may be the cause" : "fix the play and run again"
     }
 }

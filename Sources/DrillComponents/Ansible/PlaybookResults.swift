@@ -75,6 +75,9 @@ struct PlaybookResults: Decodable {
         )
     }
 
+    /// The task that has stopped the run, without a word of its output.
+    var failedTask: String? { fatal.first.map { "the task \"\($0.task)\" failed on \($0.host)" } }
+
     /// The last failure of each host on which a play did not end, in their order; earlier ones were rescued.
     private var fatal: [Failure] {
         recap.filter { $0.failures + $0.unreachable > 0 }

@@ -17,8 +17,8 @@ package struct ProfileChange: AppliedChange {
     package let files: [String]
     /// The losses that are meant, as in a case's `mayDiffer`.
     package var mayDiffer: [String] = []
-    private let after: ManifestProfile
-    private let rollout: Rollout
+    private var after: ManifestProfile
+    private var rollout: Rollout
     private let slowdown: Int
 
     /// Compares a profile of a project with the one of its name in the base.
@@ -88,6 +88,15 @@ package struct ProfileChange: AppliedChange {
             : rollout.names.joined(separator: ", ")
     }
 
+    package var reverted: any AppliedChange {
+        var back = self
+        back.after = before
+        back.rollout = Rollout(
+            of: files, in: before,
+            provisions: before.manifest.provisioningKeys != after.manifest.provisioningKeys)
+        return back
+    }
+
     package var allowedOutage: Duration { rollout.allowedOutage }
 
     package var settling: Duration { after.manifest.settle * slowdown }
@@ -135,14 +144,15 @@ package struct ProfileChange: AppliedChange {
         try await plan.check(run, of: after, in: rollout.deliver(to: run.system.sandbox))
     }
 
-    package func apply(in sandbox: Sandbox, progress: BringUp) async throws -> [Verdict.Change.UnappliedFile]
+    package func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict
+        .Change.UnappliedFile]
     {
         try await after.operatorSide.ansible.fetch(into: .standard(), progress: progress)
         let opened = OpenedFiles()
         // An Application that the change removes has deployed its files until now.
         let deployedBefore = try await before.gitOps?.deployedPaths(
             of: before, in: before.testbed(in: sandbox))
-        try await rollout.apply(in: sandbox, progress: progress) {
+        try await rollout.apply(in: sandbox, downloads: downloads, progress: progress) {
             opened.watch(files, in: "\($0.root.home)/lab")
         }
         let deployedNow = try await after.gitOps?.deployedPaths(of: after, in: after.testbed(in: sandbox))
@@ -184,6 +194,7 @@ extension ManifestProfile {
     fileprivate func asBase(of changed: ManifestProfile) -> ManifestProfile {
         var base = self
         base.isBaseOfChange = true
+        base.folderInClone = changed.folder
         base.furtherOffers = changed.manifest.image.offers
         return base
     }

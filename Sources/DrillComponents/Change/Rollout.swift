@@ -97,13 +97,16 @@ package struct Rollout: Sendable {
     ///
     /// - Parameter delivered: Is called when the files are there, and no step has run yet.
     /// - Throws: The error of the first that fails, without secrets.
-    package func apply(in sandbox: Sandbox, progress: BringUp, delivered: (Testbed) -> Void = { _ in })
+    package func apply(
+        in sandbox: Sandbox, downloads: Bool = true, progress: BringUp,
+        delivered: (Testbed) -> Void = { _ in }
+    )
         async throws
     {
         let testbed = try await deliver(to: sandbox)
         delivered(testbed)
         guard !isEmpty else { return }
-        guard !hasDownloads else { return try await runStages(in: testbed, progress: progress) }
+        guard downloads, !hasDownloads else { return try await runStages(in: testbed, progress: progress) }
         try await Downloads(of: profile.manifest).offer(in: testbed, progress: progress) {
             try await runStages(in: $0, progress: progress)
         }

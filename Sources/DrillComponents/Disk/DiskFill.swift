@@ -32,7 +32,7 @@ struct DiskFill: ArrangingAction, Component {
 
     var confirmations: [ConfirmProbe] {
         [
-            .own("df of \(folder)") { testbed in
+            .own("df of \(folder)", folder: folder) { testbed in
                 let free = try await number(["df", "--output=avail", "--block-size=1M"], in: testbed)
                 guard free < Self.leastMB else { throw NotYet("\(folder) has \(free) MiB free") }
                 return "\(folder) has \(free) MiB free"

@@ -20,7 +20,7 @@ struct DiskReadOnly: Action, Component {
 
     var confirmations: [ConfirmProbe] {
         [
-            .own("a new file in \(folder)") { testbed in
+            .own("a new file in \(folder)", folder: folder) { testbed in
                 let error = try await testbed.answer(of: folder.script("try"), on: target)
                 guard error.hasPrefix("Read-only") else { throw NotYet("\(folder) is not read-only") }
                 return "no file can be created in \(folder): it is read-only"

@@ -62,7 +62,7 @@ package struct InventoryCopy {
     /// The addresses of its hosts that a manifest does not list as production's.
     package func addresses(missingFrom manifest: ProfileManifest) throws -> [String] {
         let listed = try ProdAddresses(networks: manifest.production.networks.map { try $0.string() })
-        return production.hosts.compactMap(\.address).filter { listed.finding(in: $0) == nil }
+        return production.addresses.filter { listed.finding(in: $0) == nil }
     }
 
     /// The sandbox's file, and what the user has to know about it.

@@ -1,3 +1,4 @@
+import Basics
 import Foundation
 import Runbooks
 import Yams
@@ -12,6 +13,8 @@ package struct ProductionInventory {
         package let aliases: [String]
         /// Its address in production, if the inventory has it.
         package let address: String?
+        /// `ADDRESS:PORT`, if it is reached through a port of another computer.
+        package var forwarded: String?
     }
 
     /// The hosts, by name, since versions of Ansible list them differently; those that Ansible reaches without SSH are left out.
@@ -24,6 +27,8 @@ package struct ProductionInventory {
     package private(set) var isLocal = false
     /// The users whose names no machine can have.
     package private(set) var unusableUsers: Set<String> = []
+    /// Whether a host is reached in another way than by SSH, as a container is.
+    private(set) var hasOtherConnections = false
     let document: Node
 
     /// Reads what `ansible-inventory --list --yaml --export` has printed.
@@ -72,8 +77,28 @@ package struct ProductionInventory {
                 value("port", of: $0) ?? "22"
             }
             let isForwarded = Set(ports).count > 1 || target?.prefixMatch(of: /127\.|localhost$/) != nil
-            add(name, reachedAt: isForwarded ? nil : target)
+            if variables[name]?["ansible_connection"] != nil { hasOtherConnections = true }
+            guard isForwarded else {
+                add(name, reachedAt: target)
+                continue
+            }
+            // Its own address may be in a variable such as `private_ip`.
+            let own = Set(
+                variables[name, default: [:]].filter { key, text in
+                    Self.isRoutable(text) && variables.values.count { $0[key] == text } == 1
+                        && variables.values.count { $0[key] != nil } > 1
+                }.values)
+            let forwarded = target.flatMap {
+                Self.isRoutable($0) ? "\($0):\(value("port", of: name) ?? "22")" : nil
+            }
+            add(name, reachedAt: own.count == 1 ? own.first : nil, through: forwarded)
         }
+    }
+
+    /// Those of its hosts, and of the computers through which they are reached.
+    package var addresses: [String] {
+        (hosts.compactMap(\.address) + hosts.compactMap(\.forwarded).map { String($0.prefix { $0 != ":" }) })
+            .distinct
     }
 
     /// The users who log in, the one with the most hosts first.
@@ -84,7 +109,7 @@ package struct ProductionInventory {
 
     /// The other IPv4 addresses in some texts that share a `/24` with a host: virtual ones, a router's, a pool's.
     package func neighbours(in texts: [String]) -> [String] {
-        let own = hosts.compactMap(\.address)
+        let own = addresses
         let networks = Set(own.compactMap { $0.wholeMatch(of: /([0-9.]+\.)[0-9]+/).map { String($0.1) } })
         return networks.sorted().flatMap { network in
             let words = texts.filter { $0.has(network) }.flatMap { $0.split(separator: "\n") }.filter {
@@ -98,7 +123,7 @@ package struct ProductionInventory {
 
     package static func isUserName(_ text: String) -> Bool { text.wholeMatch(of: /[a-z_][a-z0-9_-]*/) != nil }
 
-    private mutating func add(_ name: String, reachedAt target: String?) {
+    private mutating func add(_ name: String, reachedAt target: String?, through forwarded: String? = nil) {
         let known = [name] + [target].compactMap(\.self).filter { $0 != name }
         let address = known.last(where: Self.isAddress)
         let names = known.filter {
@@ -116,7 +141,10 @@ package struct ProductionInventory {
         let isFree =
             label.first?.isLetter == true && label != "all" && !hosts.contains { $0.machine == label }
         let machine = isFree && !Self.isAddress(name) ? label : "host\(hosts.count + 1)"
-        hosts.append(Host(machine: machine, aliases: names.filter { $0 != machine }, address: address))
+        hosts.append(
+            Host(
+                machine: machine, aliases: names.filter { $0 != machine }, address: address,
+                forwarded: forwarded))
         machineOfHost[name] = machine
     }
 
@@ -124,6 +152,10 @@ package struct ProductionInventory {
         (node?.mapping ?? [:]).reduce(into: [:]) { texts, pair in
             if let key = pair.key.string { texts[key] = pair.value.scalar?.string }
         }
+    }
+
+    private static func isRoutable(_ text: String) -> Bool {
+        text.wholeMatch(of: /(?!127\.|0\.)[0-9]+(\.[0-9]+){3}/) != nil
     }
 
     private static func isAddress(_ text: String) -> Bool {

@@ -44,13 +44,15 @@ struct SandboxInventory {
         // A host's variable also outranks a play's `connection: local`.
         let overrides =
             Self.overrides(of: groupVariables)
-            + (source.isLocal ? [(Node("ansible_connection"), Node("ssh"))] : [])
+            + (source.isLocal || source.hasOtherConnections
+                || groupVariables.contains { $0.contains("ansible_connection:") }
+                ? [(Node("ansible_connection"), Node("ssh"))] : [])
         login = { host in
             let user = users.first { $0 == source.userOfHost[host] } ?? users[0]
             return [(Node("ansible_user"), Node(user))] + overrides
         }
         replacements = spares
-        production = try ProdAddresses(networks: source.hosts.compactMap(\.address) + networks)
+        production = try ProdAddresses(networks: source.addresses + networks)
         func address(of machine: String) -> String? {
             machines.firstIndex(of: machine).map { "\(LabPlan.subnet).\($0 + 1)" }
         }

@@ -1,5 +1,6 @@
 import DrillEngine
 import DrillManifest
+import Runbooks
 import StrictYAML
 
 /// An action or a probe that a manifest picks with `use:`.
@@ -25,6 +26,7 @@ struct Components {
     var base: String?
     /// The user who logs in to the machines.
     var user = "pi"
+    var runbook: RunbookFile?
 
     static var actions: [String: any (Action & Component).Type] {
         [
@@ -37,7 +39,7 @@ struct Components {
             "data.delete": DataDeletion.self,
             "database.drop": DatabaseDrop.self,
             "claim.delete": ClaimDeletion.self,
-            "cronjob.run": CronJobRun.self, "job.run": JobRun.self,
+            "cronjob.run": CronJobRun.self, "job.run": JobRun.self, "section.follow": SectionAction.self,
             "git.bad-commit": BadCommit.self,
             "vault.seal": VaultSeal.self,
             "disk.fill": DiskFill.self,

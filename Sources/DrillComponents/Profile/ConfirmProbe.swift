@@ -23,6 +23,8 @@ struct ConfirmProbe: Sendable {
     let within: Duration
     /// Whether the probe reads what has happened, such as a log, so that it still holds after a recovery.
     let readsHistory: Bool
+    /// The folder that the fault is on, if it harms nothing else.
+    var folder: MachineFolder?
 
     func ask(in testbed: Testbed) async throws -> Answer {
         do {

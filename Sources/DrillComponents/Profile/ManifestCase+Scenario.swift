@@ -32,7 +32,8 @@ extension ManifestCase {
         scenario.realBackups = {
             // Production's data must have no way out, not even to the hosts that other drills reach.
             try await testbed.sandbox.network.stopProxy()
-            return try await system.backups.open(realBackups, ofProfileIn: profile.folder)
+            return try await system.backups.open(
+                realBackups, ofProfileIn: profile.folderInClone ?? profile.folder)
         }
     }
 }

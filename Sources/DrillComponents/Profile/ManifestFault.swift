@@ -16,6 +16,8 @@ final class ManifestFault: RecheckedFault {
     /// Whether a probe or an expectation failed while the fault was there; only `schema: 1` asks.
     private let isSeenOtherwise = Atomic(false)
     private let hasStruck = Atomic(false)
+    /// The broken folders that their services have left.
+    private let deserted = Mutex<Set<String>>([])
 
     init(of one: ManifestCase, in system: ManifestSystem) {
         (of, health, schema) = (one, system.profile.health, system.profile.manifest.version)
@@ -92,9 +94,15 @@ final class ManifestFault: RecheckedFault {
         return mayChangeObjects ? await argo?.awaitEnd(in: testbed) : nil
     }
 
+    func forget(folder path: String, on machine: String) {
+        let folders = of.confirm.compactMap(\.folder).filter { $0.path == path && $0.machine == machine }
+        deserted.withLock { $0.formUnion(folders.map(\.description)) }
+    }
+
     func awaitEnd(within longer: Duration?) async throws -> FaultEnd {
         var (doubt, isLate) = (earlyDoubt.withLock(\.self), try await lasting.awaitEnd(person: longer))
         for one in of.confirm where !one.readsHistory {
+            if let folder = one.folder, deserted.withLock({ $0.contains(folder.description) }) { continue }
             let (answer, hasHeld) = try await ConfirmProbe.awaitEnd(
                 within: (schema.faultMustBeGone ? longer : nil) ?? one.within * testbed.slowdown,
                 every: one.probe.interval * testbed.slowdown
@@ -105,10 +113,14 @@ final class ManifestFault: RecheckedFault {
                 doubt = "\(one.probe.summary) gives no answer, so the fault may still be there (\(error))"
             case .holds(let seen):
                 // A component's probe has no history, and no manifest of the first schema could rely on it.
-                if one.probe is OwnProbe { throw FaultRemains(seen) }
+                if one.probe is OwnProbe {
+                    throw FaultRemains(seen, folder: one.folder.map { ($0.machine, $0.path) })
+                }
                 let remains = FaultRemains(
                     seen.hasPrefix(one.probe.summary) ? seen : "\(one.probe.summary) sees: \(seen)",
-                    next: "if this `confirm` reads a log or a counter, give it `history: true`")
+                    next:
+                        "Have the section remove the fault. Only if this `confirm` reads a log or a counter, give it `history: true`."
+                )
                 guard !schema.faultMustBeGone else { throw remains }
                 doubt = remains.description
             }

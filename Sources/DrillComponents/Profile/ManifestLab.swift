@@ -1,6 +1,7 @@
 import Boundary
 import DrillEngine
 import DrillManifest
+import Evidence
 import Foundation
 import Machines
 
@@ -183,7 +184,10 @@ struct ManifestLab: ServedLab, SteppedLab {
             _ = try await HealthCheck(probes: written).wait(in: testbed, within: timeout, together: false)
             await readers
         } catch let error as Unhealthy {
-            throw DrillError("the lab is not healthy after \(timeout.inWords)", lastSeen: "\(error)")
+            let units = await (try? Redactor(profile.secrets(in: sandbox.safe)))?.redact(
+                testbed.failedUnits())
+            throw DrillError(
+                "the lab is not healthy after \(timeout.inWords)", lastSeen: "\(error)\(units ?? "")")
         }
     }
 }

@@ -9,12 +9,14 @@ extension ManifestProfile {
     package enum BackupStep: Sendable, Equatable {
         case command(String, machine: String?)
         case job(String, machine: String?)
+        case section(String)
 
         fileprivate init?(_ action: any Action) {
             switch action {
             case let command as ShellCommand: self = .command(command.script, machine: command.machine)
             case let run as JobRun: self = .job(run.job, machine: run.target)
             case let run as CronJobRun: self = .job("\(run.cronJob)", machine: nil)
+            case let other as SectionAction: self = .section(other.title)
             default: return nil
             }
         }

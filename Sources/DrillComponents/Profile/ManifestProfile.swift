@@ -39,6 +39,8 @@ package struct ManifestProfile: DownloadingProfile {
     package let gitOps: GitOps?
     /// Whether a change is applied to its lab, so that its surveys read more.
     var isBaseOfChange = false
+    /// For such a base, the profile's folder in the user's own clone, whose settings name the real backups.
+    var folderInClone: String?
     /// The packages that such a change installs; in production, Debian's mirror has had them all along.
     var furtherOffers: [String] = []
 
@@ -67,7 +69,7 @@ package struct ManifestProfile: DownloadingProfile {
         let components = Components(
             files: profileFiles, machines: manifest.machines.map(\.name),
             aliases: manifest.machines.flatMap(\.aliases), replacedAddresses: manifest.addressesInFiles,
-            original: original, base: manifest.base, user: manifest.image.user)
+            original: original, base: manifest.base, user: manifest.image.user, runbook: source)
         let withDisks = manifest.machines.filter { !$0.disks.isEmpty }
         let needs = Set(try manifest.needs.map { try $0.choice("capability", of: Capability.self) })
             .union(withDisks.isEmpty ? [] : [.ownKernel])

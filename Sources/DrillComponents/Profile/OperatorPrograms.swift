@@ -6,14 +6,20 @@ import Machines
 enum OperatorPrograms {
     static let folder = "/wrappers"
 
+    private static let programs =
+        ["pg_dump", "pg_dumpall", "pg_restore", "pg_basebackup"].map {
+            ($0, PackageResources.postgres_client_py)
+        }
+        + ["ansible", "ansible-playbook"].map { ($0, PackageResources.run_ansible_py) }
+
     /// Writes them once for a sandbox, and gives them to the operator.
     static func add(to root: inout OperatorRoot, in sandbox: Sandbox) throws {
         // The sandbox does not see this part of its own folder, so nobody inside can leave a link there.
         let source = sandbox.folder + folder
         try HostFiles.makePrivateFolder(source)
-        for name in ["pg_dump", "pg_dumpall", "pg_restore", "pg_basebackup"]
+        for (name, text) in programs
         where !FileManager.default.isExecutableFile(atPath: "\(source)/\(name)") {
-            try Data(PackageResources.postgres_client_py).write(
+            try Data(text).write(
                 to: URL(filePath: "\(source)/\(name)"), options: .atomic)
             chmod("\(source)/\(name)", 0o755)
         }

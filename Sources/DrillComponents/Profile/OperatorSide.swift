@@ -73,6 +73,7 @@ struct OperatorSide: Sendable {
         }
         var root = OperatorRoot(home: home, mounts: mounts, environment: environment)
         try OperatorPrograms.add(to: &root, in: sandbox)
+        root.environment["SANDBOX_PLAYS"] = try TypedPlays(of: manifest)?.json
         if manifest.downloads?.forDrills != nil || !manifest.buckets.isEmpty || manifest.base != nil {
             PublicAuthorities(sandbox: sandbox.folder).add(to: &root)
         }

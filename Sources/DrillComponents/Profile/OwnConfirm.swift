@@ -12,10 +12,12 @@ extension ConfirmProbe {
     /// A component's own probe; most of their faults come and go at once.
     static func own(
         _ summary: String, within: Duration = .seconds(10), readsHistory: Bool = false,
+        folder: MachineFolder? = nil,
         _ check: @escaping @Sendable (Testbed) async throws -> String
     ) -> ConfirmProbe {
         ConfirmProbe(
-            probe: OwnProbe(summary: summary, body: check), within: within, readsHistory: readsHistory)
+            probe: OwnProbe(summary: summary, body: check), within: within, readsHistory: readsHistory,
+            folder: folder)
     }
 }
 

@@ -52,6 +52,13 @@ struct ProgramList {
         return ["sh", "-c", script]
     }
 
+    /// The names of the programs that the machines of a sandbox had when they were built.
+    func programs(in sandbox: Sandbox) -> Set<String>? {
+        (try? SharedPath("\(sandbox.safe)/\(name)").text()).map { text in
+            Set(text.components(separatedBy: "\n").filter { !$0.hasPrefix(Self.fileMark) }.map(\.fileName))
+        }
+    }
+
     /// The list of the newest checkpoint; nil if none is built.
     func read(from cache: Cache) -> (tools: [String], machines: ProgramSet, files: MachineFiles?)? {
         let files = FileManager.default

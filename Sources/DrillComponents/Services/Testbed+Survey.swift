@@ -15,7 +15,9 @@ extension Testbed {
         async throws -> LabSurvey
     {
         let manifest = profile.manifest
-        let (machines, seconds) = (try await sandbox.runningMachines(), 60 * slowdown)
+        let machines = try await sandbox.runningMachines()
+        // A change may meet production's data.
+        let seconds = (profile.isBaseOfChange ? 240 : 60) * slowdown
         var outside = SurveyRequest(
             withData ? [.kubernetes, .vault] : [.kubernetes], in: Self.outside, seconds: seconds, after: first
         )
@@ -27,6 +29,7 @@ extension Testbed {
             + (withData ? [.postgres, .mariadb, .redis, .etcd, .programs] : [])
         let requests = machines.map { machine in
             var request = SurveyRequest(readers, in: machine, seconds: seconds, after: first)
+            request.sites = profile.sites
             request.programs = profile.baseline.programs(on: machine)
             request.isForChange = profile.isBaseOfChange
             return request
@@ -102,7 +105,7 @@ extension Testbed {
     ) async throws -> [LabSurvey] {
         try await withThrowingTaskGroup(of: [Int: LabSurvey].self) { group in
             for (index, request) in requests.enumerated() {
-                group.addTask { [index: try await ask(request, within: .seconds(90))] }
+                group.addTask { [index: try await ask(request)] }
             }
             var answers: [Int: LabSurvey] = [:]
             var waiting = Set(requests.indices.filter { requests[$0].place != Self.outside })
@@ -113,17 +116,17 @@ extension Testbed {
                 guard let files, knowsClaims || known.count == requests.count else { continue }
                 for (index, own) in answers where waiting.remove(index) != nil {
                     let request = files(requests[index].place, own, LabSurvey(joining: known))
-                    group.addTask { [requests.count + index: try await ask(request, within: .seconds(90))] }
+                    group.addTask { [requests.count + index: try await ask(request)] }
                 }
             }
             return answers.sorted { $0.key < $1.key }.map(\.value)
         }
     }
 
-    private func ask(_ request: SurveyRequest, within timeout: Duration) async throws -> LabSurvey {
+    private func ask(_ request: SurveyRequest, within timeout: Duration? = nil) async throws -> LabSurvey {
         let printed = try await output(
             of: SurveyRequest.command, on: request.place == Self.outside ? nil : request.place,
-            input: request.input(), timeout: timeout)
+            input: request.input(), timeout: timeout ?? .seconds(request.seconds / slowdown + 30))
         return try JSONDecoder().decode(LabSurvey.self, from: Data(printed.utf8))
     }
 }
@@ -149,6 +152,15 @@ extension ProfileManifest {
 }
 
 extension ManifestProfile: SurveyedProfile {
+    /// The host names that its probes ask by HTTPS, by their ports.
+    fileprivate var sites: [String: [String]] {
+        let text = manifest.probes.flatMap(\.value.leaves).compactMap { try? $0.string() }.joined(
+            separator: " ")
+        return Dictionary(grouping: text.matches(of: /https:\/\/([a-z][\w.-]*)(?::(\d+))?/)) {
+            String($0.2 ?? "443")
+        }.mapValues { $0.map { String($0.1) }.distinct }
+    }
+
     package var judgesBySurvey: Bool { manifest.version.judgesBySurvey }
 
     package func addSurveyInputs(to key: inout CacheKey, withBackupOf one: DrillCase?) throws {

@@ -62,7 +62,10 @@ struct ShellCommand: Action, Probe, Provisioner, Component {
         // Programs such as OpenTofu name the file and the line some lines before their last.
         let lines = secrets.redact(output.stderr).split(whereSeparator: \.isNewline).suffix(10)
         let details = lines.count > 1 ? lines.map { "\n\($0.shortened(to: 300))" }.joined() : ""
-        throw DrillError(secrets.redact(failure(output)) + details)
+        let units = await secrets.redact(testbed.failedUnits())
+        var error = DrillError(secrets.redact(failure(output)) + details + units)
+        error.withoutOutput = "\(summary) exited with \(output.exit)"
+        throw error
     }
 
     func check(in testbed: Testbed) async throws -> String {

@@ -44,6 +44,8 @@ package struct MachineStore: Sendable, Equatable {
     package let place: Place
     /// The values of its kind's keys.
     package let settings: [String: String]
+    /// The other machines on which its server may become the primary.
+    package var replicas: [String] = []
     /// The user who logs in to the machines.
     private let user: String
 
@@ -54,9 +56,11 @@ package struct MachineStore: Sendable, Equatable {
 
     init(_ kind: Kind, _ keys: YAMLMapping, _ components: Components) throws {
         let (key, node) = try keys.exactlyOne(of: kind.places)
+        let isList = key == "on" && node.isList && !kind.keys.contains("path")
+        let machines = try isList ? components.targets(keys, key: key) : []
         let place: Place =
             switch key {
-            case "on": .machine(try components.machine(node))
+            case "on": .machine(try machines.first ?? components.machine(node))
             case "pod": .pod(try ObjectName(node).description)
             default: .claim(try ObjectName(node).description)
             }
@@ -69,6 +73,7 @@ package struct MachineStore: Sendable, Equatable {
             ($0, try (needed.contains($0) ? keys.require($0) : keys[$0])?.string())
         }
         self.init(kind, in: place, Dictionary(uniqueKeysWithValues: pairs), user: components.user)
+        replicas = Array(machines.dropFirst())
     }
 
     /// The name of its machine, pod or claim.
@@ -143,6 +148,17 @@ package struct MachineStore: Sendable, Equatable {
         case .postgres, .mariadb, .sqlite: "\(client) <<<'SELECT number, content FROM drill_ledger;'"
         case .redis: "\(client) hgetall drill_ledger </dev/null | sed '/^$/d' | paste - -"
         case .folder: "[ ! -e \(file) ] || cat \(file)"
+        }
+    }
+
+    /// Succeeds if its server is the primary.
+    var isPrimary: String {
+        switch kind {
+        case .postgres: "\(client) <<<'SELECT pg_is_in_recovery()' | grep -x f"
+        case .mariadb:
+            #"[[ $(\#(client) <<<"SELECT @@read_only; SHOW SLAVE STATUS") =~ ^(0|OFF)($|.*$'\t'No$'\t'No$'\t') ]]"#
+        case .redis: "\(client) role </dev/null | grep -x master"
+        case .sqlite, .folder: "true"
         }
     }
 
@@ -262,6 +278,12 @@ package struct MachineStore: Sendable, Equatable {
             password=$(setting REDIS_PASSWORD VALKEY_PASSWORD KEYDB_PASSWORD ||
                 cat /etc/redis/redis.conf /etc/valkey/valkey.conf /etc/keydb/keydb.conf 2>/dev/null |
                 sed -n 's/^requirepass "*\([^"]*\)"*$/\1/p')
+            if [ -z "$password" ]; then
+                login=$(cat /etc/redis/* /etc/valkey/* /etc/keydb/* 2>/dev/null |
+                    sed -En '/ (\+@all|allcommands)/s/^user ([^ ]+) (.* )?>([^ ]+).*/\1 \3/p' | head -n 1)
+                password=${login#* }
+                [ -z "$login" ] || set -- --user "${login%% *}" "$@"
+            fi
             [ -z "$password" ] || export REDISCLI_AUTH="$password"
             program=$(command -v redis-cli || command -v valkey-cli || command -v keydb-cli || echo redis-cli)
             exec "$program" -e\#(option("-h", "host"))\#(option("-p", "port")) "$@"

@@ -75,10 +75,36 @@ extension StoreClientPlan {
                 ?? #"bash -euo pipefail -c \#(store.script(script).asShellWord) store "$@""#
         }
         let mark = "/tmp/prepared-\(name)"
+        guard store.replicas.isEmpty else { return client(following: store, preparedIf: mark, user: user) }
         return .commands(
             write:
                 "[ -e \(mark) ] || { \(remote(store.prepare)) </dev/null; : >\(mark); }; exec \(remote(store.write))",
             readAll: "exec \(remote(store.readAll))", folder: "/profile")
+    }
+
+    /// A client that stays with the primary until a write fails there, and then looks for it again.
+    ///
+    /// Replicas are asked first, since an old primary that has just booted also takes itself for one.
+    private static func client(following store: MachineStore, preparedIf mark: String, user: String) -> Client
+    {
+        let remote = { (script: String) in MachineStore.ssh(to: #""$machine""#, as: user, script) }
+        let search = """
+            for machine in \((store.replicas + [store.whereabouts]).joined(separator: " ")) ''; do
+                [ -n "$machine" ] || { echo 'no machine has the primary' >&2; exit 1; }
+                ! timeout --foreground 3 \(remote(store.isPrimary)) </dev/null &>/dev/null || break
+            done
+            """
+        // MariaDB lets root write to a replica.
+        let check = store.kind == .mariadb ? "\(store.isPrimary); " : ""
+        let write = """
+            machine=$(cat \(mark).primary 2>/dev/null) || \(search)
+            rm -f \(mark).primary
+            [ -e \(mark) ] || { \(remote(store.prepare)) </dev/null; : >\(mark); }
+            \(remote(check + store.write))
+            echo "$machine" >\(mark).primary
+            """
+        return .commands(
+            write: write, readAll: "\(search)\nexec \(remote(store.readAll))", folder: "/profile")
     }
 
     /// The text for bash of a script's path, or of a `run` or `script` that may be meant for a machine.

@@ -16,12 +16,15 @@ extension CaseLabel {
     /// The label of a fidelity gate, or of a change that is applied to a base.
     init(
         _ kind: Verdict.Kind, drill: String, name: String, base: String? = nil,
+        night: Verdict.BadNight? = nil,
         say: @escaping @Sendable (String) -> Void
     ) {
-        self.init(drill: drill, name: name, title: drill, say: say) { blank in
+        self.init(drill: drill, name: name, title: drill + (night.map { " [\($0.variant)]" } ?? ""), say: say)
+        { blank in
             var verdict = blank
             (verdict.kind, verdict.drill, verdict.case, verdict.base) = (kind, drill, name, base)
             verdict.checks = []
+            verdict.badNight = night
             return verdict
         }
     }

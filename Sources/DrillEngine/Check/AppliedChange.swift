@@ -23,10 +23,16 @@ package protocol AppliedChange: Sendable {
     /// The files in which it adds or lowers a memory limit.
     var filesWithLowerMemoryLimits: [String] { get }
 
+    /// What puts the base's files back, as after `git revert`.
+    var reverted: any AppliedChange { get }
+
     /// Checks what production would check before it applies anything.
     func review(in run: CheckRun) async throws
     /// Applies it the way production would, and returns the files that could not take effect.
-    func apply(in sandbox: Sandbox, progress: BringUp) async throws -> [Verdict.Change.UnappliedFile]
+    ///
+    /// - Parameter downloads: Whether it may reach the hosts under `downloads`.
+    func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict.Change
+        .UnappliedFile]
     /// The base's lab, with the probes of the changed project.
     func changedSystem(in sandbox: Sandbox) throws -> any SurveyedSystem
     /// Where the things of the first survey have come from, and what it has installed since.
@@ -42,47 +48,4 @@ package protocol ScheduledJobs: Sendable {
         in sandbox: Sandbox, surveyedAs survey: LabSurvey, changed: [String: Set<String>],
         say: @Sendable (String) -> Void
     ) async throws -> SavedData
-}
-
-extension DrillEnvironment {
-    /// Applies this project's change to the lab of its base while clients write, and writes the verdict.
-    ///
-    /// The evidence is this project's, and is bound to its files.
-    ///
-    /// - Throws: An error if the base's lab could not be built or restored.
-    package func apply(
-        _ change: some AppliedChange, to base: DrillEnvironment, jobs: any ScheduledJobs,
-        in run: CurrentRun = .on(.verdicts)
-    ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
-        let commit = await Commit(of: checkout)
-        var fixture = try await base.prepare()
-        fixture.subject = self
-        fixture.preparedAt = commit
-        let label = CaseLabel(
-            .apply, drill: Verdict.applySuite, name: "the change", base: change.base, say: say)
-        let unchanged = try await UnchangedLab(
-            fixture, jobs: jobs, mayReboot: change.rules.skipRestart == nil, label: label)
-        let keepsLab = fixture.holdsFailedLabs(of: run)
-        return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
-            var draft = draft
-            draft.keepsLab = keepsLab
-            return try await CheckRun.run(
-                label, on: base.profile.system(in: sandbox), draft: draft, quietRuns: unchanged.quietRuns,
-                recordings: settings.recordings
-            ) { checks in
-                try await change.review(in: checks)
-                guard await checks.holds else { return await checks.note("Nothing was applied.") }
-                try await checks.run(SurveyBase(change: change, saved: unchanged.saved), StartClients())
-                let changed = try change.changedSystem(in: sandbox)
-                // What was restarted must run for 30 s, and the survey and the login are done in that time.
-                try await checks.run(
-                    on: changed, Apply(change: change, timings: timings), SurveyChange(change: change),
-                    LogIn(change: change), KeepRunning(change: change))
-                guard await checks.holds else { return }
-                try await checks.run(ReadBack())
-                guard await checks.holds else { return }
-                try await checks.run(on: changed, RunJobs(jobs: jobs), RebootOrSurvey(change: change))
-            }
-        }
-    }
 }

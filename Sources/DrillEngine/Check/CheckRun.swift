@@ -13,10 +13,10 @@ package actor CheckRun {
     /// Runs `body`, and writes the verdict whatever happens on the way.
     static func run(
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft,
-        quietRuns: QuietRuns? = nil, recordings: String? = nil,
+        quietRuns: QuietRuns? = nil, recordings: String? = nil, round: CaseLab.Round = .only,
         _ body: @Sendable (CheckRun) async throws -> Void
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
-        var lab = try CaseLab(label, on: system, draft: draft)
+        var lab = try CaseLab(label, on: system, draft: draft, round: round)
         lab.quietRuns = quietRuns
         let run = CheckRun(in: lab)
         let attempt = try await Attempt(

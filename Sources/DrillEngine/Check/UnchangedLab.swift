@@ -8,7 +8,6 @@ import Surveys
 ///
 /// Other sandboxes of its checkpoint show that once, and the cache keeps it.
 struct UnchangedLab: Sendable {
-    private static let kind = "saved-data"
 
     let quietRuns: QuietRuns
     /// What the jobs save, or why that is not known.
@@ -25,38 +24,14 @@ struct UnchangedLab: Sendable {
         self.quietRuns = quietRuns
         async let plain = quietRuns.plain(in: .queue, say: say)
         do {
-            saved = .success(try await Self.savedData(in: lab, by: jobs, say: say))
+            saved = .success(
+                try await lab.savedData(by: jobs, in: .queue) {
+                    say("running the scheduled jobs without the change, to see what they save")
+                })
         } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
             saved = .failure(
                 .unproven(.backup, "it is not known what the jobs save without the change: \(error)"))
         }
         _ = try await plain
-    }
-
-    private static func savedData(
-        in lab: RestoredQuietLab, by jobs: any ScheduledJobs, say: @Sendable (String) -> Void
-    )
-        async throws -> SavedData
-    {
-        let cache = lab.fixture.environment.cache
-        let key = try lab.key(of: .plain(restarts: false))
-        if let data = try? await cache.data(kind: kind, key: key),
-            let known = try? JSONDecoder().decode(SavedData.self, from: data)
-        {
-            return known
-        }
-        say("running the scheduled jobs without the change, to see what they save")
-        let sandbox = try await lab.fixture.builder.restore(
-            lab.fixture.checkpoint, purpose: "the jobs of the base's lab")
-        let seen = try await ScratchLab.with(sandbox, of: lab.profile) { scratch in
-            // A job cannot be seen to save a store that is empty.
-            try await LedgerClients.write(to: scratch.system)
-            return try await jobs.run(in: sandbox, surveyedAs: scratch.survey(), changed: [:]) { _ in }
-        }
-        // A job may have failed by chance, and would then excuse its failure after each later change.
-        if seen.jobs.allSatisfy({ $0.failure == nil || $0.neverRuns == true }) {
-            try? await cache.store(JSONEncoder().encode(seen), kind: kind, key: key)
-        }
-        return seen
     }
 }

@@ -10,7 +10,6 @@ struct Apply: Phase {
     let timings: Timings
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        let sandbox = lab.system.sandbox
         let before = try await limitlessServices(in: lab)
         record.ledger.allowedOutage = change.allowedOutage.seconds
         for client in lab.system.stores.clients {
@@ -24,15 +23,14 @@ struct Apply: Phase {
                     detail: change.summary)))
         lab.probing.start(in: lab)
         try await lab.check("applied", &record) { record in
-            let left = try await change.apply(
-                in: sandbox, progress: BringUp(timings: timings) { lab.say($0) })
-            record.change?.notApplied = left
+            let left = try await lab.apply(change, timings: timings, record)
+            if record.draft.badNight == nil { record.change?.notApplied = left }
             return change.summary
         }
         lab.learnSecrets()
-        try await lab.check("healthy", &record) { _ in
+        try await lab.check("healthy", &record) { record in
             let began = lab.now
-            let seen = try await lab.system.becomesHealthy(within: change.settling)
+            let seen = try await lab.system.becomesHealthy(within: change.settling).mapValues(record.shown)
             try await lab.clients.getThrough(since: lab.now)
             try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
             return seen.inOneLine
@@ -58,6 +56,21 @@ struct Apply: Phase {
     }
 }
 
+/// Applies a change before the step that a variant judges, and waits until the lab is healthy.
+struct ApplyFirst: Phase {
+    let cause = Verdict.Cause.start
+    let change: any AppliedChange
+    let timings: Timings
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        try await provingNothing(cause, "the change itself has failed") {
+            _ = try await lab.apply(change, timings: timings, record)
+            _ = try await change.changedSystem(in: lab.system.sandbox).becomesHealthy(within: change.settling)
+        }
+        lab.learnSecrets()
+    }
+}
+
 /// Checks that all which a change has started runs for half a minute.
 struct KeepRunning: Phase {
     let cause = Verdict.Cause.check
@@ -76,6 +89,17 @@ struct KeepRunning: Phase {
 }
 
 extension CaseLab {
+    /// Production's data must have no way out: neither through a download, nor through a line of progress.
+    fileprivate func apply(_ change: any AppliedChange, timings: Timings, _ record: CaseRecord) async throws
+        -> [Verdict.Change.UnappliedFile]
+    {
+        let isWithheld = record.withholdsOutput
+        if isWithheld { say("\(change.summary) …") }
+        return try await change.apply(
+            in: system.sandbox, downloads: record.draft.backups == nil,
+            progress: BringUp(timings: timings) { if !isWithheld { say($0) } })
+    }
+
     /// Records whether `body` succeeds, with what it returns or throws; the harness's own failures are passed on.
     ///
     /// After a check that does not hold, no further one is made.
@@ -91,7 +115,11 @@ extension CaseLab {
         } catch let error where !(error is DrillEnding || error is EvidenceError) {
             try Task.checkCancellation()
             if error.isExpiredWait { record.expiredCheck = wait(since: began) }
-            enter(.init(name: name, holds: false, seen: "\(error)"), &record)
+            let plain = (error as? DrillError)?.withoutOutput ?? (error as? Unhealthy)?.names.inWords
+            enter(
+                .init(
+                    name: name, holds: false,
+                    seen: record.withholdsOutput ? plain ?? CaseRecord.withheld : "\(error)"), &record)
         }
     }
 }

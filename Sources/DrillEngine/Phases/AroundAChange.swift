@@ -2,23 +2,40 @@ import Evidence
 import Judges
 import Surveys
 
-/// Reads the base's lab before the clients start.
-struct SurveyBase: Phase {
+/// Records what a change is judged by.
+struct BeginChange: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
-    /// What its jobs save.
+    /// What the base's jobs save.
     let saved: Result<SavedData, Objection>
+    let sections: [String: String]
+    /// False if the declared losses come before the first survey, so that they must not come again.
+    let keepsDeclarations: Bool
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.rules = change.rules
+        if !keepsDeclarations { record.rules?.mayDiffer = [] }
         record.change = change.newRecord
+        record.change?.sections = sections
         do { record.change?.savedBefore = try saved.get() } catch { record.doubts.append(error) }
+    }
+}
+
+/// Reads the base's lab before the clients start; after a restore, this replaces the survey from before that.
+struct SurveyBase: Phase {
+    let cause = Verdict.Cause.start
+    let change: any AppliedChange
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        let built = record.survey.take()?.before
         guard let system = lab.system as? any SurveyedSystem else { return }
         async let refused = change.refusedLogins(in: system.sandbox)
         try await record.doubting(.survey, "the base's lab could not be surveyed") { record in
             let plainRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
             let began = lab.now
-            record.survey = SurveyRecord(before: try await system.settledSurvey(), plainRuns: plainRuns)
+            let before = try await system.settledSurvey()
+            record.survey = SurveyRecord(before: before, plainRuns: plainRuns)
+            record.survey?.restored = built.map { RestoredData(from: $0, to: before) }
             record.survey?.seconds = lab.now - began
         }
         record.change?.refusedBefore = try await refused
@@ -87,7 +104,7 @@ struct RebootOrSurvey: Phase {
 
 extension CaseRecord {
     /// Does something without which the other checks can go on; an error in it becomes a doubt.
-    fileprivate mutating func doubting(
+    mutating func doubting(
         _ cause: Verdict.Cause, _ words: String, _ body: (inout CaseRecord) async throws -> Void
     ) async throws {
         do { try await body(&self) } catch  where !Task.isCancelled {

@@ -28,10 +28,10 @@ struct FirstStrike: Phase {
         try Task.checkCancellation()
         throw ending.led(by: ending.result == .failed ? "after the first fault, " : "")
     }
+}
 
-    private struct StopClients: Phase {
-        let cause = Verdict.Cause.ledger
+struct StopClients: Phase {
+    let cause = Verdict.Cause.ledger
 
-        func run(in lab: CaseLab, _ record: inout CaseRecord) async throws { try await lab.clients.end() }
-    }
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws { try await lab.clients.end() }
 }

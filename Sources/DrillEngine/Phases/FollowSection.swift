@@ -104,7 +104,13 @@ extension SectionPlayer {
         }
         if outcome.steps.contains(where: \.succeeded) { record.section.hasSucceededStep = true }
         record.section.humanSeconds += outcome.humanMinutes * 60
-        if let ending { throw ending }
-        return outcome.steps.map(\.stdout)
+        guard let ending else { return outcome.steps.map(\.stdout) }
+        // A control may have left out the step that installs what is missing.
+        if ending.result == .failed, record.rules?.accountsForDamage == true, record.draft.mutation == nil,
+            let step = outcome.steps.last, let lack = await (system as? any ProbedSystem)?.lack(shownBy: step)
+        {
+            throw Objection.unproven(.section, ending.explanation + lack)
+        }
+        throw ending
     }
 }

@@ -12,6 +12,8 @@ struct Settle: Phase {
     /// What must hold after the recovery, besides the lab's health.
     let expectation: Scenario.Check?
     let plan: DrillPlan
+    /// Whether the clients still write.
+    var hasClients = true
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         if !plan.isByHand { lab.say("waiting until the lab is healthy") }
@@ -20,6 +22,7 @@ struct Settle: Phase {
             served = try await recover(in: lab, &record)
         }
         record.followed = record.followed ?? served
+        guard hasClients else { return }
         // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
         try await awaitWrites(since: served, in: lab) { [record] in await lostData(in: lab, record) }
     }
@@ -44,6 +47,15 @@ struct Settle: Phase {
                 }
         } catch let error as FaultRemains {
             let wait = lab.wait(since: began)
+            if let (machine, path) = error.folder, let after = await survey(of: lab, record),
+                let home = record.survey?.before.newHome(of: path, on: machine, in: after)
+            {
+                record.draft.noteOnce(
+                    "The fault stays on \(path) of \(machine). Its service has moved to \(home), with all its files."
+                )
+                (fault as? any RecheckedFault)?.forget(folder: path, on: machine)
+                return try await awaitEndOfFault(in: lab, &record)
+            }
             let lost = await lostData(in: lab, record)
             let signs = Explanation(lost + [error.sign], next: lost.isEmpty ? error.next : nil)
             throw Objection.failed(.faultRemains, "\(FaultRemains.words): \(signs)", after: wait)
@@ -118,11 +130,15 @@ struct Settle: Phase {
 
     /// The data that is gone or has become less.
     private func lostData(in lab: CaseLab, _ record: CaseRecord) async -> [String] {
-        guard let rules = record.rules, rules.areEnforced, record.surveysData, let survey = record.survey,
-            let after = try? await (lab.system as? any SurveyedSystem)?.survey(
-                withData: true, after: survey.before)
-        else { return [] }
-        return survey.compare(after, by: rules).differences.filter(\.isLostData).facts
+        guard let rules = record.rules, let after = await survey(of: lab, record) else { return [] }
+        return record.survey?.compare(after, by: rules).differences.filter(\.isLostData).facts ?? []
+    }
+
+    private func survey(of lab: CaseLab, _ record: CaseRecord) async -> LabSurvey? {
+        guard record.rules?.areEnforced == true, record.surveysData, let first = record.survey?.before else {
+            return nil
+        }
+        return try? await (lab.system as? any SurveyedSystem)?.survey(withData: true, after: first)
     }
 
     /// Waits until everything that the baseline covers is as it was before the fault; returns whether it had to wait.

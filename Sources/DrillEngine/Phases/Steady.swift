@@ -28,6 +28,10 @@ struct FirstSurvey: Phase {
             }
             var survey = SurveyRecord(before: before, plainRuns: plainRuns)
             survey.seconds = lab.now - began
+            survey.named = Targets()
+            for block in plan.section.steps.flatMap(\.blocks) {
+                survey.named?.addPaths(in: block.script, on: nil)
+            }
             survey.plainRequests = requests.filter { $0.alone != nil }.map(\.place)
             survey.otherRequests = requests.filter { $0.alone == nil }.map(\.place)
             record.survey = survey

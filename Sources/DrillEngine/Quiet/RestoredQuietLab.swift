@@ -71,7 +71,7 @@ struct RestoredQuietLab: QuietLab {
         }
     }
 
-    private func restore(in place: QuietRuns.Place) async throws -> Sandbox {
+    func restore(in place: QuietRuns.Place) async throws -> Sandbox {
         let (builder, checkpoint, purpose) = (
             fixture.builder, fixture.checkpoint, "a quiet run: the lab without a fault"
         )

@@ -1,3 +1,6 @@
+package import Basics
+package import Operator
+
 /// A lab whose author may not have thought of every probe, so that the engine checks it beyond what he wrote.
 ///
 /// Every lab of a manifest is one.
@@ -17,9 +20,12 @@ package protocol ProbedSystem: SystemUnderTest {
     func probeWithoutMachine() async throws -> String?
     /// What may have made a section fail that began so many seconds ago, in sentences.
     func likelyCauses(of failure: String, since seconds: Double) async -> [String]
+    /// What the sandbox lacks and production has, if a step has failed for that.
+    func lack(shownBy step: StepRecord) async -> Explanation?
 }
 
 extension ProbedSystem {
+    package func lack(shownBy step: StepRecord) async -> Explanation? { nil }
     package func probeWithoutMachine() async throws -> String? { nil }
     package func likelyCauses(of failure: String, since seconds: Double) async -> [String] { [] }
 }
@@ -65,6 +71,8 @@ package protocol RecheckedFault: FaultInjector {
     /// - Parameter timeout: A longer wait than the fault's own, for a person who is still at work.
     /// - Throws: ``FaultRemains`` if it is still there.
     func awaitEnd(within timeout: Duration?) async throws -> FaultEnd
+    /// Lets the fault stay on a folder that its service has left.
+    func forget(folder path: String, on machine: String)
 }
 
 /// The fault is still there after the recovery.
@@ -76,8 +84,14 @@ package struct FaultRemains: Error, CustomStringConvertible {
     let sign: String
     /// What to do if the fault only seems to be there.
     let next: String?
+    /// The folder that it is on, if it harms nothing else.
+    let folder: (machine: String, path: String)?
 
-    package init(_ sign: String, next: String? = nil) { (self.sign, self.next) = (sign, next) }
+    package init(_ sign: String, next: String? = nil, folder: (machine: String, path: String)? = nil) {
+        self.sign = sign
+        self.next = next
+        self.folder = folder
+    }
 
     package var description: String { "\(Self.words): \(sign)" + (next.map { "; next: \($0)" } ?? "") }
 }

@@ -21,6 +21,8 @@ public struct DrillEnvironment: Sendable {
     package var settings = Settings.current
     /// Whether a project on a built-in base is deployed once and saved, and not at each restore.
     package var savesDeployment = true
+    /// What sees which data the lab's scheduled jobs save.
+    package var jobs: (any ScheduledJobs)?
 
     /// Opens the caches of this user; nothing is built or started yet.
     public init(

@@ -53,6 +53,9 @@ package struct ScratchLab: Sendable {
         let (outcome, _) = try await player.follow(section)
         try Task.checkCancellation()
         guard let failure = outcome.message else { return nil }
+        if let step = outcome.steps.last, let lack = await system.lack(shownBy: step) {
+            return redact("\(failure) (\(lack.facts[0]). \(lack.next ?? ""))")
+        }
         let causes = await system.likelyCauses(of: failure, since: (journal.elapsed - began).seconds)
         return redact(failure + causes.map { " (\($0))" }.joined())
     }

@@ -2,6 +2,7 @@ import ContainerProvider
 import DrillComponents
 public import Foundation
 public import Machines
+import ProjectSetup
 import QEMUProvider
 import StrictYAML
 
@@ -71,5 +72,6 @@ extension DrillEnvironment {
         }
         try self.init(checkout: checkout, profile: profile, provider: provider, say: say)
         self.settings = settings
+        jobs = (profile as? ManifestProfile).map(LabJobs.init)
     }
 }

@@ -3,7 +3,7 @@ extension Verdict {
     package struct BadNight: Codable, Sendable, Hashable {
         /// The name of the plain case.
         package var of: String
-        /// `found late`, `started over` or `struck twice`.
+        /// `found late`, `started over` or `struck twice`; for a change, a ``ChangeVariant``.
         package var variant: String
         /// How many steps were done when the operator started over, if the verdict is about that one break.
         package var afterStep: Int?

@@ -26,6 +26,16 @@ extension Verdict {
 
     /// The ``drill`` of a verdict of the kind `apply`.
     public static let applySuite = "Apply"
+    /// Its ``case``, unless it is a variant or comes after a drill.
+    package static let applyCase = "the change"
+
+    /// What is different in the bad night of a change.
+    package enum ChangeVariant: String, Sendable, CaseIterable {
+        case appliedTwice = "applied twice"
+        case takenBack = "taken back"
+
+        package func name(of plainCase: String = Verdict.applyCase) -> String { "\(plainCase) [\(rawValue)]" }
+    }
     /// The ``drill`` of each verdict of the kind `gate` that there can be.
     public static let gateSuites = ["Parity", "Canary", "Idempotence", "Plan"]
 }

@@ -45,6 +45,12 @@ extension VerdictList {
     /// What an applied change has done; empty for any other verdict.
     private static func effects(_ verdict: Verdict) -> [String] {
         guard let lines = verdict.change?.lines, verdict.survey != nil else { return [] }
+        if let night = verdict.badNight {
+            let heading =
+                night.variant == Verdict.ChangeVariant.takenBack.rawValue
+                ? "what a revert leaves:" : "what a second run has done:"
+            return verdict.result == .passed || lines.isEmpty ? [] : [heading] + lines.map { "  \($0)" }
+        }
         return lines.isEmpty
             ? ["the survey sees no effect of the change"]
             : ["what the change has done:"] + lines.map { "  \($0)" }

@@ -13,7 +13,7 @@ package struct Shortfall {
         package let profile: String
         /// The drill or the fidelity gate.
         package let name: String
-        /// The drill's case; empty for the others.
+        /// The drill's case, or the variant of `Apply`; empty for the others.
         package let `case`: String
         /// How long it took when it last had a result, in seconds.
         package let lastSeconds: Double?
@@ -77,7 +77,7 @@ package struct Shortfall {
         let kind: Item.Kind =
             finding.section != nil ? .drill : finding.drill == Verdict.applySuite ? .apply : .fidelityGate
         return finding.cases.flatMap { one in
-            let name = kind == .drill ? one.name : ""
+            let name = kind == .drill || one.isVariant ? one.name : ""
             let tries = promotion.verdicts.filter {
                 $0.profile == finding.profile && $0.drill == finding.drill
                     && (kind != .drill || $0.case == name)

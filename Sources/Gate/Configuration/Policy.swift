@@ -56,6 +56,8 @@ struct Policy: Sendable {
     let emptySectionMustFail: Bool
     /// Whether each variant of the bad night that applies to a case must have passed too.
     let badNightMustPass: Bool
+    /// Whether the variants of `Apply` must have passed too, wherever that is required.
+    let badNightOfApplyMustPass: Bool
 
     init(_ node: YAMLNode) throws(YAMLError) {
         let fields = try node.mapping(keys: [
@@ -63,7 +65,16 @@ struct Policy: Sendable {
         ])
         maxAgeDays = try fields.require("maxAgeDays").int(in: 1...366)
         emptySectionMustFail = try fields["emptySectionMustFail"]?.bool() ?? false
-        badNightMustPass = try fields["badNightMustPass"]?.bool() ?? false
+        let night = fields["badNightMustPass"]
+        let named = try (night?.isList == true ? night?.list() : nil)?.map { name throws(YAMLError) in
+            try name.choice("value", among: ["drills", Verdict.applySuite])
+        }
+        badNightOfApplyMustPass = named?.contains(Verdict.applySuite) ?? false
+        if let named {
+            badNightMustPass = named.contains("drills")
+        } else {
+            badNightMustPass = try night?.bool() ?? false
+        }
         grants = try (fields["grants"]?.list() ?? []).map(Grant.init)
         var checks: [String: [ChangeClass: [String]]] = [:]
         for profile in try fields["checks"]?.entries() ?? [] {

@@ -38,10 +38,15 @@ struct CaseJudge {
     ///
     /// An applied change counts only if it was applied to the files that the base has.
     func finding(
-        check name: String, of profile: String, with files: ProfileDigests, for classes: Set<ChangeClass>
+        check name: String, variant: Verdict.ChangeVariant? = nil, of profile: String,
+        with files: ProfileDigests, for classes: Set<ChangeClass>
     ) -> DrillFinding.Case {
-        let what = name == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate"
-        let all = verdicts.filter { $0.kind != nil && $0.profile == profile && $0.drill == name }
+        let what =
+            variant?.name()
+            ?? (name == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate")
+        let all = verdicts.filter {
+            $0.kind != nil && $0.profile == profile && $0.drill == name && $0.isAbout(variant)
+        }
         let own = all.filter { $0.kind != .apply || ($0.appliedTo != nil && $0.appliedTo == files.base) }
         guard !own.isEmpty else {
             let words = all.last.map { "run \($0.run) applied a change to another base" }
@@ -49,6 +54,8 @@ struct CaseJudge {
                 name: what, obstacles: [.drill(words ?? "there is no passed verdict: it was never run")])
         }
         var found = finding(what, among: own, of: profile, wanting: files.head, for: classes)
+        found.isVariant = variant != nil
+        guard variant == nil else { return found }
         found.applied = own.last {
             $0.kind == .apply && $0.materials == files.head && !$0.dirty
                 && ($0.isTrusted || !requiresSignature)
@@ -252,5 +259,15 @@ extension Policy.Grant {
     func covers(_ standIn: String?) -> Bool {
         guard let named = self.standIn, let standIn else { return self.standIn == nil && standIn == nil }
         return standIn == named || standIn.hasPrefix(named + " ")
+    }
+}
+
+extension ProvenVerdict {
+    /// Whether it bears on the plain change, or on a variant.
+    ///
+    /// After a restore, a verdict does not say which data was touched. So only its failure counts.
+    fileprivate func isAbout(_ variant: Verdict.ChangeVariant?) -> Bool {
+        let own = Verdict.ChangeVariant.allCases.first { self.case.hasSuffix($0.name(of: "")) }
+        return own == variant && (result == .failed || !self.case.hasPrefix("\(Verdict.applyCase) after "))
     }
 }

@@ -52,7 +52,7 @@ extension PromotionGate {
 extension DrillFinding {
     /// The verdict of `Apply`, if it counts.
     fileprivate var counted: ProvenVerdict? {
-        cases.first { $0.obstacles.allSatisfy { $0.remedy == .approval } }?.applied
+        cases.prefix(1).first { $0.obstacles.allSatisfy { $0.remedy == .approval } }?.applied
     }
 
     /// The files that production gets, and that could not take effect in the lab.

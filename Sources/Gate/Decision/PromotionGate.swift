@@ -113,10 +113,19 @@ struct PromotionGate: Sendable {
                         || (isShared && !hasDrill && name != Verdict.applySuite)
                 }
                 guard !wanted.isEmpty else { return nil }
-                let found = judge.finding(
-                    check: name, of: profile, with: profiles[profile] ?? ProfileDigests(), for: Set(wanted))
+                func finding(_ variant: Verdict.ChangeVariant?) -> DrillFinding.Case {
+                    judge.finding(
+                        check: name, variant: variant, of: profile,
+                        with: profiles[profile] ?? ProfileDigests(), for: Set(wanted))
+                }
+                var cases = [finding(nil)]
+                if name == Verdict.applySuite, configuration.policy.badNightOfApplyMustPass,
+                    cases[0].applied?.cause != .notApplied
+                {
+                    cases += Verdict.ChangeVariant.allCases.map(finding)
+                }
                 return DrillFinding(
-                    profile: profile, drill: name, section: nil, classes: wanted, cases: [found])
+                    profile: profile, drill: name, section: nil, classes: wanted, cases: cases)
             }
         }
     }

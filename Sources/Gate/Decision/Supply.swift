@@ -20,7 +20,10 @@ enum Supply {
             let all = drills([.drill, .sign]).filter { $0.profile == profile }
             let own = all.filter { $0.section != nil || $0.drill != Verdict.applySuite }
             if own.count < all.count {
-                lines.append("commit everything, then: drillctl apply --base \(base) --profile \(profile)")
+                let isBadNight = all.contains { $0.section == nil && $0.missing.contains(where: \.isVariant) }
+                lines.append(
+                    "commit everything, then: drillctl apply --base \(base) --profile \(profile)"
+                        + (isBadNight ? " --bad-night" : ""))
             }
             guard !own.isEmpty else { continue }
             let names = own.map(\.drill).joined(separator: "|")

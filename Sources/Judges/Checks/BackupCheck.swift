@@ -16,6 +16,8 @@ struct BackupCheck {
     let kept: KeptData
     /// The data after the change.
     let data: DataItems
+    /// The ids of all copies of each replicated database; a job may save any of them.
+    var copies: [String: Set<String>] = [:]
 
     var gaps: [Gap] {
         let ofData = before.parts.compactMap { gap(in: $0) ?? gapOfIncrementalJob(in: $0) }
@@ -108,7 +110,10 @@ struct BackupCheck {
     private func gap(in part: SavedData.Part) -> Gap? {
         let unsaved = Set(after.parts.flatMap(\.unsaved))
         let saved = part.saved.intersection(kept.data.ids)
-        let missed = saved.count { unsaved.contains(kept.moves[$0]?.id ?? $0) }
+        let savedNow = Set(after.parts.flatMap(\.saved))
+        let missed = saved.map { copies[$0] ?? [kept.moves[$0]?.id ?? $0] }.count {
+            savedNow.isDisjoint(with: $0) && !unsaved.isDisjoint(with: $0)
+        }
         let jobs = before.jobs(of: part)
         // A service may have read a few of its own files while a job ran.
         let isSure =

@@ -22,6 +22,32 @@ struct ChangeCheck {
     }
 
     func objections(filling verdict: inout Verdict) -> [Objection] {
+        var all = allObjections(filling: &verdict)
+        let restoring = (verdict.change?.restoringDrills ?? [:]).keys.sorted().compactMap {
+            change.sections?[$0]
+        }
+        if record.mayQuoteBackup {
+            all = WithheldChange(record: record, effects: summary?.withheldEffects ?? []).objections(
+                among: all, filling: &verdict)
+        }
+        guard verdict.badNight?.variant == Verdict.ChangeVariant.takenBack.rawValue, record.injected != nil
+        else { return all }
+        let sections = restoring.distinct.map { "\"\($0)\"" }.inWords
+        let next =
+            restoring.isEmpty
+            ? "No drill restores what it has changed. Write down the way back before you deploy it."
+            : "The way back is a restore, by the section \(sections). Take a backup just before you deploy this change."
+        return all.map { one in
+            var longer = one
+            if one.result == .failed {
+                longer.explanation =
+                    Explanation(["a revert will not undo this change"], next: next) + one.explanation
+            }
+            return longer
+        }
+    }
+
+    private func allObjections(filling verdict: inout Verdict) -> [Objection] {
         var older = record
         let late = record.ending.flatMap { Self.newerCauses.contains($0.cause) ? $0 : nil }
         if late != nil { older.ending = nil }

@@ -38,7 +38,8 @@ struct ChangeSummary {
         {
             origins.backups.merge(now.copies) { $0.union($1) }
             let data = DataItems(in: survey.readings[0].after, origins: origins)
-            backups = BackupCheck(before: saved, after: now, kept: harmless.kept, data: data)
+            backups = BackupCheck(
+                before: saved, after: now, kept: harmless.kept, data: data, copies: before.copies)
         }
     }
 
@@ -63,6 +64,12 @@ struct ChangeSummary {
         return Verdict.Change.Effect.Kind.allCases.flatMap { kind in all.filter { $0.kind == kind } }
     }
 
+    /// Its effects as the evidence may have them after a real backup was restored.
+    var withheldEffects: [Effect] {
+        let origins = record.survey?.origins ?? Origins()
+        return Effect.withheld(findings + others, installed: origins.installed.union(origins.newlyInstalled))
+    }
+
     var warnings: [String] {
         let tolerated = Effect.all(.lost, of: comparisons[0].tolerated).map {
             "This is taken for a migration's own version or for the data of an `emptyDir`: \($0.what): \($0.detail)."
@@ -78,11 +85,17 @@ struct ChangeSummary {
         let used =
             comparisons.flatMap(\.usedDeclarations)
             + (backups?.gaps ?? []).flatMap { allowed.matching($0.entry) }
-        let unused = allowed.patterns.filter { !used.contains($0) }.map {
+        var notes = allowed.patterns.filter { !used.contains($0) }.map {
             "The entry `\($0)` of --may-differ matched nothing."
         }
-        guard let unsaved = backups?.neverSaved, !unsaved.isEmpty else { return unused }
-        return unused + ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
+        let empty = HarmlessEffects.emptyTables(in: findings + others, of: before)
+        if !empty.isEmpty, record.draft.case == Verdict.applyCase {
+            notes.append(
+                "The change has altered tables that are empty in the lab: \(empty.inWords). To try it on production's data, add `--after DRILL` (docs/changes.md)."
+            )
+        }
+        guard let unsaved = backups?.neverSaved, !unsaved.isEmpty else { return notes }
+        return notes + ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
     }
 
     /// What to do about the objection that decides; nil if its reason says enough.
@@ -116,7 +129,7 @@ struct ChangeSummary {
 }
 
 extension Verdict.Change.Effect {
-    fileprivate init(_ effect: Effect) {
+    init(_ effect: Effect) {
         let kind: Kind =
             switch effect.kind {
             case .lost: .lost

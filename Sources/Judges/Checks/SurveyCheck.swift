@@ -40,11 +40,15 @@ package struct SurveyCheck {
             guard check.found.differences.isEmpty else { return objections }
             used.formUnion(check.all.usedDeclarations)
         }
+        if let backups = SavedAgainCheck(record) {
+            objections += backups.objections(filling: &verdict)
+            used.formUnion(backups.usedDeclarations)
+        }
         guard record.ending == nil, record.surveysData, verdict.badNight == nil else { return objections }
         // An entry that allows nothing today could hide a loss tomorrow.
         for entry in rules.mayDiffer where !used.contains(entry) {
-            verdict.noteOnce(
-                "The entry `\(entry)` of `mayDiffer` matched nothing in this run. If that stays so, remove it."
+            verdict.warn(
+                "The entry `\(entry)` of `mayDiffer` matched nothing in this run. The section may have forgotten to change that. If it need not, remove the entry."
             )
         }
         return objections

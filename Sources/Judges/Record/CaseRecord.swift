@@ -90,8 +90,8 @@ package struct CaseRecord: Codable, Sendable {
     /// Only the section sees real backups, so no text from before it can quote one.
     package var mayQuoteBackup: Bool { withholdsOutput && section.hasBegun }
 
-    /// A real backup replaces the lab's own data, and nothing of production's may reach the evidence.
-    package var surveysData: Bool { draft.backups == nil }
+    /// A real backup replaces the lab's own data, so there is nothing to compare it with, unless a change follows.
+    package var surveysData: Bool { draft.backups == nil || change != nil }
 
     /// A text from the lab as the evidence may have it.
     package func shown(_ text: String) -> String { withholdsOutput ? Self.withheld : text }

@@ -9,6 +9,8 @@ package struct ChangeRecord: Codable, Sendable {
     let drills: [String: Targets]
     /// How many files differ from the base.
     let fileCount: Int
+    /// The title of the section that each drill follows.
+    package var sections: [String: String]?
     package var notApplied: [Verdict.Change.UnappliedFile] = []
     /// What the scheduled jobs save in the base's lab, and after the change; nil if they have not run.
     package var savedBefore: SavedData?, savedAfter: SavedData?

@@ -29,6 +29,12 @@ package struct SurveyRecord: Codable, Sendable {
     package var history = CaseHistory()
     /// Around a change, what tells settings from data; nil for a recovery, which must keep both.
     package var origins: Origins?
+    /// What a restore has brought before a change, so that no quiet run has had it.
+    package var restored: RestoredData?
+    /// The paths in the section's commands.
+    package var named: Targets?
+    /// What the scheduled jobs save without the fault, and after a recovery that has changed the lab's set-up.
+    package var savedBefore: SavedData?, savedAfter: SavedData?
     package var readings: [Reading] = []
     /// The file and line of each HTTP request in the section: those that a quiet run repeats, and the others.
     package var plainRequests: [String] = [], otherRequests: [String] = []
@@ -44,8 +50,13 @@ package struct SurveyRecord: Codable, Sendable {
     /// The quiet runs that count for a survey, which is or will be the reading of this number.
     func quietRuns(for after: LabSurvey, at index: Int) -> [QuietRun] {
         let restarts = before.hasRestarted(by: after)
-        return plainRuns.filter { restarts || !$0.plan.restarts }
+        var runs =
+            plainRuns.filter { restarts || !$0.plan.restarts }
             + readings.prefix(index + 1).flatMap(\.quietRuns)
+        if let restored {
+            for number in runs.indices { runs[number].churn.forget(restored) }
+        }
+        return runs
     }
 
     func churn(for after: LabSurvey, at index: Int) -> Churn {
@@ -56,6 +67,18 @@ package struct SurveyRecord: Codable, Sendable {
     package var harmlessEffects: HarmlessEffects? {
         guard let origins, let after = readings.first?.after else { return nil }
         return HarmlessEffects(from: before, to: after, origins: origins, churn: churn(for: after, at: 0))
+    }
+
+    /// Whether a recovery that may still pass has changed settings, accounts or roles.
+    package func hasOtherSetUp(by rules: RecoveryRules) -> Bool {
+        guard let after = readings.first?.after else { return false }
+        let found = compare(after, at: 0, by: rules)
+        guard !found.differences.contains(where: { $0.isFinal(named: named) }) else { return false }
+        let ofData: [LabSurvey.Kind] = [
+            .table, .sequence, .keyspace, .dump, .repository, .folder, .volume, .application,
+        ]
+        return found.declared.contains { !ofData.contains($0.item.kind) && !$0.changes.isEmpty }
+            || SetUpChange(from: before, to: after, churn: churn(for: after, at: 0)).altersTheLab
     }
 
     /// Compares a new survey with the first, as the newest schema does.
@@ -72,8 +95,11 @@ package struct SurveyRecord: Codable, Sendable {
         let runs = quietRuns(for: after, at: index)
         let strict = compare(
             after, at: index, by: rules, churn: runs.filter { !$0.plan.repeatsRequests }.churn)
-        guard runs.contains(where: \.plan.repeatsRequests) else { return strict }
-        return strict.explained(by: compare(after, at: index, by: rules, churn: runs.churn))
+        var all =
+            runs.contains(where: \.plan.repeatsRequests)
+            ? strict.explained(by: compare(after, at: index, by: rules, churn: runs.churn)) : strict
+        all.addProtection(from: before, to: after)
+        return all
     }
 
     private func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules, churn: Churn)

@@ -72,8 +72,10 @@ actor RunbookDrills {
         -> DrillEnvironment
     {
         let first = fixture.environment
-        return try DrillEnvironment(
+        var edited = try DrillEnvironment(
             checkout: first.checkout, profile: profile, provider: first.provider, say: say)
+        edited.jobs = first.jobs
+        return edited
     }
 
     /// Returns whether it has drilled a case.

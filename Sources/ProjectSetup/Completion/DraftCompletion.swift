@@ -206,8 +206,10 @@ struct DraftCompletion {
     private mutating func openSections() async throws -> [Section] {
         guard profile.manifest.hasRunbook else { return [] }
         let runbook = try profile.runbook()
-        let followed = try edit.rows.flatMap { row in
-            runbook.sections(titled: row.section, drill: row.drill).map(\.title).filter { $0 != row.section }
+        let drilled =
+            try edit.rows.map { ($0.section, $0.drill) } + runbook.procedures.map { ($0.title, $0.title) }
+        let followed = drilled.flatMap { section, drill in
+            runbook.sections(titled: section, drill: drill).map(\.title).filter { $0 != section }
         }
         // In a README, the first `init` may have chosen one part of a longer chapter.
         let titles = try (runbook.procedures.map(\.title) + edit.removedSections).distinct.filter {
@@ -218,7 +220,7 @@ struct DraftCompletion {
         var open: [Section] = []
         for title in titles {
             guard let section = try? runbook.section(titled: title, drill: title, case: nil),
-                !section.steps.isEmpty
+                section.hasCommands
             else { continue }
             if let obstacle = try await obstacle(to: title) {
                 leaveOut(title, because: "\(obstacle); next: run `drillctl runbook check --suggest`")

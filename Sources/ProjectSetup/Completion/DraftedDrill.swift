@@ -26,6 +26,24 @@ struct DraftedDrill: Sendable {
             + (values.count == 1 ? ["\(name): \(first)"] : ["\(name):"] + values.map { "  - \($0)" })
     }
 
+    /// The same drill with enough time for its steps, if the trial took more than a third of the usual limit.
+    func allowing(_ taken: Duration, besides usual: Duration) -> DraftedDrill {
+        guard taken * 3 > usual else { return self }
+        var drill = self
+        drill.settings = Self.key(
+            "stepTimeout", ["\(2 + Int(3 * taken.seconds / 60))m"],
+            because: "Its steps take about \(taken.inWords) on this host.")
+        return drill
+    }
+
+    /// The rule by which a person does something at the machines before a block.
+    static func manualStep(_ action: String, before block: Block, in section: Section) -> String {
+        let line = block.script.split(separator: "\n").first.map(String.init) ?? ""
+        let written = block.written?.split(separator: "\n").first.map(String.init) ?? line
+        return
+            "- {block: \(ProjectDraft.quoted(written)), under: \(ProjectDraft.quoted(section.title)), nth: 1, manual: {minutes: 5, does: \(action)}}"
+    }
+
     /// The same drill, in which some stores go back to the time of the backup.
     func losing(_ stores: [String]) -> DraftedDrill {
         guard !stores.isEmpty else { return self }

@@ -37,13 +37,20 @@ struct FoundData: Sendable {
     /// The namespace of its pod or claim, or its machine.
     var namespace: String { String(store.whereabouts.prefix { $0 != "/" }) }
 
-    var yaml: String { "{use: \(store.kind.rawValue), \(keys)}" }
+    var yaml: String {
+        let place =
+            store.replicas.isEmpty
+            ? store.whereabouts : ProjectDraft.list([store.whereabouts] + store.replicas)
+        return "{use: \(store.kind.rawValue), \(keys(at: place))}"
+    }
     var deletion: String { "{use: data.delete, kind: \(store.kind.rawValue), \(keys)}" }
 
     var drop: String { "{use: database.drop, kind: \(store.kind.rawValue), \(keys)}" }
 
-    private var keys: String {
-        "\(store.place.entry.key): \(store.whereabouts)"
+    private var keys: String { keys(at: store.whereabouts) }
+
+    private func keys(at place: String) -> String {
+        "\(store.place.entry.key): \(place)"
             + store.kind.keys.compactMap { key in
                 store.settings[key].map { ", \(key): \(ProjectDraft.quoted($0))" }
             }.joined()

@@ -15,6 +15,7 @@ struct Observation {
     /// The probes that fail after it; nil if the lab is healthy.
     var harm: String?
     var duration = Duration.zero
+    var setUp: SetUpChange?
 
     /// The units and containers that it has started again, without those that every server has.
     var started: [LabSurvey.Item] {

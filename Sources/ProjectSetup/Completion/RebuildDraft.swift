@@ -42,17 +42,13 @@ struct RebuildDraft {
             caseName: "machine destroyed", keys: keys,
             classes: "ansible, storage, recovery"
         ).losing(stores.filter { $0.store.machine == machine }.map(\.name))
-        let taken = max(playsTime, seen.duration)
-        drill.settings = DraftedDrill.key(
-            "stepTimeout", ["\(2 + Int(3 * taken.seconds / 60))m"],
-            because: "The plays took \(taken.inWords) on this host.")
+        drill = drill.allowing(max(playsTime, seen.duration), besides: .zero)
         if !section.steps.contains(where: { $0.role == .human }),
             let first = section.steps.first?.blocks.first
         {
-            let line = first.script.split(separator: "\n").first.map(String.init) ?? ""
             drill.stepRules = [
                 "# A person puts a blank machine in the place of the destroyed one.",
-                "- {block: \(ProjectDraft.quoted(line)), under: \(ProjectDraft.quoted(section.title)), nth: 1, manual: {minutes: 5, does: replace}}",
+                DraftedDrill.manualStep("replace", before: first, in: section),
             ]
         }
         return drill
@@ -60,5 +56,7 @@ struct RebuildDraft {
 }
 
 extension Section {
-    var runsPlays: Bool { steps.flatMap(\.blocks).contains { $0.script.has("ansible-playbook") } }
+    var runsPlays: Bool {
+        steps.flatMap(\.blocks).contains { $0.script.contains(/(?m)ansible-playbook|^make\s/) }
+    }
 }

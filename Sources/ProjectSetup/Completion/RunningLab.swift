@@ -11,6 +11,8 @@ import Surveys
 struct RunningLab: Sendable {
     let id: String
     let machines: [String]
+    /// Nil for a lab of another process.
+    private(set) var testbed: Testbed?
     private let execute:
         @Sendable (_ words: [String], _ machine: String?, _ input: String) async throws -> String
 
@@ -39,6 +41,7 @@ struct RunningLab: Sendable {
 
     /// A sandbox of this process.
     init(_ testbed: Testbed, of profile: ManifestProfile) {
+        self.testbed = testbed
         (id, machines) = ("\(testbed.sandbox.id)", profile.manifest.machines.map(\.name))
         execute = { words, machine, input in
             let output: Testbed.Output
@@ -142,7 +145,8 @@ struct RunningLab: Sendable {
     /// Reads all machines once they have booted.
     func survey(
         with readers: [SurveyRequest.Reader] = [
-            .units, .ports, .containers, .postgres, .mariadb, .etcd, .programs, .folders, .sqlite, .files,
+            .units, .ports, .containers, .postgres, .mariadb, .redis, .etcd, .programs, .folders, .sqlite,
+            .files,
         ]
     ) async throws -> LabSurvey {
         try await eventually("the machines have booted", within: .seconds(300), every: .seconds(2)) {

@@ -31,8 +31,8 @@ struct SectionTrials {
     /// What each section was seen to restore of its own services, unless it rebuilds a machine.
     private var restored: [String: (targets: Targets, services: Set<String>)] = [:]
 
-    private static let byHand = "write its drill by hand (docs/profiles.md)",
-        again = "and run `drillctl init` again"
+    private static let byHand = "the fault must be written by hand (docs/other-recoveries.md)"
+    private static let again = "and run `drillctl init` again"
 
     init(of profile: ManifestProfile, _ contents: LabContents, playsTime: Duration) {
         (self.profile, self.contents, self.playsTime) = (profile, contents, playsTime)
@@ -48,13 +48,23 @@ struct SectionTrials {
             ($0, nil)
         }
         var waiting: [(section: Section, seen: Observation, jobs: DataCoverage)] = []
+        let byHand = ScheduledJob.byHand(among: sections, of: profile)
         while !left.isEmpty {
             try await ScratchLab.with(fixture) { scratch in
-                var lab = try await TrialLab(scratch, of: profile, contents: contents, playsTime: playsTime)
+                var lab = try await TrialLab(
+                    scratch, of: profile, contents: contents, byHand: byHand, playsTime: playsTime)
                 let jobs = lab.backups.coverage
                 coverage = coverage ?? jobs
                 while !lab.isSpoiled, !left.isEmpty {
                     let (section, retry) = left.removeFirst()
+                    if jobs.jobs.values.contains(where: {
+                        $0.scheduled.section == section && !$0.places.isEmpty
+                    }) {
+                        try report(
+                            section,
+                            .none("it takes a backup, and each drill that restores this backup follows it"))
+                        continue
+                    }
                     Reporter.shared.tell(
                         "following section \(sections.count - left.count) of \(sections.count)"
                             + "\(retry == nil ? "" : " after the loss of its data"): \(section.title)")
@@ -120,8 +130,8 @@ struct SectionTrials {
     {
         draft(seen, in: jobs.data, others: others).drill(
             following: section.title, backup: jobs.backupKey(seen.backups),
-            stores: profile.manifest.stores.map(\.key),
-            onBase: profile.manifest.base != nil)
+            stores: profile.manifest.stores.map(\.key), onBase: profile.manifest.base != nil
+        ).allowing(seen.duration, besides: profile.manifest.settle)
     }
 
     private func finding(
@@ -132,10 +142,20 @@ struct SectionTrials {
             return .outcome(retry?.outcome ?? Self.refusal("\(error)"))
         }
         let jobs = lab.backups.coverage
+        let stores = contents.data.filter { profile.manifest.stores.map(\.key).contains($0.name) }
+        if let primary = seen.setUp?.replacedPrimary, profile.manifest.base == nil {
+            return .outcome(.drill(DraftedDrill(switchingOff: primary, stores: stores, following: section)))
+        }
+        if seen.failure == nil, seen.restoration.isOfReplicas, !seen.restoration.paths.isEmpty {
+            return .outcome(
+                .drill(
+                    DraftedDrill(
+                        emptyingReplicaAt: seen.restoration.paths,
+                        stopping: seen.started.map(contents.service), following: section.title)))
+        }
         let (draft, rebuild) = (draft(seen, in: jobs.data), RebuildDraft(of: section, seen, jobs: jobs))
         if seen.failure == nil, !seen.backups.isEmpty {
             if let rebuild, rebuild.restoresSeveralServices {
-                let stores = contents.data.filter { profile.manifest.stores.map(\.key).contains($0.name) }
                 return .outcome(.drill(rebuild.drill(stores: stores, playsTime: playsTime)))
             }
             if !draft.subjects.isEmpty { return .restore(seen) }
@@ -144,7 +164,9 @@ struct SectionTrials {
             return .outcome(.drill(drill))
         }
         let withoutJob = Outcome.none(
-            "it restores \(draft.subjects.inWords), but no job writes its backup; next: add a cron job, a timer or a CronJob, \(Self.again)"
+            "it restores \(draft.subjects.inWords), but no job writes its backup; "
+                + jobs.idleJobs.map { "the job \($0); " }.joined()
+                + "next: add a cron job, a timer or a CronJob, \(Self.again)"
         )
         if let retry {
             return .outcome(
@@ -172,9 +194,24 @@ struct SectionTrials {
         guard !hasRestoredFiles(seen, in: jobs.data), seen.rolledBack.isEmpty else {
             return .outcome(withoutJob)
         }
+        if let edited = seen.setUp?.editedSettings, !edited.isEmpty, !section.runsPlays {
+            return .outcome(
+                .none(
+                    "it is no restore, since it gives new content to \(edited.inWords); next: \(Self.byHand)")
+            )
+        }
         let (service, settings) = try await lab.repairs(by: section)
         if !settings.isEmpty {
-            return .outcome(.drill(DraftedDrill(breaking: settings, of: service, following: section.title)))
+            return .outcome(
+                .drill(
+                    DraftedDrill(breaking: settings, of: service, following: section.title).allowing(
+                        seen.duration, besides: profile.manifest.settle)))
+        }
+        if let server = seen.restoration.unreadServer {
+            return .outcome(
+                .none(
+                    "it may replace the data of \(server); next: let the survey read that server \(Self.again)"
+                ))
         }
         if try await lab.isRestored(seen.restoration.servers, by: section, after: draft.deletions) {
             return .outcome(withoutJob)
@@ -182,7 +219,8 @@ struct SectionTrials {
         return retrying(
             service.map { .drill(DraftedDrill(killing: $0, following: section.title)) }
                 ?? .none(
-                    "it restores nothing and starts no service; next: \(Self.byHand), or keep its waiver"))
+                    "it restores nothing\(seen.started.isEmpty ? " and starts no service" : ""); next: keep its waiver, or else \(Self.byHand)"
+                ))
     }
 
     /// A service may write a few of its files again whenever it starts.
@@ -194,6 +232,6 @@ struct SectionTrials {
     }
 
     private static func refusal(_ reason: String) -> Outcome {
-        .none("\(reason); next: correct that \(again), or \(byHand)")
+        .none("\(reason); next: if it needs its own disaster first, \(byHand)")
     }
 }

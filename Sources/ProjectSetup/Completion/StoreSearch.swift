@@ -39,6 +39,7 @@ struct StoreSearch {
             }
             do {
                 found.store = try await lab.firstThatWorks(of: variants(of: store))
+                found.store.replicas = replicas(of: found)
                 contents.data.append(found)
             } catch let error as NotYet {
                 contents.gaps.append("\(found.label) has no store: \(error)")
@@ -48,9 +49,24 @@ struct StoreSearch {
 
     /// All stores that may work, each with a name of its own.
     var candidates: [FoundData] {
-        let served = databases.compactMap(database) + redisServers
+        let served =
+            databases.compactMap(database) + redisServers.filter { server(of: $0)?.isReplica != true }
         let ofServers = Set(served.filter { $0.store.kind != .sqlite }.flatMap(\.claims))
         return FoundData.namedApart(served + folders.filter { ofServers.isDisjoint(with: $0.claims) })
+    }
+
+    private func server(of data: FoundData) -> LabSurvey.Item? {
+        survey.items(.server).first {
+            data.isServed(by: $0)
+                && $0.name.firstMatch(of: /on port (\d+)/).map { String($0.1) } == data.store.settings["port"]
+        }
+    }
+
+    /// The machines on which the same client would reach a replica of a store's server.
+    private func replicas(of data: FoundData) -> [String] {
+        guard data.store.machine != nil, data.store.settings["host"] == nil, let primary = server(of: data)
+        else { return [] }
+        return survey.replicas(of: primary).filter { $0.name == primary.name }.map(\.place)
     }
 
     private var databases: [LabSurvey.Item] { survey.items(.database).filter { !$0.isExtra } }
@@ -80,7 +96,7 @@ struct StoreSearch {
     private func pod(at place: MachineStore.Place) -> Pod? { pods.first { place == .pod($0.workload) } }
 
     private func database(_ item: LabSurvey.Item) -> FoundData? {
-        guard let kind = item.about["engine"].flatMap(MachineStore.Kind.init), item.about["standbyOf"] == nil
+        guard let kind = item.about["engine"].flatMap(MachineStore.Kind.init), !item.isReplica
         else { return nil }
         guard let name = item.about["database"] else {
             let inClaim = item.name.wholeMatch(of: /(.+) in volume of claim \S+/).map { String($0.1) }

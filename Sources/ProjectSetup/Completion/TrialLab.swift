@@ -28,7 +28,10 @@ struct TrialLab {
     /// The number of the last record, which is above those of all jobs.
     private var record = 1000
 
-    init(_ scratch: ScratchLab, of profile: ManifestProfile, contents: LabContents, playsTime: Duration)
+    init(
+        _ scratch: ScratchLab, of profile: ManifestProfile, contents: LabContents, byHand: [ScheduledJob],
+        playsTime: Duration
+    )
         async throws
     {
         let testbed = try profile.testbed(in: scratch.system.sandbox)
@@ -36,7 +39,7 @@ struct TrialLab {
         (stores, services) = (contents.data, contents.services.filter { !$0.isStock })
         timeout = profile.manifest.settle * testbed.slowdown
         badCommits = profile.gitOps == nil ? nil : try await BadCommitDraft(in: lab)
-        backups = try await BackupJobs(in: scratch, of: profile, stores: stores)
+        backups = try await BackupJobs(in: scratch, of: profile, stores: stores, byHand: byHand)
         _ = try await scratch.system.becomesHealthy(within: timeout)
         survey = try await scratch.survey()
     }
@@ -68,11 +71,13 @@ struct TrialLab {
         }
         let needed = backups.needed(
             reads: reads, stores: origins, hasPutBackFiles: rolledBack.isEmpty && !restoration.mayBeARestart)
+        let setUp = SetUpChange(from: before, to: survey)
         isSpoiled =
-            failure ?? harm != nil || needed.isEmpty && !rolledBack.isEmpty || before.hasLostData(in: survey)
+            setUp.altersTheLab || failure ?? harm != nil || needed.isEmpty && !rolledBack.isEmpty
+            || before.hasLostData(in: survey)
         return Observation(
             restoration: restoration, rolledBack: rolledBack, backups: needed, neededDrop: neededDrop == true,
-            failure: neededDrop == nil ? failure : nil, harm: harm, duration: duration)
+            failure: neededDrop == nil ? failure : nil, harm: harm, duration: duration, setUp: setUp)
     }
 
     private func cause(_ loss: Loss?) async throws {

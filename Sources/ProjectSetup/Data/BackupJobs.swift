@@ -21,6 +21,9 @@ struct BackupJobs {
         var places: [String] = []
         /// The earlier jobs whose files it has read, as one does that uploads a dump.
         var sources: Set<Int> = []
+
+        /// Whether it has made a base backup of PostgreSQL, which reads only a few files if it is incremental.
+        var isBaseBackup: Bool { files.values.joined().contains { $0.fileName.hasPrefix("backup_label") } }
     }
 
     /// Those that have succeeded, by their numbers: each store took a record with that number just before the job ran.
@@ -38,12 +41,14 @@ struct BackupJobs {
     ]
 
     /// Runs each job once, and the backups of the drills.
-    init(in scratch: ScratchLab, of profile: ManifestProfile, stores: [FoundData]) async throws {
+    init(
+        in scratch: ScratchLab, of profile: ManifestProfile, stores: [FoundData], byHand: [ScheduledJob] = []
+    ) async throws {
         let sandbox = scratch.system.sandbox
         let lab = RunningLab(try profile.testbed(in: sandbox), of: profile)
         let survey = try await scratch.survey()
         for one in stores { _ = try? await lab.run(one.store.prepare, of: one.store) }
-        let found = try await ScheduledJob.all(in: lab, of: profile, survey: survey)
+        let found = try await ScheduledJob.all(in: lab, of: profile, survey: survey, byHand: byHand)
         try await self.init(running: found, in: lab, of: sandbox, survey: survey, stores: stores) {
             number, job in
             Reporter.shared.tell("running job \(number) of \(found.count): \(job.name)")
@@ -110,7 +115,11 @@ struct BackupJobs {
         try await lab.output(of: LabCommand("touch ~/.drill-stamp"))
         var job = Job(scheduled: scheduled)
         let began = Date()
-        try await lab.output(of: scheduled.command)
+        if let section = scheduled.section {
+            try await lab.testbed?.follow(section, timeout: .seconds(300))
+        } else {
+            try await lab.output(of: scheduled.command)
+        }
         let events = try await watch.end()
         job.read = events.read
         job.sources = Set(sources(of: events).keys)
@@ -172,6 +181,9 @@ struct BackupJobs {
     ///   - stores: The label of a store that has gone back to the time of a job, by that job.
     ///   - hasPutBackFiles: Whether the section must have got some data from somewhere.
     func needed(reads: [Int: String], stores: [Int: String], hasPutBackFiles: Bool) -> [Int: String] {
+        // A file that a scheduled job writes too needs no backup by hand.
+        let scheduled = Set(reads.filter { jobs[$0.key]?.scheduled.listed != nil }.values)
+        let reads = reads.filter { jobs[$0]?.scheduled.listed != nil || !scheduled.contains($1) }
         var reasons = reads.mapValues { "The section reads \($0), which this job writes." }
         reasons.merge(stores.mapValues { "The section takes \($0) back to the time of this job." }) {
             first, _ in first

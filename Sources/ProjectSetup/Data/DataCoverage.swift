@@ -31,6 +31,8 @@ struct DataCoverage {
             // A server reads some of its files whenever it is asked anything.
             let copies = read.filter {
                 jobs[$0]?.dumped.contains(part.label) == true || 2 * $1.count > members.count
+                    || jobs[$0]?.isBaseBackup == true
+                        && $1.contains { members[$0].path.hasSuffix("/pg_control") }
             }
             return (copies.keys.sorted(), true)
         }
@@ -68,6 +70,7 @@ struct DataCoverage {
         var (rows, unused) = ([DataTable.Row](), [String]())
         for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
             if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
+            if part.server?.isReplica == true, savers(of: part).jobs.isEmpty { continue }
             let restores = cases.compactMap { one in
                 Restore(
                     of: part, in: one, verdict: verdicts.last { ($0.drill, $0.case) == (one.drill, one.name) }
@@ -177,7 +180,8 @@ extension LabData.Part {
     /// Its plain files, or a sample of them.
     var watchedFiles: [(machine: String, path: String)] {
         let all = files.flatMap { file in file.members.sorted().map { (file.machine, $0) } }
-        return stride(from: 0, to: all.count, by: 1 + all.count / 2000).map { all[$0] }
+        return all.enumerated().filter { $0 % (1 + all.count / 2000) == 0 || $1.1.hasSuffix("/pg_control") }
+            .map(\.element)
     }
 }
 

@@ -29,6 +29,8 @@ struct ScheduledJob {
     let name: String
     /// Nil if nothing schedules it.
     private(set) var listed: Listed?
+    /// What is followed in the place of its command.
+    private(set) var section: Section?
 
     private static let listCronJobs = #"""
         kubectl get cronjobs --all-namespaces --request-timeout=10s --output=json | jq -c '.items[] | {
@@ -37,14 +39,21 @@ struct ScheduledJob {
         """#
 
     /// Those of a lab in the order of a night, and then the other commands that its drills take as backups.
-    static func all(in lab: RunningLab, of profile: ManifestProfile, survey: LabSurvey) async throws
+    ///
+    /// - Parameter byHand: Backups that nothing schedules; they come first, so that a job's copy replaces theirs.
+    static func all(
+        in lab: RunningLab, of profile: ManifestProfile, survey: LabSurvey, byHand: [ScheduledJob]
+    ) async throws
         -> [ScheduledJob]
     {
-        var jobs = try await scheduled(in: lab, survey: survey)
+        var jobs = try await byHand + scheduled(in: lab, survey: survey)
         for step in profile.caseOutlines.flatMap(\.backup) where !jobs.contains(where: { $0.isRun(by: step) })
         {
             if case .command(let script, let machine) = step {
                 jobs.append(ScheduledJob(LabCommand(script, on: machine)))
+            } else if case .section(let title) = step {
+                jobs.append(
+                    ScheduledJob(try profile.runbook().section(titled: title, drill: title, case: nil)))
             }
         }
         return jobs
@@ -75,6 +84,7 @@ struct ScheduledJob {
     }
 
     func isRun(by step: ManifestProfile.BackupStep) -> Bool {
+        if let section { return step == .section(section.title) }
         guard case .command(let script, let machine) = step else {
             return step == .job(listed?.name ?? "", machine: command.machine)
         }
@@ -96,13 +106,21 @@ struct ScheduledJob {
         )
         .drop { ["bash", "sh"].contains($0) || $0.contains("=") }
         let plain = words.prefix { $0.wholeMatch(of: /[\w\/.][\w\/.@-]*/) != nil }.prefix(2)
-        return plain.isEmpty ? nil : plain.map { String($0).fileName }.joined(separator: " ")
+        return plain.isEmpty || plain.first == "if"
+            ? nil : plain.map { String($0).fileName }.joined(separator: " ")
     }
 }
 
 extension ScheduledJob {
     init(_ command: LabCommand) {
         self.init(command: command, yaml: command.yaml, name: Self.name(of: command.script) ?? "a script")
+    }
+
+    init(_ section: Section) {
+        self.init(
+            command: LabCommand(""),
+            yaml: "{use: section.follow, section: \(ProjectDraft.quoted(section.title))}",
+            name: "\"\(section.title)\"", section: section)
     }
 
     /// - Parameter machine: Nil for a CronJob.

@@ -11,6 +11,7 @@ struct InstalledPackages {
     let otherSources: [String]
     /// The Python libraries that modules import on a machine and that no task installs, so production has them already.
     let presumed: [String]
+    private let hasSourceOfMySQL: Bool
 
     /// These libraries, by the beginnings of the modules' names.
     private static let libraries = [
@@ -40,7 +41,13 @@ struct InstalledPackages {
             tasks.contains { $0.shortModule.hasPrefix(prefix) }
         }
         presumed = Set(imported.values).subtracting(names).sorted()
+        hasSourceOfMySQL = tasks.contains { $0.text.contains(".mysql.com") }
         otherSources = tasks.filter(\.addsPackageSource).map(\.place).distinct
+    }
+
+    /// Those for which Debian has another, unless a further source may have them.
+    var withStandIns: [String] {
+        hasSourceOfMySQL ? [] : names.filter { MissingPackages.standIns[$0] != nil }
     }
 
     private static func written(in task: PlayTask) -> [String] {

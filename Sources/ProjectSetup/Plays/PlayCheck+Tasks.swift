@@ -1,6 +1,7 @@
 import DrillComponents
 import DrillManifest
 import Foundation
+import Machines
 import StrictYAML
 
 extension PlayCheck {
@@ -27,7 +28,17 @@ extension PlayCheck {
 
         // With `downloads`, apt may reach a mirror.
         let known = manifest.image.packages + manifest.image.offers
-        let packages = InstalledPackages(by: tasks).names.filter { !known.contains($0) }
+        let installed = InstalledPackages(by: tasks)
+        for (name, standIn) in MissingPackages.standIns
+        where installed.withStandIns.contains(name) && !known.contains(standIn) {
+            notes.append(
+                "Debian has no \(name); a profile that `drillctl init` writes has \(standIn) as a stand-in")
+        }
+        let machines = manifest.machines.flatMap { [$0.name] + $0.aliases + $0.replaces }
+        notes += OutsideServer.all(in: playbooks, besides: machines).filter {
+            !$0.host.hasPrefix(LabPlan.subnet)
+        }.map { "\($0.finding); give it a machine (docs/ansible.md)" }
+        let packages = installed.names.filter { !known.contains($0) && !installed.withStandIns.contains($0) }
         if !packages.isEmpty, manifest.downloads == nil, manifest.files.tree != nil {
             notes.append(
                 "the plays install packages that `image.offers` lacks: \(packages.joined(separator: ", "))")

@@ -102,7 +102,9 @@ package struct PlayCheck {
         } else if !mistakes.isEmpty {
             problems += mistakes
         } else if let refusal {
-            problems.append("\(refusal)")
+            if ignoredRolesPath == nil || refusal.lastSeen?.contains(/role .* was not found/) != true {
+                problems.append("\(refusal)")
+            }
         } else if let failure {
             unread.append("\(path): \(failure)")
         }
@@ -134,6 +136,12 @@ package struct PlayCheck {
         guard let tree = manifest.files.tree, obstacle.kind != .role || !lacks.requirements else {
             return false
         }
+        if obstacle.kind == .role, let file = ignoredRolesPath {
+            problems.append(
+                "git ignores \(file), which has `roles_path`, so no sandbox finds your roles; "
+                    + "run `git add --force \(file)`, and name that file under `ansible.config`")
+            return true
+        }
         let ignored = obstacle.candidates.first {
             !$0.hasPrefix("/") && FileManager.default.fileExists(atPath: "\(tree.folder)/\($0)")
         }
@@ -145,6 +153,13 @@ package struct PlayCheck {
         // A file that a task copies may be one that an earlier task has made.
         if obstacle.isCertain, obstacle.kind != .source { problems.append(line) } else { notes.append(line) }
         return true
+    }
+
+    /// The configuration that says where the roles are, if git ignores it.
+    private var ignoredRolesPath: String? {
+        try? manifest.files.tree?.ignored(matching: ["*ansible.cfg"]).first {
+            AnsibleConfiguration($0, in: manifest.files.folder)["roles_path"] != nil
+        }
     }
 
     private mutating func note(_ obstacle: PlayReading.Obstacle) {
@@ -195,6 +210,7 @@ package struct PlayCheck {
         problems += texts.mistakes(in: [manifest.ansible.requirements].compactMap(\.self))
         guard let tree = manifest.files.tree else { return }
         for link in tree.paths where tree.isLink(link) && tree.paths(following: link).isEmpty {
+            if link.fileName == "ansible.cfg", ignoredRolesPath != nil { continue }
             notes.append(
                 tree.leadsOutside(link)
                     ? "\(link) is a link that is absolute or leads out of the repository, so no sandbox gets it"

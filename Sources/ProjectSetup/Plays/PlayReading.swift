@@ -25,6 +25,18 @@ struct PlayReading: Decodable {
         /// The container images in the files that it copies or fills in.
         let images: [String]
         let missingVariables: [MissingVariable]
+        let servers: [RemoteFolder]
+        /// The places of the tasks that read `ansible_port`.
+        let portReaders: [String]
+    }
+
+    /// A folder that a machine reaches by SSH, at the first task that names it.
+    struct RemoteFolder: Decodable {
+        let file: String
+        let line: Int
+        let user: String
+        let host: String
+        let path: String
     }
 
     /// A variable that has no value in a sandbox, at the first task that needs it.

@@ -4,10 +4,15 @@ import Basics
 struct Preparation {
     /// The tasks that it replaces, as `ansible.leaveOut` names them.
     private(set) var replaced: [String] = []
+    /// The packages that it gives stand-ins.
+    let missingPackages: [String]
     private var parts: [String] = []
 
-    init(for all: [PlayTask], on release: String) {
+    init(for all: [PlayTask], on release: String, servers: [OutsideServer] = []) {
         let tasks = all.filter(\.runs)
+        missingPackages = InstalledPackages(by: tasks).withStandIns
+        if !missingPackages.isEmpty { parts.append(MissingPackages.preparation(for: missingPackages)) }
+        parts += servers.map(\.preparation)
         replaced =
             tasks.filter {
                 TargetSystem.objection(to: $0, on: release) != nil && $0.text.contains("download.docker.com")

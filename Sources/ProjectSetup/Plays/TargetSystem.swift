@@ -33,6 +33,8 @@ struct TargetSystem {
     ]
 
     init(of tasks: [PlayTask] = [], users: [String] = []) {
+        // What a play removes need not have been there.
+        let tasks = tasks.filter { $0["state"] != ["absent"] }
         let texts = tasks.flatMap { task in
             task.arguments.values.joined().map { (place: task.place, text: $0 + " ") }
         }

@@ -20,6 +20,7 @@ struct AnsibleLab {
     private(set) var images: [String] = []
     /// The variables that they need, and that only Ansible Vault has.
     private(set) var secrets: [String] = []
+    private(set) var servers: [OutsideServer] = []
     private(set) var system = TargetSystem()
     private(set) var ansible = AnsibleChoice()
     /// All who log in, the operator's default first.
@@ -96,7 +97,14 @@ struct AnsibleLab {
         notes += AnsibleFiles(of: tree).mistakes(in: chosen.flatMap(\.files))
         tasks = chosen.flatMap(\.tasks)
         images = chosen.flatMap(\.images)
-        secrets = secrets(among: chosen.flatMap(\.missingVariables), contents, tree)
+        // A runbook's own playbooks get the stand-ins too.
+        let later = reading.playbooks.filter {
+            RunbookChoice.isAboutRecovery($0.path) || $0.path.has("backup")
+        }
+        secrets = secrets(
+            among: chosen.flatMap(\.missingVariables)
+                + later.flatMap(\.missingVariables).filter(\.isEncrypted), contents, tree)
+        await noteWhatIsNotBuilt(by: chosen)
 
         let declared =
             project.requirements.prefix(1).map(contents.text) + collections.flatMap(\.dependencies.keys)
@@ -116,6 +124,31 @@ struct AnsibleLab {
         }
         installs = (found[0], found[1])
         return chosen.flatMap(\.users)
+    }
+
+    private mutating func noteWhatIsNotBuilt(by playbooks: [PlayReading.Playbook]) async {
+        let production = inventory.production
+        servers = OutsideServer.all(
+            in: playbooks,
+            besides: production.addresses + production.hosts.flatMap { [$0.machine] + $0.aliases })
+        notes += servers.map { "\($0.finding); the plain machine `\($0.machine)` stands in for it" }
+        let packages = InstalledPackages(by: tasks)
+        notes += packages.withStandIns.map {
+            "Debian has no \($0); \(MissingPackages.standIns[$0, default: ""]) stands in for it"
+        }
+        let asked =
+            packages.otherSources.isEmpty ? packages.names.filter { !packages.withStandIns.contains($0) } : []
+        let missing = await MissingPackages.among(asked, in: system.release)
+        if !missing.isEmpty {
+            notes.append(
+                "Debian \(system.release) has no \(missing.inWords); give the plays Debian's name or version under `vars`, or add their task to `ansible.leaveOut`"
+            )
+        }
+        if production.hosts.contains(where: { $0.forwarded != nil }) {
+            notes += playbooks.flatMap(\.portReaders).map {
+                "\($0): this task reads `ansible_port`, which is 22 on each machine of a sandbox"
+            }
+        }
     }
 
     /// The variables that get a stand-in; since that outranks all else, none that a plain file may define.

@@ -1,5 +1,6 @@
 import Basics
 import Runbooks
+import StrictYAML
 
 /// A Markdown file as a runbook: the procedure for its first drill, and the others.
 struct RunbookChoice {
@@ -8,6 +9,12 @@ struct RunbookChoice {
     let procedures: [Runbook.Procedure]
     /// Whether the first one's title says that it is about recovery.
     let isTitledSo: Bool
+    /// The heading that the text puts before every restore, by the titles of those restores.
+    private(set) var prefaces: [String: String] = [:]
+    /// The entries of `runbook.steps` that run the commands of a restore which has no block.
+    let stepRules: [String]
+    /// A first section that runs the plays, without saying that each restore needs it.
+    private var opening: String?
 
     private static let recovery = [
         "recover", "restor", "disaster", "runbook", " down ", "restaur", "récupér", "panne",
@@ -31,11 +38,18 @@ struct RunbookChoice {
 
     /// Reads a file of a repository; nil if no section has a command.
     init?(_ path: String, in repository: String) throws(RunbookError) {
-        var settings = RunbookSettings()
-        settings.reading = .wide
-        let runbook = try Runbook(contentsOf: "\(repository)/\(path)", settings: settings)
-        let all = runbook.procedures
-        let withSteps = all.filter(\.hasSteps)
+        let file = "\(repository)/\(path)"
+        let plain = try Self.read(file, stepRules: [])
+        stepRules =
+            plain.sections.filter { $0.steps.isEmpty && Self.isAboutRecovery($0.title) }.flatMap(
+                plain.rulesForCommandsInText
+            ).distinct
+        let runbook = try stepRules.isEmpty ? plain : Self.read(file, stepRules: stepRules)
+        let preface = runbook.procedures.dropLast().first {
+            $0.hasSteps && $0.title.contains(/(?i)^[\d. ]*(before (any|every|each|all)|avant (tout|chaque))/)
+        }
+        let all = runbook.procedures.filter { $0.title != preface?.title }
+        let withSteps = all.filter(\.hasSteps) + all.filter { !$0.hasSteps && $0.hasCommands }
         // In a README, the recovery may be one part of a longer chapter.
         let nested = runbook.sections.dropFirst().first {
             !$0.steps.isEmpty && Self.isAboutRecovery($0.title)
@@ -49,12 +63,36 @@ struct RunbookChoice {
         (self.path, isTitledSo) = (path, recovering != nil)
         var seen: Set<String> = []
         procedures = ([first] + withSteps + all).filter { seen.insert($0.title).inserted }
+        for one in withSteps where Self.isAboutRecovery(one.title) || one.title == first.title {
+            prefaces[one.title] = preface?.title
+        }
+        if preface == nil, Self.isAboutRecovery(path), let earliest = withSteps.first?.sections[0],
+            earliest.line < first.sections[0].line, earliest.runsPlays,
+            !ScheduledJob.isNamedLikeABackup(earliest.title)
+        {
+            opening = earliest.title
+        }
+    }
+
+    private static func read(_ file: String, stepRules: [String]) throws(RunbookError) -> Runbook {
+        let yaml = (["steps:"] + stepRules).joined(separator: "\n")
+        var settings = (try? RunbookSettings(YAMLNode(parsing: yaml, file: file))) ?? RunbookSettings()
+        settings.reading = .wide
+        return try Runbook(contentsOf: file, settings: settings)
     }
 
     /// What `init` says of it.
     var explanation: [String] {
-        let others = procedures.dropFirst().filter(\.hasSteps).map(\.title)
-        return ["section: \(procedures[0].sections.map(\.title).joined(separator: " + "))"]
-            + (others.isEmpty ? [] : ["  waived in RECOVERY_MAP.md: \(others.inWords)"])
+        let first = procedures[0]
+        let headings = [prefaces[first.title]].compactMap(\.self) + first.sections.map(\.title)
+        var lines = ["section: \(headings.joined(separator: " + "))"]
+        if let opening {
+            let setting = "\(ProjectDraft.quoted(first.title)): \(ProjectDraft.list([opening] + headings))"
+            lines.append(
+                "  if it needs \"\(opening)\" first, add this under `runbook`: sections: {\(setting)}")
+        }
+        let others = procedures.dropFirst().filter(\.hasCommands).map(\.title)
+        return lines
+            + (others.isEmpty ? [] : ["  waived in RECOVERY_MAP.md: \(others.joined(separator: ", "))"])
     }
 }

@@ -49,6 +49,9 @@ TOP = Path.cwd()
 MAGIC = re.compile(r"(ansible|inventory|role|template|getent|discovered)_\w+|play_hosts|hostvars|vars|omit|loop|item")
 IMAGE = re.compile(r"""^[ \t-]*image:[ \t]*["']?(.+?)["']?[ \t]*(?:\s#.*)?$""", re.MULTILINE)
 LARGEST_SOURCE = 256 << 10
+# A folder on a server with SSH, as rsync, scp, Borg, restic and duplicity write it.
+SSH_URL = re.compile(r"\b(?:rsync|scp|sftp|ssh)://(\w[\w-]*)@(\w[\w.-]*)(/[\w./-]*)?")
+SSH_PATH = re.compile(r"""(?:^|[\s"'=]|sftp:)(\w[\w-]*)@(\w[\w.-]*):(?!\d|[\w./-]*@)([~\w./-]+)""")
 
 
 def facts_of(release: str) -> dict[str, Any]:
@@ -350,6 +353,8 @@ class Reader:
     undefined: dict[str, dict[str, Any]] = field(default_factory=dict)
     encrypted: dict[str, dict[str, Any]] = field(default_factory=dict)
     defined: set[str] = field(default_factory=set)
+    servers: dict[tuple[str, str, str], dict[str, Any]] = field(default_factory=dict)
+    port_readers: list[str] = field(default_factory=list)
     has_made_groups: bool = False
 
     @functools.cached_property
@@ -538,6 +543,8 @@ class Reader:
         loops = [value for key, value in task.items() if key == "loop" or key.startswith("with_")]
         self.note_needs([written, loops], task, scope)
         self.note_images(str(written.get("content", "")), scope)
+        for value in arguments.values():
+            self.note_servers(str(value), task, scope)
         file = str(arguments.get("file", arguments.get("_", "")))
         if short in ("include", "include_tasks", "import_tasks"):
             found = self.find(scope.candidates(file, "tasks", task), "tasks", file, task, scope)
@@ -562,6 +569,7 @@ class Reader:
                     self.note_images(text_of(compose), scope)
             elif found := self.find(paths, "source", source, task, scope):
                 self.note_images(text_of(found), scope)
+                self.note_servers(text_of(found), task, scope)
                 if short == "template":
                     self.note_needs(text_of(found), task, scope)
         self.has_made_groups |= short in ("group_by", "add_host")
@@ -576,12 +584,23 @@ class Reader:
             needs = Needs(scope.variables)
             needs.add(value)
             self.filters |= needs.filters
+            if "ansible_port" in needs.followed:
+                self.port_readers.append(f"{shown(task.file)}:{task.line}")
             self.undefined = dict.fromkeys(needs.undefined, task.place) | self.undefined
             self.encrypted = dict.fromkeys(needs.encrypted, task.place) | self.encrypted
 
     def note_images(self, text: str, scope: Scope) -> None:
         if self.is_wanted(scope):
             self.images |= {str(attempt(image, scope.variables)) for image in IMAGE.findall(text)}
+
+    def note_servers(self, text: str, task: Located, scope: Scope) -> None:
+        for line in text.splitlines() if self.is_wanted(scope) else ():
+            if ("@" in line or "{{" in line) and not line.lstrip().startswith(("#", ";")):
+                filled = str(attempt(line, scope.variables))
+                for user, host, path in SSH_URL.findall(filled) + SSH_PATH.findall(filled):
+                    if user != "git" and host not in (*LOCAL, "sha256"):
+                        found = {"user": user, "host": host.rstrip("."), "path": path}
+                        self.servers.setdefault((user, host, path), task.place | found)
 
     def missing_variables(self) -> list[dict[str, Any]]:
         places = {name: place for name, place in self.undefined.items() if name not in self.defined} | self.encrypted
@@ -634,6 +653,8 @@ def main() -> None:
                 "obstacles": reader.obstacles,
                 "filters": sorted(reader.filters),
                 "images": sorted(reader.images),
+                "servers": list(reader.servers.values()),
+                "portReaders": reader.port_readers,
                 "missingVariables": reader.missing_variables(),
             }
         )

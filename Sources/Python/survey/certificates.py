@@ -1,12 +1,44 @@
 """What stays of a certificate when its authority issues it again."""
 
 import base64
+import calendar
 import contextlib
 import re
+import time
+from typing import NamedTuple
 
 CERTIFICATE = re.compile(rb"\s*-----BEGIN CERTIFICATE-----([^-]+)")
 EXTENSIONS, ALTERNATIVE_NAMES = 0xA3, b"\x55\x1d\x11"
+COMMON_NAME = b"\x55\x04\x03"
+DNS_NAME = 0x82
+ADDRESS = 0x87
 IN_KUBECONFIG = re.compile(rb"(?<=client-certificate-data: )\S+")
+
+
+class Certificate(NamedTuple):
+    names: list[str]
+    begins: int
+    ends: int
+    signs_itself: bool
+
+
+def decoded(certificate: bytes) -> Certificate:
+    """Reads DER. Most clients take the common name only if there is no other, and browsers never do."""
+    signed = elements(elements(elements(certificate)[0][1])[0][1])
+    _, _, issuer, validity, subject, *_ = (content for tag, content in signed if tag < 0x80)
+    extensions = [elements(one) for _, one in elements(elements(signed[-1][1])[0][1])] if signed[-1][0] == EXTENSIONS else []
+    listed = (name for one in extensions if one[0][1] == ALTERNATIVE_NAMES for name in elements(elements(one[-1][1])[0][1]))
+    names = [
+        name.decode(errors="replace") if tag == DNS_NAME else ".".join(map(str, name))
+        for tag, name in listed
+        if tag == DNS_NAME or (tag == ADDRESS and len(name) == 4)
+    ]
+    attributes = (elements(elements(one)[0][1]) for _, one in elements(subject))
+    common = [f"CN={value[1].decode(errors='replace')}" for kind, value in attributes if kind[1] == COMMON_NAME]
+    # A year of two digits stands for 1950 to 2049.
+    times = (one if len(one) > 13 else (b"20" if one < b"50" else b"19") + one for _, one in elements(validity))
+    begins, ends = (calendar.timegm(time.strptime(one.decode(), "%Y%m%d%H%M%SZ")) for one in times)
+    return Certificate(names or common, begins, ends, issuer == subject)
 
 
 def by_names(text: bytes) -> bytes:

@@ -108,7 +108,7 @@ class Program:
             for process in self.processes:
                 shell = Shell(place, self.entry, process)
                 self.files.update(shell.files())
-                if place.is_for_change and "settings" in self.entry:
+                if "settings" in self.entry:
                     self.settings.update(map(os.fsdecode, shell.run(self.entry["settings"])))
                 # What the user has written a reader for is meant to last.
                 self.lifetime = {} if "run" in self.entry else lifetime(process, *self.files)

@@ -28,8 +28,10 @@ FOREIGN = re.compile(r"tmpfs|ramfs|overlay|nsfs|squashfs|autofs|nfs\d?|cifs|smb3
 
 
 def foreign_mounts() -> set[str]:
-    with open("/proc/self/mounts") as file:
-        return {words[1] for words in map(str.split, file) if FOREIGN.fullmatch(words[2])}
+    """A folder that is mounted over itself, as to make it read-only, is still the machine's own."""
+    with open("/proc/self/mountinfo") as file:
+        mounts = [(words[3], words[4], words[words.index("-") + 1]) for words in map(str.split, file)]
+    return {point for source, point, kind in mounts if FOREIGN.fullmatch(kind) and (source != point or point == "/")}
 
 
 def read_elsewhere(place: Place) -> set[str]:

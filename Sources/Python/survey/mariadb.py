@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from configuration import Configuration
+from large_tables import Table
 from place import Json, Place, Unreadable, label
 from processes import Process
 from rows import DATABASE_KINDS, add_extras, add_statement, definition, parse, position, printed_rows
@@ -76,6 +77,8 @@ UNSTEADY = re.compile(r" AUTO_INCREMENT=\d+| STARTS '[^']*'| CHARACTER SET \w+(?
 # Only that there is a password is compared: its hash may have a salt, and images make some passwords at random.
 PASSWORD = re.compile(r"(?s)\b(PASSWORD|USING|AS) '(?:[^'\\]|\\.)+'")
 GRANT = re.compile(r"GRANT (.*?)(?: ON (.*?))? TO (`(?:[^`]|``)*`|PUBLIC)")
+# The columns of SHOW REPLICA STATUS that say whether it receives and applies.
+REPLICA_THREADS = slice(10, 12)
 ESCAPES = {"n": "\n", "t": "\t", "0": "\0"}
 
 
@@ -121,6 +124,8 @@ class Server:
                 return
             except Unreadable as error:
                 errors.append(error)
+        if "Access denied" in str(errors[0]):
+            raise Unreadable("Access denied: it needs a login; put root's password into /root/.my.cnf")
         raise errors[0]
 
     def lines(self, script: str) -> Iterator[bytes]:
@@ -132,6 +137,20 @@ class Server:
         for text, _, name in (fact.partition(" ") for fact in self.catalog[kind][schema, table]):
             texts[name].append(UNSTEADY.sub("", bytes.fromhex(text).decode(errors="replace")))
         return {name: definition(parse("\n".join(sorted(lines)), WORD)) for name, lines in texts.items()}
+
+    def role(self) -> dict[str, str]:
+        """Its part in replication, for an item's `about`. Two primaries may follow each other."""
+        script = """SELECT CONCAT(@@read_only) IN ('0', 'OFF'), count(*) FROM information_schema.processlist
+            WHERE command LIKE 'Binlog Dump%'; SHOW {} STATUS"""
+        try:
+            (is_writable, followers), *sources = map(fields, self.lines(script.format("REPLICA")))
+        except Unreadable:
+            (is_writable, followers), *sources = map(fields, self.lines(script.format("SLAVE")))
+        threads = [state for source in sources for state in source[REPLICA_THREADS]]
+        found = {"follows": "yes"} if set(threads) == {"Yes"} else {}
+        if is_writable == "1" and (set(threads) <= {"No"} or followers != "0"):
+            return found | {"primaryOf": "MariaDB"}
+        return found | ({"standbyOf": "MariaDB"} if threads else {})
 
     def accounts(self) -> dict[tuple[str, str], list[str]]:
         """The statements that make each user and role, and give it its grants."""
@@ -170,7 +189,8 @@ class Relation:
     def read(self, database: Json, output: Iterator[bytes]) -> Json:
         server, place, name = self.server, self.server.place, self.key[1]
         statement = parse(UNSTEADY.sub("", fields(next(output))[1]), WORD)
-        keys = printed_rows(place, output, self.columns, self.most, (b"NULL", b"=")) if self.has_rows else {}
+        table = Table(f"{label(database)} {name}", self.columns)
+        keys = printed_rows(place, output, table, self.most, (b"NULL", b"=")) if self.has_rows else {}
         if self.type == "SEQUENCE":
             following, step, cycles = map(int, fields(next(output)))
             keys["position"] = None if cycles else position((following if step >= 0 else -following) - 1)
@@ -245,11 +265,14 @@ def read_server(place: Place, process: Process, item: Json) -> None:
     server, where = Server(place, process), item["name"].removeprefix("MariaDB")
     item["isExtra"] = False
     catalog, accounts = server.catalog, server.accounts()
+    role = server.role()
+    # So few bits show a new password, and cannot help to guess one.
+    place.note_role(item, role | {"logins": definition(sorted(accounts.items()))[:4]})
     add_extras(item, parts={" ".join(key): definition(facts) for key, facts in catalog["global"].items()})
     own: Json = {"place": item["place"], "server": label(item)}
     objects = {}
     for (schema, _), (encoding,) in catalog["database"].items():
-        about = {"engine": "mariadb", "where": where.strip(), "database": schema}
+        about = {"engine": "mariadb", "where": where.strip(), "database": schema} | role
         more = own | {"facts": {"encoding": encoding}, "about": about}
         database = place.add("database", schema + where, catalog["state"][schema, ""], **more)
         objects[f"{quoted(schema)}.*"] = database

@@ -131,6 +131,12 @@ class Place:
         about |= lifetime(process, process.link(data) if data == "cwd" else data.removeprefix("root"))
         return self.add("server", name.format(where=where), ["runs"], place=home, about=about, **more)
 
+    def note_role(self, server: Json, role: dict[str, str]) -> None:
+        """Adds a server's part in replication. A replica may need a moment to connect after a boot."""
+        server["about"] |= role
+        if "standbyOf" in role and "follows" not in role:
+            self.survey["starting"].append(f"the standby on {self.name} does not follow its primary")
+
     def take(self, what: str, amount: int) -> bool:
         """Takes this much of the room for rows, cells, lines, files or bytes, if that much is left."""
         if amount > self.room[what]:

@@ -7,7 +7,9 @@ import re
 from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 
+import archiving
 from configuration import Configuration
+from large_tables import Table
 from place import Json, Place, Unreadable, label
 from processes import Process
 from rows import DATABASE_KINDS, WORD, Words, add_extras, definition, parse, position, printed_rows, table_parts
@@ -33,6 +35,10 @@ SERVER = f"""SELECT json_build_object(
     'cluster', (pg_control_system()).system_identifier::text, 'isStandby', pg_is_in_recovery(),
     'isConnecting', pg_is_in_recovery() AND current_setting('primary_conninfo', true) <> ''
         AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
+    'follows', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')
+        AND CASE WHEN pg_is_in_recovery() THEN NOT pg_is_wal_replay_paused() END,
+    'archiver', {archiving.STATE},
+    'logins', (SELECT left(md5(string_agg(rolpassword, '' ORDER BY rolname)), 4) FROM pg_authid WHERE {LASTING}),
     'leases', ARRAY(SELECT rolname FROM pg_roles WHERE NOT {LASTING}),
     'defaults', ARRAY(SELECT unnest(setconfig) FROM pg_db_role_setting WHERE setrole = 0 AND setdatabase = 0),
     'roles', ARRAY(
@@ -297,7 +303,8 @@ class Server:
             one, has_content = json.loads(line.decode(errors="replace"))
             keys: Json = {}
             if has_content and one["kind"] == "table":
-                keys = printed_rows(place, output, one["columns"], most, (rb"\N", b""))
+                table = Table(f"{label(database)} {one['name']}", one["columns"], one.get("ids", []))
+                keys = printed_rows(place, output, table, most, (rb"\N", b""))
                 if place.is_for_change and "ids" in one:
                     keys["columnIDs"] = one["ids"]
             elif has_content:
@@ -328,7 +335,9 @@ def read_server(place: Place, process: Process) -> None:
         item["isExtra"] = False
         about = {"engine": "postgres", "port": port, "user": server.variables["PGUSER"], "where": where.strip()}
         about |= {"standbyOf" if found["isStandby"] else "primaryOf": found["cluster"]}
-        item["about"] |= about
+        item["about"] |= about | {"logins": found["logins"] or ""} | ({"follows": "yes"} if found["follows"] else {})
+        if not found["isStandby"]:
+            item["about"] |= archiving.describe(place, found["archiver"], lambda sql: server.text(found["entrance"], sql))
         if found["isConnecting"]:
             place.survey["starting"].append(f"the standby on {place.name} does not follow its primary")
         names = [one["name"] for one in found["databases"] if one["isOpen"]]

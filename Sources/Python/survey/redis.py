@@ -27,6 +27,9 @@ MEMBERS: dict[bytes, tuple[str, int]] = {
     b"vectorset": (f"VRANDMEMBER {{}} {ALL}", 1),
 }
 USUAL_SETTINGS = ("etc/redis/*.conf", "etc/valkey/*.conf", "etc/keydb/*.conf", "opt/bitnami/*/etc/*.conf")
+# A user of an ACL who may do all, and whose password is not only there as a hash.
+ADMINISTRATOR = re.compile(r"(?m)^user (\S+)(?=.* (?:\+@all|allcommands)).* >(\S+)")
+NO_LOGIN = "it needs a login; put `user NAME on >PASSWORD ~* +@all` into a file such as /etc/redis/drill.conf"
 PASSWORD = re.compile(r"""(?m)(?:^|--)requirepass[\s\0]+["']?([^\s\0"']+)""")
 
 
@@ -159,18 +162,32 @@ def connect(process: Process) -> Iterator[tuple[Connection, Any]]:
     raise errors[0] if errors else Unreadable("it does not listen")
 
 
-def passwords(place: Place, process: Process) -> list[str]:
+def logins(place: Place, process: Process) -> list[tuple[str, ...]]:
+    """The arguments for AUTH that its own settings have."""
     configured = Configuration(place, process)
     paths = [word for argument in configured.arguments for word in argument.split() if word.endswith(".conf")]
     paths += [f"/{path}" for usual in USUAL_SETTINGS for path in glob.glob(usual, root_dir=f"/proc/{process.pid}/root")]
     texts = ["\0".join(configured.arguments), *map(configured.text, paths)]
-    return configured.values(r"(REDIS|VALKEY|KEYDB)\w*(PASSWORD|AUTH)") + PASSWORD.findall("\n".join(texts))
+    texts += map(configured.text, re.findall(r'(?m)(?:^|--)aclfile[\s\0]+"?([^\s\0"]+)', "\n".join(texts)))
+    passwords = configured.values(r"(REDIS|VALKEY|KEYDB)\w*(PASSWORD|AUTH)") + PASSWORD.findall("\n".join(texts))
+    named = itertools.product(configured.values(r"(REDIS|VALKEY|KEYDB)\w*USER(NAME)?"), passwords)
+    return [*((one,) for one in passwords), *named, *ADMINISTRATOR.findall("\n".join(texts))]
+
+
+def role(server: Connection) -> dict[str, str]:
+    """Its part in replication, for an item's `about`."""
+    said = server.ask("INFO", "replication")
+    if b"role:master" in said:
+        return {"primaryOf": "Redis"}
+    return {"standbyOf": "Redis"} | ({"follows": "yes"} if b"master_link_status:up" in said else {})
 
 
 def read_server(place: Place, process: Process, item: Json) -> None:
     with connect(process) as (server, greeting):
         if "NOAUTH" in str(greeting):
-            server.ask_all([("AUTH", password) for password in passwords(place, process)])
+            if b"OK" not in server.ask_all([("AUTH", *login) for login in logins(place, process)]):
+                raise Unreadable(f"NOAUTH: {NO_LOGIN}")
+        place.note_role(item, role(server))
         # A replica in a cluster would send the reader to its primary.
         server.ask_all([["READONLY"]])
         databases = re.findall(rb"db(\d+):(.*)", server.ask("INFO", "keyspace"))

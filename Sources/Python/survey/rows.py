@@ -10,6 +10,8 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
+import large_tables
+from large_tables import Table
 from place import Json, Place, label
 
 DATABASE_KINDS = ("server", "role", "database", "table", "view", "sequence", "definition")
@@ -22,6 +24,8 @@ Words = list[Any]
 PREFIX = re.compile(rb"/?[A-Za-z][A-Za-z_.-]{0,31}[:/]")
 # What stands for NULL and for an empty text. Cells.swift knows its checksum.
 EMPTY = b"\0"
+# Around a change, a table with more cells is large.
+MOST_CELLS = 200_000
 # MariaDB's reader puts `=` before each value.
 DECIMAL = re.compile(rb"=?-?\d+\.\d+")
 MOMENT = re.compile(rb"(=?\d{4}-\d\d-\d\d[ \d:.]*?)( 00:00:00)?(\.0+)?(\+00)?")
@@ -114,35 +118,44 @@ def unpadded(cell: bytes) -> bytes:
 
 
 def checksums(
-    place: Place, count: int, rows: Iterable[bytes], columns: Sequence[str] = (), empty: Sequence[bytes] = ()
+    place: Place, count: int, rows: Iterable[bytes], table: Table | None = None, empty: Sequence[bytes] = ()
 ) -> Json:
     """An item's keys for its rows, whose cells are separated by tabs. What is too large is only counted.
 
     `empty` has the ways in which the program prints NULL and an empty text.
     """
     keys: Json = {"count": count}
+    columns = table.columns if table else ()
     if place.is_for_change and columns:
         keys["columns"] = columns
         rows = (b"\t".join([EMPTY if cell in empty else unpadded(cell) for cell in row.split(b"\t")]) for row in rows)
     if not place.take("rows", count):
         return keys
-    has_cells = bool(columns) and place.take("cells", count * len(columns))
+    if table and place.is_for_change and not place.is_first and table.file.exists():
+        return keys | {"rows": packed(large_tables.as_before(table, rows)), "about": {"rows": "as before"}}
+    size = count * len(columns)
+    has_cells = bool(columns) and not (place.is_for_change and place.is_first and size > MOST_CELLS) and place.take("cells", size)
+    is_large = bool(columns) and not has_cells and place.is_for_change and place.is_first
     of_rows, of_cells = array("I"), array("I")
     for row in rows:
         of_rows.append(zlib.crc32(row))
-        if has_cells:
+        if has_cells or is_large:
             of_cells.extend(map(zlib.crc32, row.split(b"\t")))
+    if table and is_large:
+        large_tables.keep(table, of_rows, of_cells)
+    elif table and place.is_for_change and place.is_first:
+        table.file.unlink(missing_ok=True)
     keys["rows"] = packed(of_rows)
     return keys | ({"columns": columns, "cells": base64.b64encode(of_cells).decode()} if has_cells else {})
 
 
 def printed_rows(
-    place: Place, output: Iterator[bytes], columns: Sequence[str], most: int, empty: Sequence[bytes]
+    place: Place, output: Iterator[bytes], table: Table, most: int, empty: Sequence[bytes]
 ) -> Json:
     """A table's keys. A client has printed its count, and then, up to `most`, its rows with a tab before each."""
     count = int(next(output))
     rows = (line[1:-1] for line in itertools.islice(output, count if count <= most else 0))
-    keys = checksums(place, count, rows, columns, empty)
+    keys = checksums(place, count, rows, table, empty)
     for _ in rows:
         pass
     return keys

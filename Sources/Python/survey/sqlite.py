@@ -9,7 +9,8 @@ import tempfile
 from collections import defaultdict
 
 import files
-from place import Json, Place, Unreadable, lifetime
+from large_tables import Table
+from place import Json, Place, Unreadable, label, lifetime
 from processes import inode
 from rows import add_extras, add_statement, checksums, definition, parse
 
@@ -60,11 +61,11 @@ def quoted(name: str) -> str:
     return '"' + name.replace('"', '""') + '"'
 
 
-def read_rows(place: Place, database: sqlite3.Connection, source: str) -> Json:
+def read_rows(place: Place, database: sqlite3.Connection, source: str, name: str) -> Json:
     (count,) = database.execute(f"SELECT count(*) FROM {source}").fetchone()
     cursor = database.execute(f"SELECT * FROM {source}")
     rows = ("\t".join(map(repr, row)).encode() for row in cursor)
-    return checksums(place, count, rows, [column[0] for column in cursor.description], (b"None", b"''"))
+    return checksums(place, count, rows, Table(name, [column[0] for column in cursor.description]), (b"None", b"''"))
 
 
 def read_virtual(place: Place, table: Json, database: sqlite3.Connection, sql: str) -> None:
@@ -80,7 +81,7 @@ def read_virtual(place: Place, table: Json, database: sqlite3.Connection, sql: s
         if not re.search(r"""(?i)\bcontent\s*=\s*(''|"")""", sql):
             return
         source = f"(SELECT DISTINCT term FROM {words})"
-    table |= read_rows(place, database, source)
+    table |= read_rows(place, database, source, table["within"] + label(table))
     table.setdefault("extras", []).append("rows")
 
 
@@ -111,7 +112,7 @@ def read_tables(place: Place, item: Json, database: sqlite3.Connection) -> None:
                         table["doubt"] = "its module does not list its rows"
         elif name.endswith(OF_TEXTS) if kind == "shadow" else not name.startswith("sqlite_"):
             own |= {f"column {column}": definition(rest) for column, *rest in database.execute(COLUMNS, [name])}
-            table = place.add_within(item, "table", name, parts=own, **read_rows(place, database, quoted(name)))
+            table = place.add_within(item, "table", name, parts=own, **read_rows(place, database, quoted(name), f"{label(item)} {name}"))
             add_statement(table, parse(statements[name]))
 
 

@@ -7,6 +7,7 @@ import re
 from collections import defaultdict
 
 import files
+import tls
 from place import Place
 from processes import Process
 from rows import checksums, digest
@@ -92,6 +93,7 @@ def unit_of(pid: int) -> str:
 
 def read_ports(place: Place) -> None:
     ports: dict[int, dict[str, str]] = {}
+    hosts: dict[int, str] = {}
     for line in place.ask("ss", "--no-header", "--listening", "--tcp", "--numeric", "--processes").splitlines():
         address, _, port = line.split()[3].rpartition(":")
         is_local = address.startswith(("127.", "[::1]"))
@@ -99,9 +101,16 @@ def read_ports(place: Place) -> None:
             process = re.search(r'"(.*?)",pid=(\d+)', line)
             ports[int(port)] = {"reach": "local" if is_local else "network", "program": process[1] if process else ""}
             ports[int(port)]["unit"] = unit_of(int(process[2])) if process else ""
+            host = address.partition("%")[0].strip("[]")
+            hosts.setdefault(int(port), {"*": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}.get(host, host))
+    asked = []
     for number, about in ports.items():
         states = ["listens", "takes remote connections" if about["reach"] == "network" else None]
-        place.add("port", str(number), states, about=about)
+        item = place.add("port", str(number), states, about=about)
+        # A connection would start a service that waits behind systemd's socket, and sshd counts bad ones.
+        if about["program"] not in ("systemd", "sshd", ""):
+            asked.append((item, hosts[number]))
+    tls.read(place, asked)
 
 
 def read_containers(place: Place) -> None:

@@ -18,6 +18,10 @@ BINARY = re.compile(rb"[\x00-\x06\x0e-\x1a]")
 LIKE_JSON = re.compile(rb'\s*(\{|\[\s*[]\[{"\d-])')
 PRIVATE_KEY = re.compile(rb"PRIVATE KEY( BLOCK)?-----|AGE-SECRET-KEY-")
 PATH = re.compile(rb"(?<![\w./-])(?:/[\w.@-]+)+")
+# A line that begins with a plain name and gives it a value. A password has mixed letters, or no value after it.
+SETTING = re.compile(rb"(?m)^[ \t]*(?:export )?([a-z]+\d?(?:[_.-][a-z]+\d?)*|[A-Z]+(?:_[A-Z]+)*)(?:[ \t]*=|:?[ \t])[ \t]*([^=\s].*)")
+WITH_SETTINGS = re.compile(r"/etc/default/|\.(cfg|cnf|conf|env|ini|properties|toml|ya?ml)$")
+MOST_SETTINGS = 200
 # A setting that names a folder is no longer than this.
 MOST_BYTES_OF_A_SETTING = 1 << 17
 # A long line takes as much room as several short ones.
@@ -57,6 +61,9 @@ def add_lines(place: Place, item: Json, path: str, status: os.stat_result, earli
         return
     if worth := "key" if PRIVATE_KEY.search(text) else "none" if is_stock(path, text) else None:
         item["worth"] = worth
+    if WITH_SETTINGS.search(path) and len(text) <= MOST_BYTES_OF_A_SETTING and not place.is_for_change:
+        if len(found := settings(text)) <= MOST_SETTINGS:
+            item["settings"] = found
     if place.is_for_change and len(text) <= MOST_BYTES_OF_A_SETTING:
         item["namedFolders"] = sorted(one.decode() for one in set(PATH.findall(text)) if os.path.isdir(one))
     size = max(len(text) // BYTES_OF_A_LINE, text.count(b"\n"), 2 * text.count(b",") if LIKE_JSON.match(text) else 1)
@@ -71,6 +78,14 @@ def add_lines(place: Place, item: Json, path: str, status: os.stat_result, earli
         # The rest of the last line may still be in the program's buffer.
         text = text[: text.rindex(b"\n")]
     item["lines"] = packed(map(zlib.crc32, filter(None, text.splitlines())))
+
+
+def settings(text: bytes) -> dict[str, int]:
+    """A short checksum for the values of each name, so that a verdict can name those that differ."""
+    found: dict[str, int] = {}
+    for name, value in SETTING.findall(text):
+        found[name.decode()] = zlib.crc32(value, found.get(name.decode(), 0)) & 0xFFFF
+    return found
 
 
 def read(path: str) -> bytes | None:

@@ -33,7 +33,7 @@ struct NightTable {
         naming name: (AskedCase) -> String
     ) {
         guard
-            cases.contains(where: { $0.verdict.badNight != nil })
+            cases.contains(where: { $0.verdict.badNight != nil && $0.verdict.kind == nil })
                 || skipped.contains(where: { $0.case.reason != nil })
         else { return nil }
         var marks: [String: [String: [Mark]]] = [:]

@@ -33,7 +33,9 @@ package struct CheckAnswer: Sendable {
             return section
         }
         let others = all.filter { !isAsked($0) }
-        let undrilled = others.filter { $0.part == .section && $0.stepCount > 0 }.map {
+        let undrilled = others.filter {
+            $0.part == .section && ($0.stepCount > 0 || $0.findings.contains(where: \.isOfUnplayedCommand))
+        }.map {
             "\($0.title) (line \($0.line))"
         }
         let missing = others.filter { $0.part == .missing }.flatMap(\.drills)

@@ -81,7 +81,9 @@ struct HostCheck {
             switch call.name {
             case "ssh": hosts += SSHCommand([call.program] + words[...]).destination.map { [$0.text] } ?? []
             case "scp", "rsync":
-                hosts += operands.filter { $0.has(":") }.map { String($0.prefix { $0 != ":" }) }
+                hosts += operands.filter { $0.has(":") }.flatMap {
+                    $0.has("://") ? Self.hosts(inWord: $0) : [String($0.prefix { $0 != ":" })]
+                }
             case "ping": hosts += words[...].afterOptions(taking: "cwWis").prefix(1).map(\.text)
             case "psql", "pg_dump", "pg_restore", "pg_isready":
                 hosts += call.arguments.drop { $0 != "-h" }.dropFirst().prefix(1)
@@ -98,7 +100,7 @@ struct HostCheck {
     private static func hosts(inWord word: String) -> [String] {
         if word.has("://") {
             return word.matches(
-                of: /(?:https?|ssh|git|postgres(?:ql)?|tcp):\/\/(?:[^\/@\s]*@)?([^\/:\s,?"]+)/
+                of: /(?:https?|ssh|rsync|sftp|scp|git|postgres(?:ql)?|tcp):\/\/(?:[^\/@\s]*@)?([^\/:\s,?"]+)/
             ).map { String($0.1) }
         }
         guard word.utf8.count(where: { $0.isOne(of: ".") }) == 3,

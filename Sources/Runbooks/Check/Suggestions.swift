@@ -2,20 +2,22 @@
 public enum Suggestions {
     /// A `runbook:` mapping with words in capitals to fill in.
     ///
-    /// What would only settle a note, or skip a command for lack of its program, is commented out.
+    /// What would only settle a note, skip a command for lack of its program, or switch the recovery itself off, is
+    /// commented out.
     public static func yaml(for sections: [SectionFinding], of runbook: Runbook) -> String {
         var seen: Set<String> = []
         var groups: [String: [String]] = [:]
-        let findings = sections.flatMap { section in section.findings.map { (section.file, $0) } }
-        for (file, finding) in findings.filter({ !$0.1.isNote }) + findings.filter(\.1.isNote) {
+        let findings = sections.flatMap { section in section.findings.map { (section, $0) } }
+        for (section, finding) in findings.filter({ !$0.1.isNote }) + findings.filter(\.1.isNote) {
             guard let suggestion = finding.suggestion else { continue }
             let skips =
                 finding.kind == .missingProgram
                 && suggestion == .rule(.command, line: finding.line, "run: never")
+                || switchesOff(section, by: suggestion, in: runbook.builder.outline)
             for (group, identity, text) in entries(for: suggestion, in: runbook.builder.outline)
             where seen.insert(group + identity).inserted {
                 groups[group, default: []].append(
-                    "\(finding.isNote || skips ? "# " : "")\(text)  # \(file):\(finding.line), \(finding.kind.rawValue)"
+                    "\(finding.isNote || skips ? "# " : "")\(text)  # \(section.file):\(finding.line), \(finding.kind.rawValue)"
                 )
             }
         }
@@ -32,7 +34,7 @@ public enum Suggestions {
         return lines.map { $0 + "\n" }.joined()
     }
 
-    private static func entries(
+    static func entries(
         for suggestion: Finding.Suggestion, in outline: Outline
     ) -> [(group: String, identity: String, text: String)] {
         switch suggestion {
@@ -41,6 +43,7 @@ public enum Suggestions {
         case .headings(let key, let titles):
             return [("sections", key, "\(quoted(key)): [\(titles.map(quoted).joined(separator: ", "))]")]
         case .file(let path): return path.has("..") ? [] : [("files", path, "- \(quoted(path))")]
+        case .several(let all): return all.flatMap { entries(for: $0, in: outline) }
         case .blocks(let lines, let keys):
             return lines.flatMap { entries(for: .rule(.block, line: $0, keys), in: outline) }
         case .rule(let subject, let line, let keys):
@@ -49,6 +52,18 @@ public enum Suggestions {
             else { return [] }
             return [("steps", anchor + keys.prefix { $0 != ":" }, "- {\(anchor), \(keys)}")]
         }
+    }
+
+    /// Whether a suggestion leaves out the last block with which a section changes anything.
+    private static func switchesOff(
+        _ section: SectionFinding, by suggestion: Finding.Suggestion, in outline: Outline
+    ) -> Bool {
+        guard case .rule(.block, let line, "run: never") = suggestion,
+            let block = outline.blocks.on(line...line, by: \.line).first
+        else { return false }
+        let changing = section.steps.filter { !Change.all(in: $0.block?.script ?? "", typedAt: []).isEmpty }
+        return !changing.isEmpty
+            && changing.allSatisfy { (block.line...block.lastLine).contains($0.position) }
     }
 
     /// The keys by which a rule finds what stands at a line, and nothing else.

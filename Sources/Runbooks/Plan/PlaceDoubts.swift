@@ -7,6 +7,8 @@ struct PlaceDoubts {
     private var asked: [Int: Int] = [:]
     /// Whether nothing has been typed since the last login.
     private var isFresh = false
+    /// The line at which each command of `make` or Ansible was typed on the operator's side.
+    private var ofRepository: [[String]: Int] = [:]
 
     /// A login or an `exit` does what the words before it say.
     mutating func shellChanged(at line: Int, in entry: StepPlan.Entry) {
@@ -22,6 +24,8 @@ struct PlaceDoubts {
         // Setting a variable only prepares the command that the words mean.
         guard commands.contains(where: { !$0.words.isEmpty && $0.words[0].text != "export" }) else { return }
         defer { isFresh = false }
+        askAboutRepetition(of: commands, at: line, in: entry, logins: logins)
+        noteOtherUser(in: entry, logins: logins)
         guard !remarks.isEmpty || !asked.isEmpty else { return }
         let calls = commands.flatMap(Call.all)
         let isPlaced = entry.rule.on != nil || entry.prompts[line]?.host != nil
@@ -49,6 +53,40 @@ struct PlaceDoubts {
                         : .blocks([entry.line], place)))
             return
         }
+    }
+
+    /// A text seldom says that the operator has logged out before he runs his plays again.
+    private mutating func askAboutRepetition(
+        of commands: ArraySlice<ShellScript.Command>, at line: Int, in entry: StepPlan.Entry, logins: [Login]
+    ) {
+        for words in commands.map({ $0.words.map(\.text) })
+        where ["make", "ansible-playbook"].contains(words.first) {
+            if logins.isEmpty { ofRepository[words] = line }
+            guard let host = logins.compactMap(\.host).last, entry.rule.on == nil,
+                entry.prompts[line]?.host == nil, let earlier = ofRepository[words]
+            else { continue }
+            findings.append(
+                Finding(
+                    .question, .login, line: line,
+                    "\(words.joined(separator: " ").quoted) is typed on \(host) here, but on the operator's side at line \(earlier); set `on: operator` or `on: \(host)`",
+                    suggest: .rule(.block, line: entry.line, "on: operator")))
+        }
+    }
+
+    /// Notes "As user backup:" above a block that does not change to that user.
+    private mutating func noteOtherUser(in entry: StepPlan.Entry, logins: [Login]) {
+        guard let host = logins.compactMap(\.host).last, entry.step.item.has(anyOf: ["user", "root"]),
+            let words = entry.step.item.firstMatch(
+                of: /\b[Aa]s (?:the )?(?:user `?([a-z][\w-]*)|`?([a-z][\w-]*)`? user|`?(root))/),
+            let user = (words.1 ?? words.2 ?? words.3).map(String.init), logins.last?.user != user
+        else { return }
+        let typed = (logins.compactMap(\.block) + entry.step.blocks).map(\.script).joined()
+        guard !typed.has(anyOf: ["\(user)@", "sudo", "su ", "runuser"]) else { return }
+        findings.append(
+            Finding(
+                .note, .login, line: entry.line,
+                "the text names the user \(user), but this is typed as the one who logs in to \(host); `on: \(user)@\(host)` would change that",
+                suggest: .rule(.block, line: entry.line, "on: \(user)@\(host)")))
     }
 
     /// Lets one round of suggestions place all the blocks that a remark is about.

@@ -53,7 +53,8 @@ struct StepPlan: Sendable {
                 "not run: an HTML `<pre>`; put it in a fence if it contains commands")
         }
         findings += outline.problems.map { Finding(.refused, .markdown, line: $0.line ?? 1, $0.message) }
-        findings += StrayCommands(outline: outline, rules: rules).findings(besides: findings)
+        findings += StrayCommands(outline: outline, rules: rules).findings(
+            besides: findings, played: entries.compactMap(\.step.block))
         findings += excludedCommands() + stepsWithoutCommands()
         findings = (findings + rules.findings).inOrder
     }
@@ -182,13 +183,22 @@ struct StepPlan: Sendable {
                 "not run: \(first) reads like a command, but only plain ```sh, ```bash and ```shell fences run; "
                     + "set `reading: wide`, or set `run: never`", suggest: .setting("reading", "wide"))
         case .unclear:
+            let odd = BlockReading.oddLines(of: block)
+            let subject =
+                odd.first.map { "\(block.lines[$0].quoted) at line \(block.firstLine + $0)" } ?? first
             let message =
-                "not run: \(first) may be a command or may be output; set `run: always` or `run: never`"
-            let never = Finding.Suggestion.rule(.block, line: block.line, "run: never")
+                "not run: \(subject) may be a command or may be output; set `run: always` or `run: never`"
+            let remarks = odd.filter { Vocabulary.isOutput(block.lines[$0]) }.map {
+                Finding.Suggestion.rule(.command, line: block.firstLine + $0, "run: never")
+            }
+            let hasCommands =
+                !odd.isEmpty || block.lines.allSatisfy { Vocabulary.mayBeCommand($0.trimmed) && $0.has(" -") }
+            let suggestion = Finding.Suggestion.several(
+                [.rule(.block, line: block.line, hasCommands ? "run: always" : "run: never")] + remarks)
             if isWide {
-                report(.refused, .undecided, block.line, message, suggest: never)
+                report(.refused, .undecided, block.line, message, suggest: suggestion)
             } else {
-                omit(.block, .undecided, block.line, message, suggest: never)
+                omit(.block, .undecided, block.line, message, suggest: suggestion)
             }
         case .output:
             report(
@@ -289,7 +299,9 @@ struct StepPlan: Sendable {
         let hasBlock = !outline.blocks.on(prose.lines, by: \.line).isEmpty
         let isChosen = rules.placed.on(prose.line...prose.line, by: \.lines.lowerBound)
             .contains { $0.subject == .prose && $0.rule.run == .always }
-        if isChosen, !hasBlock {
+        if isChosen, !hasBlock, let block = StrayCommands(outline: outline, rules: rules).block(in: prose) {
+            add(Self.item(prose.text, line: prose.line), rule: rule, at: prose.line, block: block)
+        } else if isChosen, !hasBlock {
             guard !typed.isEmpty else {
                 return report(
                     .refused, .setting, prose.line,

@@ -4,17 +4,41 @@ struct StrayCommands {
     let rules: RuleBook
 
     /// A note for each, unless a finding names its line already or a setting decides about it.
-    func findings(besides known: [Finding]) -> [Finding] {
+    func findings(besides known: [Finding], played: [Block]) -> [Finding] {
         let taken = Set(known.map(\.line) + outline.blocks.flatMap { $0.line...max($0.line, $0.lastLine) })
+            .union(played.flatMap { $0.firstLine...max($0.firstLine, $0.lastLine) })
         return outline.source.lines.indices.map { $0 + 1 }.compactMap { line in
             let rule = rules.rule(at: line)
-            guard !taken.contains(line), rule.run == nil, rule.manual == nil,
+            guard !taken.contains(line), rule.run != .never, rule.manual == nil,
                 let command = command(in: String(outline.source.line(line).prefix(300)))
             else { return nil }
+            let prose = outline.prose.on(0...line, by: \.line).last.flatMap { prose in
+                outline.blocks.on(prose.lines, by: \.line).isEmpty && block(in: prose)?.lastLine ?? 0 >= line
+                    ? prose : nil
+            }
+            let remedy =
+                prose == nil ? "put it in a fence if it is a step" : "if it is a step, set `run: always`"
             return Finding(
                 omitting: .instruction, .notRun, line: line,
-                "not run: \(command.quoted) is part of the text; put it in a fence if it is a step")
+                "not run: \(command.quoted) is part of the text; \(remedy)",
+                suggest: prose.map { .rule(.prose, line: $0.line, "run: always") })
         }
+    }
+
+    /// The lines of a paragraph from its first command to its next sentence; nil if it has none.
+    func block(in prose: Prose) -> Block? {
+        let next = outline.prose.on(prose.line + 1...Int.max, by: \.line).first?.line ?? .max
+        let text = { (line: Int) in outline.source.line(line).trimmed }
+        let own = prose.lines.prefix { $0 < next && !text($0).isEmpty }.drop { command(in: text($0)) == nil }
+        guard !prose.isTable, let first = own.first, let opening = command(in: text(first)) else {
+            return nil
+        }
+        let rest = own.dropFirst().map(text).prefix {
+            !isSentence($0) && $0.first?.isUppercase != true || Vocabulary.isCommand($0)
+        }
+        let script = ([opening] + rest.map { Prompt($0)?.typed ?? $0 }).map { $0 + "\n" }.joined()
+        return Block(
+            file: outline.name, language: "", script: script, firstLine: first, lastLine: first + rest.count)
     }
 
     private func command(in line: String) -> String? {

@@ -3,6 +3,8 @@ struct ValueSetting: Sendable {
     private let values: Replacement
     private let hosts: Replacement
     private let spellings: [String]
+    /// The machines, by `ADDRESS:PORT` of the SSH ports that are forwarded to them.
+    private let forwarded: [String: String]
 
     init(_ settings: RunbookSettings) {
         // A secret's spelling stands for itself here, so that a shorter fixed one does not replace a part of it.
@@ -13,6 +15,7 @@ struct ValueSetting: Sendable {
         }
         values = Replacement(pairs, of: .placeholder)
         spellings = pairs.map(\.0)
+        forwarded = settings.replacedAddresses.filter { $0.key.has(":") }
         let replaced = settings.replacedAddresses.filter { address, _ in
             !settings.hosts.contains { $0.written == address }
         }
@@ -22,8 +25,24 @@ struct ValueSetting: Sendable {
             of: .host)
     }
 
+    /// Lets `ssh -p PORT ADDRESS` lead to the machine behind that port.
+    private func withoutForwardedPorts(_ script: String) -> String {
+        guard !forwarded.isEmpty else { return script }
+        return script.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+            for port in line.matches(of: /(?: -[pP] ?|Port[= ])(\d+)/).map(\.1) {
+                let pairs = forwarded.filter { $0.key.hasSuffix(":\(port)") }.map {
+                    (String($0.prefix { $0 != ":" }), $1)
+                }
+                let direct = line[..<port.startIndex] + "22" + line[port.endIndex...]
+                let replaced = Replacement(pairs, of: .host)(String(direct))
+                if replaced != direct { return replaced }
+            }
+            return String(line)
+        }.joined(separator: "\n")
+    }
+
     func applied(to written: Block) -> Block {
-        var block = written.replacing(script: hosts(values(written.script)))
+        var block = written.replacing(script: hosts(withoutForwardedPorts(values(written.script))))
         block.written = block.script == written.script ? nil : written.script
         block.settled = spellings
         return block

@@ -52,6 +52,14 @@ struct BlockReading {
         }
     }
 
+    /// The lines of a block with commands that read like none, counted from 0; empty if it has no command.
+    static func oddLines(of block: CodeBlock) -> [Int] {
+        let starts = ShellScript(block.lines.joined(separator: "\n")).statements.map(\.lines.lowerBound)
+        let commands = starts.filter { Vocabulary.isCommand(block.lines[$0]) }
+        return commands.allSatisfy { Vocabulary.isAssignment(block.lines[$0]) }
+            ? [] : starts.filter { !commands.contains($0) }
+    }
+
     /// Whether a block reads like what is typed into a database's client.
     static func isQueries(_ block: CodeBlock) -> Bool {
         if queries.contains(block.language) { return true }

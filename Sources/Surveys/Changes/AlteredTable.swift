@@ -34,7 +34,7 @@ struct AlteredTable: Sendable {
     /// Whether its old rows cannot be found again: each has another checksum, and single cells are not known.
     var isOnlyCounted: Bool {
         old.count ?? 0 > 0 && new.count != nil && old.columns != new.columns
-            && (old.cells == nil || new.cells == nil)
+            && (old.cells == nil || new.cells == nil) && new.about["rows"] == nil
     }
 
     private func isRenamed(_ column: String, to name: String) -> Bool {

@@ -12,6 +12,8 @@ package struct Effect: Sendable {
     package let item: LabSurvey.Item
     /// For a loss, the narrowest entries that would declare it.
     package var entries: [String] = []
+    /// How many items it is of.
+    var count = 1
 
     init(_ kind: Kind, _ item: LabSurvey.Item, _ detail: String = "") {
         self.kind = kind
@@ -38,7 +40,11 @@ package struct Effect: Sendable {
         let lines = all(.lost, of: differences).map { "\($0.what): \($0.detail)" }
         let isOfServices = differences.allSatisfy { $0.item.kind.starts || $0.item.kind == .firewall }
         let more = lines.count > 3 ? ["and \(lines.count - 3) more"] : []
-        return [isOfServices ? "a service is missing" : "data is lost"] + lines.prefix(3) + more
+        let isOfProtection = differences.allSatisfy { $0.lapse != nil }
+        return [
+            isOfProtection
+                ? "the data is less safe than before" : isOfServices ? "a service is missing" : "data is lost"
+        ] + lines.prefix(3) + more
     }
 
     static func joiningFiles(_ effects: [Effect]) -> [Effect] {
@@ -50,6 +56,7 @@ package struct Effect: Sendable {
             guard joined.contains(key(one)) else { return one }
             guard let files = groups.removeValue(forKey: key(one)) else { return nil }
             var folder = one
+            folder.count = files.count
             let path = one.item.name.lastIndex(of: "/").map { one.item.name[..<$0] }
             folder.what = path.map { "\(one.item.place): folder \($0)" } ?? one.item.parentID ?? one.what
             folder.detail = "\(files.count.counting("file")) \(one.detail.isEmpty ? "added" : one.detail)"
@@ -68,7 +75,7 @@ package struct Effect: Sendable {
                 switch change {
                 case .otherRows(_, _, let columns) where !columns.isEmpty:
                     columns.map { item.label(of: .column($0)) }
-                case .lostColumn, .lostPart, .otherPart: [item.label(of: change.aspect)]
+                case .lostColumn, .lostPart, .otherPart, .unprotected: [item.label(of: change.aspect)]
                 default: [item.label]
                 }
             }.distinct

@@ -42,6 +42,12 @@ package struct HarmlessEffects {
         return Dictionary(grouping: written, by: \.machine).mapValues { Set($0.map(\.path)) }
     }
 
+    /// The tables that have no row, among those that some effects are of.
+    package static func emptyTables(in effects: [Effect], of survey: LabSurvey) -> [String] {
+        let altered = Set(effects.map(\.item.id))
+        return survey.items(.table).filter { $0.count == 0 && altered.contains($0.id) }.map(\.name)
+    }
+
     /// Some of them for a reader: the files of a folder together, and files after all else.
     package static func listing(_ effects: [Effect]) -> [Effect] {
         let joined = Effect.joiningFiles(effects)

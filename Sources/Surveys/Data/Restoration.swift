@@ -14,6 +14,12 @@ package struct Restoration: Sendable {
     package private(set) var claims: [String] = []
     /// Whether all of it may also be the work of a server that has only stopped and started.
     package let mayBeARestart: Bool
+    /// Whether it has replaced the files of replicas, and of no other server.
+    package let isOfReplicas: Bool
+    /// Why the survey could not read one of ``servers``.
+    package var unreadServer: String? {
+        servers.lazy.compactMap { one in one.doubt.map { "\(one.label), and \($0)" } }.first
+    }
 
     /// Compares the surveys before and after the section.
     ///
@@ -43,6 +49,7 @@ package struct Restoration: Sendable {
         // A restore may replace only the few files that differ.
         servers = files.isEmpty && replaced.isEmpty ? started : replaced
         mayBeARestart = files.isEmpty
+        isOfReplicas = !replaced.isEmpty && replaced.allSatisfy(\.isReplica)
         let labels = servers.map(\.label)
         let hit = files + data.filter { $0.server.map(labels.contains) == true }
         for root in before.items where root.kind != .database && root.about["machine"] != nil {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import DrillKit
+import Evidence
 
 /// Rehearses a change on the lab of its base.
 struct Apply: AsyncParsableCommand {
@@ -23,10 +24,18 @@ struct Apply: AsyncParsableCommand {
               $ drillctl apply                      what is not committed yet
               $ drillctl apply --base origin/main   the whole branch
               $ drillctl apply --may-differ 'db: column customers.fax'
+              $ drillctl apply --after RealBackup   on last night's data
+              $ drillctl apply --bad-night          also twice, and with a revert
             """)
 
     @Option(help: ArgumentHelp("The revision that production runs.", valueName: "rev"))
     var base = "HEAD"
+    @Option(
+        help: ArgumentHelp(
+            "First run this drill in the same sandbox. With `realBackups`, the change so meets production's data.",
+            valueName: "drill"))
+    var after: String?
+    @Flag(help: "Also apply the change twice, and take it back as `git revert` would.") var badNight = false
     @OptionGroup var losses: DeclaredLosses
     @Option(
         help: ArgumentHelp(
@@ -39,8 +48,10 @@ struct Apply: AsyncParsableCommand {
     func run() async throws {
         var environment = try choice.environment()
         environment.settings.recordings = record
-        let rehearsal = try Rehearsal(in: environment, since: base, mayDiffer: losses.mayDiffer)
+        var rehearsal = try Rehearsal(in: environment, since: base, mayDiffer: losses.mayDiffer)
         defer { rehearsal.remove() }
+        rehearsal.firstDrill = after
+        if badNight { rehearsal.variants += Verdict.ChangeVariant.allCases }
         if try await rehearsal.run() != .passed { throw ExitStatus.no }
     }
 }

@@ -16,6 +16,10 @@ struct Rehearsal {
 
     let environment: DrillEnvironment
     private(set) var change: ProfileChange
+    /// The drill whose case comes before the change.
+    var firstDrill: String?
+    /// What is run, in this order; nil stands for the plain change.
+    var variants: [Verdict.ChangeVariant?] = [nil]
     private let revision: BaseRevision
     /// The project whose lab the change is applied to.
     private let projectBefore: Checkout
@@ -62,17 +66,37 @@ struct Rehearsal {
         let shown = change.files.prefix(5) + (change.files.count > 5 ? ["…"] : [])
         tell("changed since \(revision.commit.prefix(12)): \(shown.joined(separator: ", "))")
         let lab = try base()
+        let first = try firstDrill.map { try Self.firstCase(of: $0, in: lab) }
         let runner = Runner(Selection.Chosen(), in: environment)
-        let verdict = try await Interrupt.guarding("the run") { [environment, change] in
+        let cause = try await Interrupt.guarding("the run") {
+            [environment, change, variants] () -> Verdict.Cause? in
             try await change.checkFiles()
             async let other: Void = beside()
-            let verdict = try await environment.apply(
-                change, to: lab, jobs: LabJobs(of: change.before), in: runner.run
-            ).verdict
-            if verdict.result == .passed { await other }
-            return verdict
+            let run = try await ChangeRun(
+                change, of: environment, on: lab, jobs: LabJobs(of: change.before), after: first)
+            var cause: Verdict.Cause?
+            for variant in variants {
+                cause = try await run.verdict(on: variant, in: runner.run).cause ?? cause
+                // Each variant begins with the plain change.
+                if variant == nil, cause != nil { break }
+            }
+            if cause == nil { await other }
+            return cause
         }
-        return try runner.hasPassed() ? .passed : verdict.cause == .notApplied ? .notApplied : .notPassed
+        return try runner.hasPassed() ? .passed : cause == .notApplied ? .notApplied : .notPassed
+    }
+
+    /// A drill's case with real backups, or else its first.
+    private static func firstCase(of drill: String, in base: DrillEnvironment) throws -> DrillCase {
+        let names = base.profile.drills.map(\.name)
+        let cases = base.profile.drills.first { $0.name == drill }?.cases ?? []
+        guard let one = cases.first(where: \.readsRealBackups) ?? cases.first else {
+            throw DrillError(
+                "the base has no drill \(drill); it has \(names.inWords)",
+                next: "if the drill is new, commit it first")
+        }
+        if let skipped = base.skipping(one) { throw DrillError("\(drill) / \(one.name): \(skipped.words)") }
+        return one
     }
 
     func remove() { revision.remove() }

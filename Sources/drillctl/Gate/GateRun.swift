@@ -35,10 +35,11 @@ struct GateRun {
                         next: "leave DRILL_ROOT out")
                 }
                 // It comes first, since it needs only the base's lab.
-                if let item = items.first(where: { $0.kind == .apply }) {
+                let applied = items.filter { $0.kind == .apply }
+                if !applied.isEmpty {
                     try await addApply(
-                        item, in: usual, since: shortfall.base, mayDiffer: mayDiffer,
-                        buildsBeside: items.count > 1)
+                        applied, in: usual, since: shortfall.base, mayDiffer: mayDiffer,
+                        buildsBeside: items.count > applied.count)
                 }
                 let others = items.filter { $0.kind != .apply }
                 let needVMs = try others.filter {
@@ -82,7 +83,7 @@ struct GateRun {
     func close() { for rehearsal in rehearsals { rehearsal.remove() } }
 
     private mutating func addApply(
-        _ item: Shortfall.Item, in usual: DrillEnvironment, since base: String, mayDiffer: [String],
+        _ items: [Shortfall.Item], in usual: DrillEnvironment, since base: String, mayDiffer: [String],
         buildsBeside: Bool
     )
         async throws
@@ -90,15 +91,18 @@ struct GateRun {
         var rehearsal = try Rehearsal(in: usual, since: base, mayDiffer: mayDiffer)
         rehearsals.append(rehearsal)
         // A limit that only a running unit shows is known from the verdict of an earlier try.
-        if !rehearsal.change.filesWithLowerMemoryLimits.isEmpty || item.needsLimits {
+        if !rehearsal.change.filesWithLowerMemoryLimits.isEmpty || items[0].needsLimits {
             rehearsal = try Rehearsal(
-                in: DrillEnvironment(profile: item.profile, provider: "qemu"), since: base,
+                in: DrillEnvironment(profile: items[0].profile, provider: "qemu"), since: base,
                 mayDiffer: mayDiffer)
             rehearsals.append(rehearsal)
         }
         let rows =
             try await Self.build("the base's lab", in: rehearsal.base())
-            + [Self.row(item, in: rehearsal.environment)]
+            + items.map { Self.row($0, in: rehearsal.environment) }
+        rehearsal.variants = items.map { item in
+            Verdict.ChangeVariant.allCases.first { $0.name() == item.case }
+        }
         steps.append(
             Step(rows: rows, isApply: true) { [rehearsal] in
                 let outcome = try await rehearsal.run { if buildsBeside { await Self.buildQuietly(usual) } }

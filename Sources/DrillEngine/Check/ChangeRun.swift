@@ -1,0 +1,98 @@
+import DrillManifest
+package import Evidence
+import Judges
+import Machines
+import Runbooks
+
+/// Applies a project's change to the lab of its base while clients write; each verdict has a sandbox of its own.
+///
+/// The evidence is the changed project's, and is bound to its files.
+package struct ChangeRun: Sendable {
+    private let change: any AppliedChange
+    private let jobs: any ScheduledJobs
+    private let fixture: DrillFixture
+    private let unchanged: UnchangedLab
+    /// The case that comes before the change.
+    private let restore: RestoreFirst?
+    /// The title of the section that each drill follows.
+    private let sections: [String: String]
+
+    /// Builds the base's lab, and sees what it does without a change.
+    package init(
+        _ change: some AppliedChange, of project: DrillEnvironment, on base: DrillEnvironment,
+        jobs: any ScheduledJobs, after first: DrillCase? = nil
+    ) async throws {
+        self.change = change
+        self.jobs = jobs
+        if let first {
+            restore = RestoreFirst(
+                one: first, plan: try await base.judgedPlan(drill: first.drill, case: first.name))
+        } else {
+            restore = nil
+        }
+        let rows =
+            (try? RecoveryMap(contentsOf: project.checkout.recoveryMap).rows(profile: project.profile.name))
+            ?? []
+        sections = Dictionary(rows.map { ($0.drill, $0.section) }) { $1 }
+        let commit = await Commit(of: project.checkout)
+        var fixture = try await base.prepare()
+        fixture.subject = project
+        fixture.preparedAt = commit
+        self.fixture = fixture
+        unchanged = try await UnchangedLab(
+            fixture, jobs: jobs, mayReboot: change.rules.skipRestart == nil,
+            label: CaseLabel(.apply, drill: Verdict.applySuite, name: Verdict.applyCase, say: project.say))
+    }
+
+    /// Applies the change, or a variant of it, and writes the verdict.
+    ///
+    /// - Throws: An error if the base's lab could not be restored.
+    package func verdict(on variant: Verdict.ChangeVariant? = nil, in run: CurrentRun) async throws -> Verdict
+    {
+        let name = Verdict.applyCase + (restore.map { " after \($0.one.drill)" } ?? "")
+        let label = CaseLabel(
+            .apply, drill: Verdict.applySuite, name: variant?.name(of: name) ?? name, base: change.base,
+            night: variant.map { .init(of: name, variant: $0.rawValue) }, say: fixture.subject.say)
+        return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
+            var draft = draft
+            draft.keepsLab = fixture.holdsFailedLabs(of: run)
+            return try await CheckRun.run(
+                label, on: fixture.environment.profile.system(in: sandbox), draft: draft,
+                quietRuns: unchanged.quietRuns, recordings: fixture.subject.settings.recordings,
+                round: restore == nil ? .only : .second
+            ) {
+                try await play(variant, in: $0)
+            }
+        }.verdict
+    }
+
+    /// A variant judges only its second step, since the plain verdict is on the first.
+    private func play(_ variant: Verdict.ChangeVariant?, in checks: CheckRun) async throws {
+        try await change.review(in: checks)
+        guard await checks.holds else { return await checks.note("Nothing was applied.") }
+        let sandbox = checks.system.sandbox
+        let timings = fixture.subject.timings
+        let first = ApplyFirst(change: change, timings: timings)
+        let survey = SurveyBase(change: change)
+        try await checks.run(
+            BeginChange(
+                change: change, saved: unchanged.saved, sections: sections,
+                keepsDeclarations: variant != .appliedTwice))
+        if let restore { try await checks.run(survey, restore) }
+        switch variant {
+        case nil: try await checks.run(survey, StartClients())
+        case .appliedTwice: try await checks.run(first, survey, StartClients())
+        case .takenBack: try await checks.run(survey, first, StartClients())
+        }
+        let judged = variant == .takenBack ? change.reverted : change
+        let system = try judged.changedSystem(in: sandbox)
+        // What was restarted must run for 30 s, and the survey and the login are done in that time.
+        try await checks.run(
+            on: system, Apply(change: judged, timings: timings), SurveyChange(change: judged),
+            LogIn(change: judged), KeepRunning(change: judged))
+        guard await checks.holds else { return }
+        try await checks.run(ReadBack())
+        guard await checks.holds, variant != .appliedTwice else { return }
+        try await checks.run(on: system, RunJobs(jobs: jobs), RebootOrSurvey(change: judged))
+    }
+}

@@ -1,0 +1,34 @@
+import Evidence
+import Judges
+import Surveys
+
+/// Runs the scheduled jobs after a recovery that has changed settings, accounts or roles.
+///
+/// It comes last, since a job may stop a service, and no quiet run repeats it.
+struct SaveAgain: Phase {
+    let cause = Verdict.Cause.backup
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard let rules = record.rules, rules.accountsForDamage, record.surveysData,
+            let survey = record.survey, let last = survey.readings.last?.after,
+            survey.hasOtherSetUp(by: rules)
+        else { return }
+        guard let healthy = lab.quietRuns?.lab as? RestoredQuietLab,
+            let jobs = healthy.fixture.environment.jobs
+        else {
+            return record.draft.note(
+                "The lab's settings have changed, and only `drillctl run` checks that its jobs still save its data."
+            )
+        }
+        try await record.doubting(cause, "it is not known what the jobs save after the recovery") { record in
+            let saved = try await jobs.run(
+                in: lab.system.sandbox, surveyedAs: last, changed: [:], say: lab.say)
+            // A job that is gone is a difference of the survey.
+            guard !saved.jobs.isEmpty else { return }
+            record.survey?.savedBefore = try await healthy.savedData(by: jobs, in: .beside) {
+                lab.say("running the scheduled jobs without the fault, to see what they save")
+            }
+            record.survey?.savedAfter = saved
+        }
+    }
+}
