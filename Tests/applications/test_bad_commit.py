@@ -12,7 +12,9 @@ def pushed(tmp_path, monkeypatch):
     """Pushes the bad commit of an Application that follows a revision, and returns a way to run git in the clone."""
     (tmp_path / ".gitconfig").write_text("[user]\nname = t\nemail = t@example.org\n")
     monkeypatch.setenv("HOME", str(tmp_path))
-    own = Repository(str(tmp_path / "forge"), Remote.parse("https://forge.test/lab"), tmp_path / "lab", "master", ["one"])
+    own = Repository(
+        str(tmp_path / "forge"), Remote.parse("https://forge.test/lab"), tmp_path / "lab", "master", ["one"]
+    )
     own.folder.mkdir()
     (own.folder / "values.yaml").write_text("# targetPort: 80\nimage: app\n")
     script = "git init -b master; git add .; git commit -m first; git tag one; git clone --bare . ../forge"

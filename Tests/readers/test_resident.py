@@ -77,3 +77,19 @@ def test_a_remembered_file_is_read_again_after_a_change_that_keeps_its_size_and_
     assert not first.lost_in(container.read("folders", folders=["/srv/data"]))
     container.run("cd /merged/srv/data; touch -r photo /old/time; printf x 1<>photo; touch -r /old/time photo")
     assert first.lost_in(container.read("folders", folders=["/srv/data"]))
+
+
+def test_a_write_through_a_mapping_is_seen_after_its_file_was_closed(container):
+    writer = """
+import mmap, os, time
+with open("/merged/srv/data/index", "r+b") as file:
+    mapped = mmap.mmap(file.fileno(), 0)
+os.closerange(3, 100)
+while True:
+    mapped[0] = 1 + os.path.exists("/old/again")
+    time.sleep(0.05)
+"""
+    container.run(f"head -c 1M /dev/zero >/merged/srv/data/index; python3 -c '{writer}' >/dev/null 2>&1 & sleep 2")
+    first = container.read("folders", folders=["/srv/data"])
+    container.run("touch /old/again; sleep 0.5")
+    assert first.lost_in(container.read("folders", folders=["/srv/data"]))

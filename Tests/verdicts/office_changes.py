@@ -17,6 +17,7 @@ CHANGES = {
     "empty-column": migration("alter table customers drop fax;"),
     "drop-and-add": migration("alter table customers drop phone, add telephone text;"),
     "cascade": migration("delete from customers where not active;"),
+    "unique-index": migration("create unique index on customers (name);"),
     "new-release": [
         ("templates/app.py", "Books:", "Our books:"),
         ("files/site.conf", "  location", "  client_max_body_size 20m;\n  location"),

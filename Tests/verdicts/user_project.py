@@ -5,6 +5,7 @@ import os
 import shutil
 import subprocess
 import tempfile
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -84,16 +85,22 @@ class Project:
         assert command.returncode in (0, 1), printed
         return printed
 
-    def draft(self, *arguments):
-        """Runs `init` while the lab is up, and returns what it has printed."""
+    @contextmanager
+    def up(self):
+        """Keeps the lab up, and gives the variables with which a command finds it."""
         # The labs and the signing key of this host's user stay as they are.
         with tempfile.TemporaryDirectory(dir="/var/tmp") as runs:
             own = {"DRILL_RUNS": runs, "XDG_CONFIG_HOME": str(self.folder.parent)}
             try:
                 self.drillctl("up", **own)
-                return self.drillctl("init", *arguments, **own)
+                yield own
             finally:
                 self.drillctl("down", "--all", **own)
+
+    def draft(self, *arguments):
+        """Runs `init` while the lab is up, and returns what it has printed."""
+        with self.up() as own:
+            return self.drillctl("init", *arguments, **own)
 
     @property
     def manifest(self):

@@ -27,7 +27,9 @@ def in_sandbox(inventory: str, settings: dict[str, str]) -> str:
         return inventory
     named = Path(inventory).resolve()
     production = Path(settings["production"]).resolve()
-    return settings["inventory"] if named in (production, production.parent) or production in named.parents else inventory
+    return (
+        settings["inventory"] if named in (production, production.parent) or production in named.parents else inventory
+    )
 
 
 def adapted(arguments: list[str], settings: dict[str, str]) -> Iterator[str]:

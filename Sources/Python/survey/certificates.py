@@ -26,8 +26,12 @@ def decoded(certificate: bytes) -> Certificate:
     """Reads DER. Most clients take the common name only if there is no other, and browsers never do."""
     signed = elements(elements(elements(certificate)[0][1])[0][1])
     _, _, issuer, validity, subject, *_ = (content for tag, content in signed if tag < 0x80)
-    extensions = [elements(one) for _, one in elements(elements(signed[-1][1])[0][1])] if signed[-1][0] == EXTENSIONS else []
-    listed = (name for one in extensions if one[0][1] == ALTERNATIVE_NAMES for name in elements(elements(one[-1][1])[0][1]))
+    extensions = (
+        [elements(one) for _, one in elements(elements(signed[-1][1])[0][1])] if signed[-1][0] == EXTENSIONS else []
+    )
+    listed = (
+        name for one in extensions if one[0][1] == ALTERNATIVE_NAMES for name in elements(elements(one[-1][1])[0][1])
+    )
     names = [
         name.decode(errors="replace") if tag == DNS_NAME else ".".join(map(str, name))
         for tag, name in listed

@@ -56,7 +56,9 @@ def as_before(table: Table, rows: Iterable[bytes]) -> Iterator[int]:
     # The rows with the same key form a chain, which begins in `first` and goes on in `following`.
     first: dict[int, int] = {}
     following = array("i", [-1]) * len(checksums)
-    keys = array("q", map(hash, zip(*(old[now] for now in full), strict=True))) or array("q", [hash(())]) * len(checksums)
+    keys = array("q", map(hash, zip(*(old[now] for now in full), strict=True))) or array("q", [hash(())]) * len(
+        checksums
+    )
     for number in reversed(range(len(checksums))):
         following[number] = first.get(keys[number], -1)
         first[keys[number]] = number

@@ -337,7 +337,9 @@ def read_server(place: Place, process: Process) -> None:
         about |= {"standbyOf" if found["isStandby"] else "primaryOf": found["cluster"]}
         item["about"] |= about | {"logins": found["logins"] or ""} | ({"follows": "yes"} if found["follows"] else {})
         if not found["isStandby"]:
-            item["about"] |= archiving.describe(place, found["archiver"], lambda sql: server.text(found["entrance"], sql))
+            item["about"] |= archiving.describe(
+                place, found["archiver"], lambda sql: server.text(found["entrance"], sql)
+            )
         if found["isConnecting"]:
             place.survey["starting"].append(f"the standby on {place.name} does not follow its primary")
         names = [one["name"] for one in found["databases"] if one["isOpen"]]

@@ -134,7 +134,11 @@ def checksums(
     if table and place.is_for_change and not place.is_first and table.file.exists():
         return keys | {"rows": packed(large_tables.as_before(table, rows)), "about": {"rows": "as before"}}
     size = count * len(columns)
-    has_cells = bool(columns) and not (place.is_for_change and place.is_first and size > MOST_CELLS) and place.take("cells", size)
+    has_cells = (
+        bool(columns)
+        and not (place.is_for_change and place.is_first and size > MOST_CELLS)
+        and place.take("cells", size)
+    )
     is_large = bool(columns) and not has_cells and place.is_for_change and place.is_first
     of_rows, of_cells = array("I"), array("I")
     for row in rows:
@@ -149,9 +153,7 @@ def checksums(
     return keys | ({"columns": columns, "cells": base64.b64encode(of_cells).decode()} if has_cells else {})
 
 
-def printed_rows(
-    place: Place, output: Iterator[bytes], table: Table, most: int, empty: Sequence[bytes]
-) -> Json:
+def printed_rows(place: Place, output: Iterator[bytes], table: Table, most: int, empty: Sequence[bytes]) -> Json:
     """A table's keys. A client has printed its count, and then, up to `most`, its rows with a tab before each."""
     count = int(next(output))
     rows = (line[1:-1] for line in itertools.islice(output, count if count <= most else 0))

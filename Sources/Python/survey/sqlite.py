@@ -112,7 +112,9 @@ def read_tables(place: Place, item: Json, database: sqlite3.Connection) -> None:
                         table["doubt"] = "its module does not list its rows"
         elif name.endswith(OF_TEXTS) if kind == "shadow" else not name.startswith("sqlite_"):
             own |= {f"column {column}": definition(rest) for column, *rest in database.execute(COLUMNS, [name])}
-            table = place.add_within(item, "table", name, parts=own, **read_rows(place, database, quoted(name), f"{label(item)} {name}"))
+            table = place.add_within(
+                item, "table", name, parts=own, **read_rows(place, database, quoted(name), f"{label(item)} {name}")
+            )
             add_statement(table, parse(statements[name]))
 
 

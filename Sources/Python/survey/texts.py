@@ -19,7 +19,9 @@ LIKE_JSON = re.compile(rb'\s*(\{|\[\s*[]\[{"\d-])')
 PRIVATE_KEY = re.compile(rb"PRIVATE KEY( BLOCK)?-----|AGE-SECRET-KEY-")
 PATH = re.compile(rb"(?<![\w./-])(?:/[\w.@-]+)+")
 # A line that begins with a plain name and gives it a value. A password has mixed letters, or no value after it.
-SETTING = re.compile(rb"(?m)^[ \t]*(?:export )?([a-z]+\d?(?:[_.-][a-z]+\d?)*|[A-Z]+(?:_[A-Z]+)*)(?:[ \t]*=|:?[ \t])[ \t]*([^=\s].*)")
+SETTING = re.compile(
+    rb"(?m)^[ \t]*(?:export )?([a-z]+\d?(?:[_.-][a-z]+\d?)*|[A-Z]+(?:_[A-Z]+)*)(?:[ \t]*=|:?[ \t])[ \t]*([^=\s].*)"
+)
 WITH_SETTINGS = re.compile(r"/etc/default/|\.(cfg|cnf|conf|env|ini|properties|toml|ya?ml)$")
 MOST_SETTINGS = 200
 # A setting that names a folder is no longer than this.

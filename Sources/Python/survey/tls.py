@@ -79,7 +79,9 @@ def served(place: Place, address: Address, kind: str, name: str) -> Json:
 def add_certificates(place: Place, port: Json, host: str) -> None:
     """Only the first survey looks for TLS. The empty name is that of a client which sends none."""
     address = (host, int(port["name"]))
-    kind = protocol(address) if place.is_first else place.earlier.get((label(port), ""), {"about": {}})["about"].get("tls")
+    kind = (
+        protocol(address) if place.is_first else place.earlier.get((label(port), ""), {"about": {}})["about"].get("tls")
+    )
     if kind:
         port["about"]["tls"] = kind
         port["certificates"] = {}

@@ -1,0 +1,2 @@
+schema:
+	ansible-playbook -i hosts site.yml --tags schema --ask-vault-pass

@@ -1,0 +1,122 @@
+"""A migration meets last night's data, and is taken back. ROWS=1000000 tries a larger dump."""
+
+import gzip
+import os
+import re
+import subprocess
+from pathlib import Path
+
+import office_changes
+import pytest
+
+LAB = Path(__file__).parent / "office"
+ROWS = int(os.environ.get("ROWS", 100_000))
+MARKER = "Zaphod" + "Beeblebrox"
+DRILL = """  RealBackup:
+    stepTimeout: 5m
+    cases:
+      - name: last night
+        realBackups:
+          books.sql.gz: {newest: books-*.sql.gz, maxAge: 26h}
+        inject: {use: data.delete, kind: postgres, on: office, database: books}
+        allowedLoss: [books]
+"""
+# A user's file comes with the dump, and has the marker in its name.
+SECTION = """
+## Load the dump
+
+```sh
+gunzip </backups/books.sql.gz | ssh office 'cd / && sudo -u postgres psql -q -v ON_ERROR_STOP=1 books'
+ssh office
+date | sudo tee "/srv/books/scans/$(sudo -u postgres psql -Atc 'select min(name) from customers' books)"
+```
+"""
+
+pytestmark = pytest.mark.lab(minutes=10)
+
+
+def dump(schema):
+    """Each name is there twice, and a quarter of the customers are not active."""
+    customers = (f"{n}\t{MARKER}{n // 2}\t555-{n}\t\\N\t{n % 4 > 0}\n" for n in range(1, 1001))
+    invoices = (f"{n}\t{n % 1000 + 1}\t{n}.49\n" for n in range(1, ROWS + 1))
+    return (
+        f"set role books;\n{schema}create table migrations (name text primary key);\n"
+        "insert into migrations values ('/opt/books/migrations/001.sql');\n"
+        f"copy customers from stdin;\n{''.join(customers)}\\.\ncopy invoices from stdin;\n{''.join(invoices)}\\.\n"
+    )
+
+
+@pytest.fixture
+def empty(new_project, tmp_path):
+    """The lab without its sample rows, and with a real backup."""
+    project = new_project(LAB)
+    first = project.folder / "migrations/001.sql"
+    first.write_text(first.read_text().partition("-- Sample data.")[0])
+    (tmp_path / "books-1.sql.gz").write_bytes(gzip.compress(dump(first.read_text()).encode(), 1))
+    project.git("config", "drills.backups", tmp_path)
+    project.edit("drills/sandbox/profile.yml", "  PowerCut:\n", DRILL + "  PowerCut:\n")
+    project.edit("RECOVERY.md", "# Recovery\n", "# Recovery\n" + SECTION)
+    row = "| sandbox | Load the dump | RealBackup | last night | recovery | 15 min | 24 h | - | - | - | - |\n"
+    project.edit("RECOVERY_MAP.md", "| sandbox | Restore the books", row + "| sandbox | Restore the books")
+    project.commit()
+    return project
+
+
+def after_restore(project):
+    """The case, once the marker was found in no output, evidence or cache."""
+    printed = project.drillctl("apply", "--after", "RealBackup", "--verbose", KEEP="1")
+    cache = os.environ.get("DRILL_CACHE", Path.home() / ".cache/recovery-drills")
+    new = ["find", project.folder, cache, "-type", "f", "-cnewer", project.folder / "site.yml"]
+    found = subprocess.run([*new, "-exec", "grep", "-ls", MARKER, "{}", "+"], capture_output=True, text=True)
+    assert MARKER not in printed and not found.stdout
+    (case,) = project.cases().values()
+    return case
+
+
+@pytest.mark.parametrize(
+    ("change", "reason"),
+    [
+        ("cascade", f"{ROWS // 4:,} of {ROWS:,} rows are gone"),
+        ("unique-index", 'applied: the task ".+" failed on office'),
+    ],
+    ids=["cascade", "unique-index"],
+)
+def test_only_real_data_fails_it(empty, change, reason):
+    office_changes.make(change, empty)
+    empty.drillctl("apply")
+    plain = empty.cases()["the change"]
+    assert plain["result"] == "passed" and ("--after DRILL" in plain.notes or change == "cascade")
+    assert re.match(f"failed: .*{reason}", after_restore(empty).said)
+
+
+def test_new_columns_pass_and_each_row_is_compared(empty):
+    office_changes.make("new-column", empty)
+    empty.edit("migrations/002.sql", "create index", "alter table invoices add paid date; create index")
+    case = after_restore(empty)
+    assert case["result"] == "passed" and case["survey"]["compared"]["row"] > ROWS
+
+
+def test_a_lost_file_and_one_wrong_value_are_counted_and_not_quoted(empty):
+    (empty.folder / "migrations/002.sql").write_text(
+        "alter table invoices add paid date; update invoices set total = 0 where id = 7;"
+    )
+    empty.edit(*office_changes.tasks("shell: rm /srv/books/scans/Z*")[0])
+    said = after_restore(empty).said
+    assert said.startswith("failed") and "office: 1 file" in said and f"1 of {ROWS:,} rows" in said
+
+
+def test_a_failed_restore_proves_nothing(empty, tmp_path):
+    (tmp_path / "books-2.sql.gz").write_bytes(gzip.compress(f"{MARKER};".encode()))
+    office_changes.make("new-column", empty)
+    assert after_restore(empty).said.startswith("unproven: nothing was applied, since RealBackup has not restored")
+
+
+@pytest.mark.parametrize(("change", "result"), [("no-way-back", "failed"), ("new-release", "passed")])
+def test_bad_night(empty, change, result):
+    office_changes.make(change, empty)
+    empty.drillctl("apply", "--bad-night")
+    cases = empty.cases()
+    assert cases["the change"]["result"] == cases["the change [applied twice]"]["result"] == "passed"
+    back = cases["the change [taken back]"]
+    assert back["result"] == result
+    assert result == "passed" or re.search('a revert will not undo this change.*"Restore the books"', back["reason"])
