@@ -14,10 +14,12 @@ struct ChecksTests {
         try Facts.readConfiguration(changing: "policy.yml") { "checks: \(checks)\n\($0)" }
     }
 
-    private static func passed(_ name: String, _ change: (inout ProvenVerdict) -> Void = { _ in })
+    private static func passed(
+        _ name: String, case title: String = "any", _ change: (inout ProvenVerdict) -> Void = { _ in }
+    )
         -> ProvenVerdict
     {
-        var verdict = ProvenVerdict(run: "r2", profile: "lab", drill: name, case: "any")
+        var verdict = ProvenVerdict(run: "r2", profile: "lab", drill: name, case: title)
         (verdict.kind, verdict.appliedTo) = name == "Apply" ? (.apply, "base") : (.gate, nil)
         (verdict.result, verdict.dirty, verdict.materials, verdict.isolationProblem) = (
             .passed, false, files, nil
@@ -76,6 +78,19 @@ struct ChecksTests {
         #expect(
             decision.allReasons.count == 1 && decision.allReasons[0].contains(words), "\(decision.allReasons)"
         )
+    }
+
+    @Test(arguments: [("false", 0), ("true", 0), ("[drills]", 0), ("[Apply]", 2)])
+    func `the variants of a change are wanted only by name`(policy: String, missing: Int) throws {
+        let configuration = try Self.configuration("{lab: {vault: [Apply]}}\nbadNightMustPass: \(policy)")
+        func lacking(with variants: [Verdict.ChangeVariant]) throws -> Int? {
+            let checks = [Self.passed("Apply")] + variants.map { Self.passed("Apply", case: $0.name()) }
+            return try decide(Self.play, by: configuration, checks: checks).drills.first {
+                $0.drill == "Apply"
+            }?.missing.count
+        }
+        #expect(try lacking(with: []) == missing)
+        #expect(try lacking(with: Verdict.ChangeVariant.allCases) == 0)
     }
 
     @Test func `a fidelity gate stands for a class without a drill`() throws {

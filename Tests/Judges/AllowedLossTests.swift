@@ -1,3 +1,4 @@
+import Basics
 import Testing
 
 @testable import Judges
@@ -19,7 +20,7 @@ struct AllowedLossTests {
         let judgement = LedgerJudgement(
             WriteHistory(writes: writes), readings: [Reading(began: 11, found: found)], conceding: 2.5...end
         ) { _ in "" }
-        return loss.words(for: judgement.unconceded.map { writes[$0 - 1] })
+        return loss.words(for: judgement.unconceded.map { writes[$0 - 1] }).sentence
     }
 
     @Test func `one run of writes may be lost, from the backup to the restore`() {
@@ -32,7 +33,7 @@ struct AllowedLossTests {
         let loss = AllowedLoss(
             store: "rows", injected: 5.5, confirmed: 5.7, followed: 8.5, since: nil, discards: false,
             firstInFault: write)
-        let words = loss.words(for: [write])
+        let words = loss.words(for: [write]).sentence
         #expect(words.hasPrefix("rows: the section has rolled this store back") && !words.contains("`"))
     }
 

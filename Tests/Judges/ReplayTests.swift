@@ -1,3 +1,4 @@
+import Basics
 import Evidence
 import Foundation
 import Subprocess
@@ -94,6 +95,39 @@ struct ReplayTests {
         let name = "no-balances-after-a-nightly-job"
         #expect(try await replay(name) { $0.mayDiffer = ["box: column account.balance"] }.result == .passed)
         #expect(try await replay(name) { $0.mayDiffer = ["box: column account.name"] }.result == .unproven)
+    }
+
+    @Test func `an entry that matches nothing warns of a forgotten step`() async throws {
+        let warnings = try await replay("other-13-serial-not-raised").warnings ?? []
+        #expect(
+            warnings.contains { $0.contains("db2: only content of dump of BIND") && $0.contains("forgotten") }
+        )
+    }
+
+    /// The verdict with the entries that the verdict without any has advised.
+    private func followingAdvice(_ name: String) async throws -> Verdict {
+        let advice = try await replay(name) { $0.mayDiffer = [] }.explanation?.next ?? ""
+        return try await replay(name) {
+            $0.mayDiffer = advice.matches(of: /"(\w+: [^"]+)"/).map { String($0.1) }
+        }
+    }
+
+    @Test(arguments: ["other-failover", "other-password", "other-certificate", "other-move"])
+    func `one verdict prints all the entries that a right section needs`(name: String) async throws {
+        let found = try await followingAdvice(name)
+        #expect(found.result == .passed, "\(found.reason)")
+    }
+
+    @Test(
+        arguments: try cases().filter { $0.key.contains(/^other-\d/) && $0.value.result == .failed }.keys
+            .sorted())
+    func `no advice lets a wrong section pass`(name: String) async throws {
+        #expect(try await followingAdvice(name).result == .failed)
+    }
+
+    @Test func `a setting is named without its value`() async throws {
+        let reason = try await replay("other-07-archiving-left-off") { $0.mayDiffer = [] }.reason
+        #expect(reason.contains("archive_command") && !reason.contains("/bin/true"))
     }
 
     @Test func `each recording is listed`() throws {

@@ -85,6 +85,18 @@ struct ImpactTests {
         #expect(states(declared) == ["box: folder /etc/app": .declared])
     }
 
+    @Test(arguments: [(MaskLimit.few, 0), (MaskLimit.few + 1, 1)])
+    func `files that come and go excuse only a few of a destroyed folder`(count: Int, unseen: Int) {
+        func uploads(from first: Int) -> LabSurvey {
+            LabSurvey(items: lab().items + (first..<first + count).map { file("/srv/app/upload-\($0)") })
+        }
+        let churn = Churn(from: uploads(from: 100), to: uploads(from: 200))
+        var emptied = lab()
+        emptied.items[2].trace = Trace(born: 2)
+        let found = compare(uploads(from: 300), atFault: emptied, emptied, churn: churn)
+        #expect(found.differences.isEmpty && found.unseen.count == unseen)
+    }
+
     @Test func `a folder that its program rewrites counts only if it was hit, and then as a whole`() {
         let (before, label) = (lab(log(1, 2)), "box: folder /srv/app/wal")
         let churn = Churn(from: before, to: lab(log(2, 3)))

@@ -19,6 +19,7 @@ DRILL = """  RealBackup:
         realBackups:
           books.sql.gz: {newest: books-*.sql.gz, maxAge: 26h}
         inject: {use: data.delete, kind: postgres, on: office, database: books}
+        expect: {on: office, run: "cd / && sudo -u postgres psql -Atc 'select min(name) from customers' books | grep ."}
         allowedLoss: [books]
 """
 # A user's file comes with the dump, and has the marker in its name.
@@ -64,9 +65,10 @@ def empty(new_project, tmp_path):
 
 def after_restore(project):
     """The case, once the marker was found in no output, evidence or cache."""
+    (began := project.folder.parent / "began").touch()
     printed = project.drillctl("apply", "--after", "RealBackup", "--verbose", KEEP="1")
     cache = os.environ.get("DRILL_CACHE", Path.home() / ".cache/recovery-drills")
-    new = ["find", project.folder, cache, "-type", "f", "-cnewer", project.folder / "site.yml"]
+    new = ["find", project.folder, cache, "-type", "f", "-cnewer", began]
     found = subprocess.run([*new, "-exec", "grep", "-ls", MARKER, "{}", "+"], capture_output=True, text=True)
     assert MARKER not in printed and not found.stdout
     (case,) = project.cases().values()
@@ -103,6 +105,11 @@ def test_a_lost_file_and_one_wrong_value_are_counted_and_not_quoted(empty):
     empty.edit(*office_changes.tasks("shell: rm /srv/books/scans/Z*")[0])
     said = after_restore(empty).said
     assert said.startswith("failed") and "office: 1 file" in said and f"1 of {ROWS:,} rows" in said
+
+
+def test_the_drill_passes_although_the_dump_lacks_the_table_of_the_store(empty):
+    empty.drillctl("run", "RealBackup")
+    assert empty.cases()["last night"]["result"] == "passed"
 
 
 def test_a_failed_restore_proves_nothing(empty, tmp_path):

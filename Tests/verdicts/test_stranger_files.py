@@ -53,13 +53,13 @@ def test_an_ignored_configuration_is_the_only_finding_about_a_role(drafted):
     project = drafted(
         {
             ".gitignore": "ansible.cfg\n",
-            "ansible.cfg": "[defaults]\ninventory = hosts\nroles_path = ours\n",
+            "settings/ansible.cfg": "[defaults]\ninventory = ../hosts\nroles_path = ../ours\n",
             "ours/notes/tasks/main.yml": "- ping:\n",
             "site.yml": PLAY.format("{include_role: {name: '{{ item }}'}, loop: [notes]}"),
         }
     )
     said = project.drillctl("validate")
-    assert "git ignores ansible.cfg, which has `roles_path`" in said and "there is no notes" not in said
+    assert "git ignores settings/ansible.cfg, which has `roles_path`" in said and "there is no notes" not in said
 
 
 def test_commands_without_a_fence_are_run(drafted):

@@ -86,10 +86,11 @@ struct AnsiblePlaybook: Provisioner {
         guard exit != 0 else { return }
         let (cause, details) = results.cause(log: log)
         let units = await secrets.redact(testbed.failedUnits())
+        let ownUnits = details.contains("journalctl") ? await testbed.failedUnits(namedIn: details) : ""
         var error = DrillError(
             "\(cause ?? "Ansible exited with \(exit)") (\(playbook))", lastSeen: details + units,
             next: Self.remedy(
-                for: details.contains("journalctl") ? details + units : details,
+                for: details + ownUnits,
                 hasFailedUnits: !units.isEmpty))
         error.withoutOutput = "\(results.failedTask ?? "Ansible exited with \(exit)") (\(playbook))"
         throw error

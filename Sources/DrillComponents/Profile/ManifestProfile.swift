@@ -32,6 +32,7 @@ package struct ManifestProfile: DownloadingProfile {
     let logs: ShellCommand?
     let baseline: ManifestBaseline
     let stores: [StoreClientPlan]
+    let oneLineStores: [MachineStore]
     let cases: [ManifestCase]
     let gateComponents: [String: any GateComponent]
     let changes: [ManifestChange]
@@ -86,6 +87,10 @@ package struct ManifestProfile: DownloadingProfile {
         health = HealthCheck(probes: try manifest.probes.map { ($0.key, try components.probe($0.value)) })
         baseline = try ManifestBaseline(manifest.baseline, components)
         stores = try manifest.stores.map { try StoreClientPlan($0, components) }
+        oneLineStores = try manifest.stores.compactMap { entry in
+            let keys = try entry.value.anyMapping()
+            return try MachineStore.Kind(of: keys).map { try MachineStore($0, keys, components) }
+        }
         cases = try manifest.drills.flatMap { drill in
             try drill.cases.map {
                 try ManifestCase(

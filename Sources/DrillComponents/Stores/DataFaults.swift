@@ -66,7 +66,7 @@ struct DatabaseDrop: Action, Component {
 }
 
 extension MachineStore {
-    fileprivate func run(_ own: String, in testbed: Testbed, timeout: Duration = .seconds(15)) async throws
+    func run(_ own: String, in testbed: Testbed, timeout: Duration = .seconds(15)) async throws
         -> Testbed.Output
     {
         try await testbed.run(["bash", "-euo", "pipefail", "-c", script(own)], on: machine, timeout: timeout)

@@ -19,9 +19,7 @@ extension StoreClientPlan {
         let written = try entry.value.anyMapping()
         let kind = try written["use"]?.choice(
             "store client", among: Set(Self.clients.keys).union(MachineStore.Kind.allCases.map(\.rawValue)))
-        // Without a place, PostgreSQL is reached over the network.
-        let isRemote = kind == "postgres" && written["on"] == nil && written["pod"] == nil
-        let local = isRemote ? nil : kind.flatMap(MachineStore.Kind.init)
+        let local = try MachineStore.Kind(of: written)
         let own =
             local.map { $0.keys + $0.places } ?? kind.flatMap { Self.clients[$0] } ?? ["write", "readAll"]
         let keys = try entry.value.mapping(keys: own + ["use", "every", "timeout"])
@@ -124,5 +122,15 @@ extension StoreClientPlan {
         slowed.timeout *= min(factor, 4)
         slowed.readTimeout *= min(factor, 4)
         return slowed
+    }
+}
+
+extension MachineStore.Kind {
+    /// Nil unless the entry is a one-line store.
+    init?(of entry: YAMLMapping) throws {
+        let name = try entry["use"]?.string() ?? ""
+        // Without a place, PostgreSQL is reached over the network.
+        guard name != "postgres" || entry["on"] != nil || entry["pod"] != nil else { return nil }
+        self.init(rawValue: name)
     }
 }

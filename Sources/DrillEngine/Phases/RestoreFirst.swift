@@ -17,12 +17,11 @@ struct RestoreFirst: Phase {
         first.draft = record.draft
         first.rules = scenario.rules
         try await scenario.arrange?()
-        // Production's backup does not have the clients' table, so they end before it is restored.
         let phases: [any Phase] = [
             OpenRealBackups(scenario: scenario), Steady(scenario: scenario),
-            Inject(fault: fault, backup: scenario.backup), Confirm(fault: fault), StopClients(),
+            Inject(fault: fault, backup: scenario.backup), Confirm(fault: fault),
             FollowSection(scenario: scenario, fault: nil, plan: plan),
-            Settle(fault: fault, expectation: scenario.expect, plan: plan, hasClients: false),
+            Settle(fault: fault, expectation: scenario.expect, plan: plan), StopClients(),
         ]
         try? await lab.run(phases, filling: &first)
         await lab.probing.stop(in: lab, &first)

@@ -12,8 +12,6 @@ struct Settle: Phase {
     /// What must hold after the recovery, besides the lab's health.
     let expectation: Scenario.Check?
     let plan: DrillPlan
-    /// Whether the clients still write.
-    var hasClients = true
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         if !plan.isByHand { lab.say("waiting until the lab is healthy") }
@@ -22,7 +20,6 @@ struct Settle: Phase {
             served = try await recover(in: lab, &record)
         }
         record.followed = record.followed ?? served
-        guard hasClients else { return }
         // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
         try await awaitWrites(since: served, in: lab) { [record] in await lostData(in: lab, record) }
     }

@@ -103,7 +103,9 @@ class SecondCron:
         while status_of(child)[0] != "Z":
             self.listen()
         self.listen()
-        said = mail.read().decode(errors="replace").strip().rpartition("\n")[2] if mail else ""
+        text = mail.read().decode(errors="replace").strip() if mail else ""
+        # An indented line only continues an error.
+        said = re.findall(r"(?m)^\S.*", text)[-1] if text else ""
         if refusal := re.search(rf"\[{child}\]: (pam_\w+\(cron:account\).*|.*(?:denied|failure))", self.logged):
             raise NeverRuns(f"cron refuses its user: {refusal[1]}")
         end = re.search(r"grandchild #\d+ (?:failed with exit status (\d+)|terminated by signal)", self.logged)

@@ -69,7 +69,7 @@ def main(called: str, *arguments: str) -> None:
         fetch(folder)
     if not (folder / name).exists():
         os.execv(usual, [usual, *arguments])
-    os.execv(folder / "loader", [name, "--library-path", folder, "--argv0", called, folder / name, *arguments])
+    os.execv(folder / "loader", (name, "--library-path", folder, "--argv0", called, folder / name, *arguments))
 
 
 if sys.argv == ["-", "version"]:

@@ -40,7 +40,8 @@ class Table(NamedTuple):
 
 def keep(table: Table, rows: "array[int]", cells: "array[int]") -> None:
     FOLDER.mkdir(mode=0o700, exist_ok=True)
-    table.file.write_bytes(marshal.dumps((tuple(table), rows.tobytes(), cells.tobytes())))
+    described = (table.name, tuple(table.columns), tuple(table.ids))
+    table.file.write_bytes(marshal.dumps((described, rows.tobytes(), cells.tobytes())))
 
 
 def as_before(table: Table, rows: Iterable[bytes]) -> Iterator[int]:

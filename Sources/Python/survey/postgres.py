@@ -325,10 +325,14 @@ class Server:
 
 
 def read_server(place: Place, process: Process) -> None:
-    port, socket = process.read("cwd/postmaster.pid").split("\n")[3:5]
+    lock = process.read("cwd/postmaster.pid").split("\n")
+    port, socket = lock[3:5]
     on_port = "" if port == "5432" else f" on port {port}"
     item = place.add_server(process, "PostgreSQL{where}" + on_port, isExtra=True)
     home, where = item["place"], item["name"].removeprefix("PostgreSQL")
+    # A standby that cannot get its first WAL accepts no login.
+    if "starting" in lock[7:] and os.path.exists(f"/proc/{process.pid}/cwd/standby.signal"):
+        item["about"]["awaits WAL"] = "yes"
     with place.reading(item, *DATABASE_KINDS), ThreadPoolExecutor(1) as beside:
         server = Server(place, process, port, socket)
         found = server.log_in()

@@ -1,6 +1,7 @@
 """Asks the ports of a machine for their certificates, as a client does."""
 
 import contextlib
+import select
 import socket
 import ssl
 import struct
@@ -37,7 +38,9 @@ def answer(address: Address, message: bytes) -> bytes:
     """A server of another protocol may wait for more, but not once the connection is half closed."""
     with contextlib.suppress(OSError), socket.create_connection(address, 2) as connection:
         connection.sendall(message)
-        connection.shutdown(socket.SHUT_WR)
+        # PgBouncer gives no answer to a connection that is half closed already.
+        if not select.select([connection], [], [], 0.5)[0]:
+            connection.shutdown(socket.SHUT_WR)
         return connection.recv(2)
     return b""
 
@@ -92,5 +95,5 @@ def add_certificates(place: Place, port: Json, host: str) -> None:
 
 def read(place: Place, ports: list[tuple[Json, str]]) -> None:
     """Takes the items of the ports, each with the address at which it listens."""
-    with ThreadPoolExecutor(8) as threads:
+    with ThreadPoolExecutor(32) as threads:
         list(threads.map(lambda one: add_certificates(place, *one), ports))

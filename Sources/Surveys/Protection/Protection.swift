@@ -30,6 +30,10 @@ package struct Protection {
         let same = servers.filter { old.map(\.id).contains($0.id) }
         let groups = Set(same.compactMap(\.replicationGroup) + [group])
         let new = servers.filter { $0.replicationGroup.map(groups.contains) == true }
+        if let stuck = same.first(where: { $0.doubt != nil && $0.about["awaits WAL"] != nil }) {
+            let words = "does not follow its primary, and cannot finish its start"
+            return [(stuck, Lapse(aspect: "replication", words: words, mayPass: true))]
+        }
         // A server that is gone or cannot be read has a finding of its own.
         guard let first = new.first, same.allSatisfy({ $0.doubt == nil }) else { return [] }
         let primaries = new.filter { !$0.isReplica }
