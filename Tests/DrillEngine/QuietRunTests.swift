@@ -26,7 +26,8 @@ struct QuietRunTests {
         Case(lacks: "socket", restarts: true, result: .passed), Case(lacks: "socket", result: .failed),
         Case(lacks: "stamp", seconds: 70, result: .passed),
         Case(lacks: "stamp", seconds: 20, result: .failed),
-        Case(lacks: "token", requests: true, result: .passed), Case(lacks: "token", result: .failed),
+        // A request explains a few cells, and never a whole thing.
+        Case(lacks: "token", requests: true, result: .failed), Case(lacks: "token", result: .failed),
         Case(
             lacks: "photo", backup: "archive", restarts: true, requests: true, seconds: 100, result: .failed),
     ]
@@ -101,7 +102,11 @@ struct QuietRunTests {
             (record.section.isFollowed, record.section.hasSucceededStep) = (true, true)
             record.ledger.readings = [try .init(.recovered, at: 4, of: Data())]
             try await runs.explain(&record, in: .beside) { _ in }
-            return Ruling.verdict(on: record)
+            var verdict = Ruling.verdict(on: record)
+            // Each new quiet run has an id of its own.
+            let plans = verdict.survey?.quietRuns?.map { String($0.drop { $0 != ":" }) }
+            verdict.survey?.quietRuns = plans
+            return verdict
         }
     }
 

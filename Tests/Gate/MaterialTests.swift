@@ -9,7 +9,8 @@ import Testing
     /// The rooms whose code can affect a verdict.
     private static let counting = [
         "Boundary", "CCMark", "CCurl", "CPQ", "DrillKit", "DrillTesting", "Evidence", "Ledger",
-        "Machines", "Operator", "Runbooks", "keyless", "ledger-client", "StrictYAML", "DrillManifest",
+        "Machines", "Operator", "ProjectSetup", "Runbooks", "keyless", "ledger-client", "StrictYAML",
+        "DrillManifest",
         "QEMUProvider", "ContainerProvider", "DrillEngine", "DrillComponents", "DrillRunner", "Surveys",
         "Basics", "HostDoctor", "Python", "CCrypto", "Judges", "LabTools", "prefetch",
     ]

@@ -1,4 +1,3 @@
-import Basics
 import Evidence
 import Foundation
 import Subprocess
@@ -106,7 +105,7 @@ struct ReplayTests {
 
     /// The verdict with the entries that the verdict without any has advised.
     private func followingAdvice(_ name: String) async throws -> Verdict {
-        let advice = try await replay(name) { $0.mayDiffer = [] }.explanation?.next ?? ""
+        let advice = try await replay(name) { $0.mayDiffer = [] }.advice?.joined() ?? ""
         return try await replay(name) {
             $0.mayDiffer = advice.matches(of: /"(\w+: [^"]+)"/).map { String($0.1) }
         }

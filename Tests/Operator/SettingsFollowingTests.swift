@@ -224,7 +224,7 @@ import Testing
 
     @Test(arguments: [
         ("'false'", "failed: exit status 1"), ("'true'", "printed nothing"),
-        ("echo 'a; b'", "one plain word"),
+        ("echo 'a; b'", "one line of plain words"),
     ])
     func aCommandWithoutAValueFailsTheStep(_ command: String, _ reason: String) async throws {
         let outcome = try await follow(

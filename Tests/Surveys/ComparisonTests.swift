@@ -125,7 +125,7 @@ struct ComparisonTests {
         #expect(found.differences.map(\.item.name) == ["/srv/b", "users", "/srv/a"])
         #expect(
             found.advice[0] == "Fix the runbook or the backup. Data is lost or damaged in `db: file /srv/b`.")
-        #expect(found.advice.count == 3 && !found.advice.dropFirst().joined().contains("/srv/b"))
+        #expect(found.advice.count == 2 && !found.advice.dropFirst().joined().contains("/srv/b"))
     }
 
     @Test func `only an entry that allows something counts as used`() {

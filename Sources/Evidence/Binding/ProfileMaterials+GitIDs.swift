@@ -7,7 +7,7 @@ extension ProfileMaterials {
 
     /// Folders of `Sources/` that no verdict depends on; a change in any other one outdates the verdicts.
     package static let bystanders = [
-        "GameDay", "Gate", "LiveLab", "ProjectSetup", "Report", "drill-gate", "drillctl",
+        "GameDay", "Gate", "LiveLab", "Report", "drill-gate", "drillctl",
     ]
 
     /// The drills and their cases, as far as they are Swift.

@@ -43,13 +43,17 @@ struct OutsideServer {
         let places = folders.filter { $0.path.hasPrefix("/") && !$0.path.hasPrefix("/.") }.map {
             "    [ -e \($0.path) ] || install -d -o \($0.user) \($0.path)"
         }
+        // duplicity takes the path of an address to begin in the user's home.
+        let inHomes = folders.filter { !$0.path.fileName.contains(".") }.map {
+            "    runuser -u \($0.user) -- mkdir -p ~\($0.user)/\($0.path.trimmingPrefix(/[\/~]+/)) || true"
+        }
         return """
             # \(finding).
             # Its stand-in has another host key, and accepts each key of these users.
             printf 'Host %s\\n  StrictHostKeyChecking no\\n  UserKnownHostsFile /dev/null\\n  LogLevel ERROR\\n' \\
                 "\(isAddress ? "" : "\(host) ")$(getent hosts \(machine) | cut -d' ' -f1)" >/etc/ssh/ssh_config.d/\(machine).conf
             if [ "$(hostname -s)" = \(machine) ]; then
-            \((accounts + places.distinct).joined(separator: "\n"))
+            \((accounts + places + inHomes).distinct.joined(separator: "\n"))
                 printf '%s\\n' 'Match User \(users.joined(separator: ","))' '  AuthorizedKeysCommand /bin/echo %t %k' \\
                     '  AuthorizedKeysCommandUser nobody' >/etc/ssh/sshd_config.d/stand-in.conf
                 systemctl try-restart ssh

@@ -154,7 +154,8 @@ def main(command: str, *arguments: str) -> None:
         logs(Kube())
 
 
-try:
-    main(*sys.argv[1:])
-except Failure as failure:
-    sys.exit(str(failure))
+if __name__ == "__main__":
+    try:
+        main(*sys.argv[1:])
+    except Failure as failure:
+        sys.exit(str(failure))

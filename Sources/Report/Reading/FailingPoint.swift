@@ -17,14 +17,20 @@ extension FailingPoint {
         guard one.verdict.result != .passed else { return nil }
         if let last = steps.last, last.end == nil, one.moment(.verdict) == nil {
             self.init(words: "cut off in the step at line \(last.line)", step: steps.count - 1)
-        } else if let last = steps.last, let place = one.verdict.explanation?.place {
-            let line = place.line == last.line ? "" : ", in line \(place.line)"
+        } else if let last = steps.last, let failed = Self.line(of: one.verdict) {
+            let line = failed == last.line ? "" : ", in line \(failed)"
             self.init(words: "the step at line \(last.line)\(line)", step: steps.count - 1)
         } else if let phase = Self.phase(of: one) {
             self.init(words: phase, step: nil)
         } else {
             self.init(words: "the step at line \(steps.last?.line ?? 0)", step: steps.indices.last)
         }
+    }
+
+    /// A verdict from before 1.6.0 has its place only in its reason.
+    private static func line(of verdict: Verdict) -> Int? {
+        if let explanation = verdict.explanation { return explanation.place?.line }
+        return verdict.reason.firstMatch(of: #/^[^:\n]+:(\d+): /#).flatMap { Int($0.1) }
     }
 
     /// How far the case came; nil if it stopped at a step.
