@@ -11,6 +11,8 @@ extension SurveyComparison {
         let isService = { (one: Finding) in
             one.lapse != nil || one.changes.allSatisfy { if case .state = $0.aspect { true } else { false } }
         }
+        // A server that cannot start needs a repair, and no other reader.
+        let broken = Set(differences.filter { $0.lapse != nil }.map(\.item.id))
         let notes =
             Self.note(
                 on: losses.filter { !isService($0) },
@@ -18,7 +20,7 @@ extension SurveyComparison {
             + Self.note(
                 on: losses.filter(isService), "Add a step to the runbook that makes this work as before:")
             + Self.advice(onChanged: differences.filter(\.mayBeIntended))
-            + unseen.map(advice(onUnseen:))
+            + unseen.filter { !broken.contains($0.item.id) }.map(advice(onUnseen:))
         guard notes.count > Self.mostNotes else { return notes }
         return notes.prefix(Self.mostNotes) + ["Begin with these. The report lists all other findings."]
     }

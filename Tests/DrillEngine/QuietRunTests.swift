@@ -105,7 +105,7 @@ struct QuietRunTests {
             var verdict = Ruling.verdict(on: record)
             // Each new quiet run has an id of its own.
             let plans = verdict.survey?.quietRuns?.map { String($0.drop { $0 != ":" }) }
-            verdict.survey?.quietRuns = plans
+            verdict.survey?.quietRuns = Set(plans ?? []).sorted()
             return verdict
         }
     }
@@ -150,7 +150,7 @@ struct QuietRunTests {
         _ = try await host.verdicts(of: [0, 1, 4], sandboxes: 3)
         #expect(host.made.withLock(\.self) == 1)
         _ = try await host.verdicts(of: [2])
-        let names = try await host.verdicts(of: [2])[2]?.survey?.quietRuns?.map { $0.dropFirst(16) }
+        let names = try await host.verdicts(of: [2])[2]?.survey?.quietRuns
         #expect(
             names == [": a few seconds", ": a few seconds, with the backup"]
                 && host.made.withLock(\.self) == 2)

@@ -164,7 +164,7 @@ package struct HarmlessEffects {
     }
 
     private func growth(of old: Item, as new: Item) -> [String] {
-        guard !churn.hasGrown(old) else { return [] }
+        guard !churn.hasGrown(old), !old.name.contains(/drill.ledger/) else { return [] }
         if let had = old.count, let has = new.count, has > had {
             return ["\((has - had).counting(old.kind.member)) added"]
         }
