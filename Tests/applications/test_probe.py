@@ -12,6 +12,6 @@ def test_a_refresh_is_asked_for_only_outside_a_section(monkeypatch, during_a_sec
     monkeypatch.setenv("GITOPS_NO_REFRESH", during_a_section)
     monkeypatch.setattr(program.sync, "refresh", refresh := MagicMock())
     monkeypatch.setattr(program, "look", lambda *_, helps: MagicMock(problems=[]))
-    kube = SimpleNamespace(all=lambda *_: [{"metadata": {"name": "app", "uid": "1"}}])
+    kube = SimpleNamespace(all=lambda *_: [{"kind": "Application", "metadata": {"name": "app", "uid": "1"}}])
     program.check(kube, SimpleNamespace(namespace="argocd", skips=lambda _: False))
     assert refresh.call_count == refreshes
