@@ -40,6 +40,10 @@ struct TrialLab {
         timeout = profile.manifest.settle * testbed.slowdown
         badCommits = profile.gitOps == nil ? nil : try await BadCommitDraft(in: lab)
         backups = try await BackupJobs(in: scratch, of: profile, stores: stores, byHand: byHand)
+        // What a job does when its hour comes would be taken for the work of a section.
+        _ = try await lab.lines(on: lab.machines) { _ in
+            "systemctl kill --kill-whom=main --signal=STOP cron || true"
+        }
         _ = try await scratch.system.becomesHealthy(within: timeout)
         survey = try await scratch.survey()
     }
