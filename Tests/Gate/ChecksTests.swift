@@ -93,6 +93,19 @@ struct ChecksTests {
         #expect(try lacking(with: Verdict.ChangeVariant.allCases) == 0)
     }
 
+    @Test func `only a pass on restored data outweighs a failure on it`() throws {
+        let configuration = try Self.configuration("{lab: {vault: [Apply]}}")
+        func accepts(_ checks: ProvenVerdict...) throws -> Bool {
+            try decide(Self.play, by: configuration, checks: checks).isAccepted
+        }
+        let restored = Self.passed("Apply", case: "the change after RealBackup")
+        var failed = restored
+        failed.result = .failed
+        #expect(try !accepts(failed, Self.passed("Apply")))
+        #expect(try accepts(failed, Self.passed("Apply"), restored))
+        #expect(try !accepts(restored))
+    }
+
     @Test func `a fidelity gate stands for a class without a drill`() throws {
         let configuration = try Self.configuration("{lab: {dns: [Plan]}}")
         let refused = try decide("README.md", by: configuration, checks: [], asked: [.dns])

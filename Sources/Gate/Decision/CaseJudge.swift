@@ -45,7 +45,8 @@ struct CaseJudge {
             variant?.name()
             ?? (name == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate")
         let all = verdicts.filter {
-            $0.kind != nil && $0.profile == profile && $0.drill == name && $0.isAbout(variant)
+            $0.kind != nil && $0.profile == profile && $0.drill == name && $0.changeVariant == variant
+                && !$0.isAfterRestore
         }
         let own = all.filter { $0.kind != .apply || ($0.appliedTo != nil && $0.appliedTo == files.base) }
         guard !own.isEmpty else {
@@ -54,6 +55,17 @@ struct CaseJudge {
                 name: what, obstacles: [.drill(words ?? "there is no passed verdict: it was never run")])
         }
         var found = finding(what, among: own, of: profile, wanting: files.head, for: classes)
+        // A pass on the lab's own data says nothing about restored data.
+        let restored = verdicts.last {
+            $0.profile == profile && $0.drill == name && $0.isAfterRestore && $0.changeVariant == variant
+                && $0.materials == files.head && $0.appliedTo == files.base
+                && ($0.result == .failed || $0.result == .passed && ($0.isTrusted || !requiresSignature))
+        }
+        if let restored, restored.result == .failed {
+            found.obstacles.append(
+                .drill("run \(restored.run) failed with `--after`, and must pass with it: \(restored.reason)")
+            )
+        }
         found.isVariant = variant != nil
         guard variant == nil else { return found }
         found.applied = own.last {
@@ -263,11 +275,10 @@ extension Policy.Grant {
 }
 
 extension ProvenVerdict {
-    /// Whether it bears on the plain change, or on a variant.
-    ///
-    /// After a restore, a verdict does not say which data was touched. So only its failure counts.
-    fileprivate func isAbout(_ variant: Verdict.ChangeVariant?) -> Bool {
-        let own = Verdict.ChangeVariant.allCases.first { self.case.hasSuffix($0.name(of: "")) }
-        return own == variant && (result == .failed || !self.case.hasPrefix("\(Verdict.applyCase) after "))
+    fileprivate var changeVariant: Verdict.ChangeVariant? {
+        Verdict.ChangeVariant.allCases.first { self.case.hasSuffix($0.name(of: "")) }
     }
+
+    /// Such a verdict does not say which data was touched, so it cannot replace the plain one.
+    fileprivate var isAfterRestore: Bool { self.case.hasPrefix("\(Verdict.applyCase) after ") }
 }
