@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from Tests import slices
+from Tests import resume, slices
 
 #: A test that uses one of these fixtures is slow, also without the marker. It takes about so many seconds.
 SLOW_FIXTURES = {"generate": 10, "machine": 3, "mac": 3, "any_mac": 3, "ansible": 2, "conda": 2, "openbao": 1}
@@ -17,6 +17,7 @@ os.environ.setdefault("DRILLCTL", str(Path(__file__).parents[1] / ".build/debug/
 def pytest_addoption(parser):
     parser.addoption("--slice", type=int, metavar="N", help="only this slice of the slow tests; any number chooses one")
     parser.addoption("--changed", action="store_true", help="only a slice of the slow tests that suits recent commits")
+    parser.addoption("--resume", type=Path, metavar="FILE", help="all slow tests but those that FILE lists as passed")
     parser.addoption("--rounds", type=int, metavar="N", help="only the readers' generator, N rounds for each program")
     parser.addoption("--seed", type=int, default=0, metavar="N", help="the seed of the generator's first round")
 
@@ -24,7 +25,7 @@ def pytest_addoption(parser):
 def pytest_configure(config):
     if config.option.rounds is not None and config.option.rounds < 1:
         raise pytest.UsageError("--rounds must be 1 or more")
-    is_slice = config.option.changed or config.option.slice is not None
+    is_slice = config.option.changed or config.option.slice is not None or config.option.resume
     if not (config.option.markexpr or config.option.rounds or is_slice or config.args_source == config.ArgsSource.ARGS):
         config.option.markexpr = "not lab and not slow"
 
@@ -37,7 +38,12 @@ def pytest_collection_modifyitems(config, items):
         keep(config, items, {item.nodeid for item in items if "generate" in item.fixturenames})
     if config.option.changed or config.option.slice is not None:
         choose = changed_slice if config.option.changed else numbered_slice
-        keep(config, items, {test for group in choose(config, groups_of(items)) for test in group.tests})
+        others = [item for item in items if not item.get_closest_marker("always")]
+        keep(config, items, slices.tests(choose(config, groups_of(others))))
+    if config.option.resume:
+        progress = resume.Progress(config.option.resume, groups_of(items), config.rootpath)
+        config.pluginmanager.register(progress)
+        keep(config, items, slices.tests(progress.remaining()))
 
 
 def marker_of(item):
@@ -59,7 +65,7 @@ def mark_by_fixtures(items):
 def groups_of(items):
     groups = {}
     for item in items:
-        if (marker := marker_of(item)) and not item.get_closest_marker("always"):
+        if marker := marker_of(item):
             new = slices.Group(item.nodeid.partition("::")[0], marker.kwargs["minutes"])
             groups.setdefault((item.path, id(marker)), new).tests.append(item.nodeid)
     if not groups:

@@ -38,6 +38,10 @@ def minutes(groups):
     return sum(group.minutes for group in groups)
 
 
+def tests(groups):
+    return {test for group in groups for test in group.tests}
+
+
 def pack(groups):
     """All slices. A group that is longer than a slice gets one of its own."""
     packed = []
