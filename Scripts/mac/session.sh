@@ -96,6 +96,16 @@ exit_on_signals() {
     trap 'exit 143' TERM
 }
 
+# end_session STATUS: a calling script stops at Ctrl-C only if this one dies of the signal.
+end_session() {
+    close_ports
+    release_lock
+    rm -rf "$scratch"
+    [ "$1" = 130 ] || return 0
+    trap - INT
+    kill -INT $$
+}
+
 # ask STEP IN OUT ARGUMENT...: runs a step of guest/agent.py.
 ask() {
     local step=$1 in=$2 out=$3
@@ -132,7 +142,7 @@ open_session() {
 
     scratch=${TMPDIR:-/tmp}
     scratch=$(mktemp -d "${scratch%/}/drill-vm.XXXXXX")
-    trap 'close_ports; release_lock; rm -rf "$scratch"' EXIT
+    trap 'end_session $?' EXIT
     exit_on_signals
     # The reader of this output may end first, and the evidence must still come back.
     trap : PIPE

@@ -76,6 +76,7 @@ struct Drillctl: AsyncParsableCommand {
 
     /// Prints an error and exits; the parser prints help and usage errors itself.
     private static func leave(with error: any Error) -> Never {
+        if error is ExitCode { Interrupt.passOn() }
         let problem = error is ExitCode ? Output.problem : nil
         if problem == nil, error is ExitCode || exitCode(for: error) != .failure { exit(withError: error) }
         if let mistakes = error as? RunbookError {

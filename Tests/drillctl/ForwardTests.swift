@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [("SIGINT", 130), ("SIGKILL", -9), ("down", 0)] as [(String, Int32)])
+    @Test(arguments: [("SIGINT", -2), ("SIGKILL", -9), ("down", 0)] as [(String, Int32)])
     func listensOnLoopbackOnlyAndOnlyWhileItRuns(_ ending: String, _ exit: Int32) async throws {
         let seen = try await forward(["erp.lab.test:443"], endedBy: ending)
         let port = try #require(seen.printed.firstMatch(of: /https:\/\/erp\.lab\.test:([0-9]+)\//)).1

@@ -18,6 +18,17 @@ import Testing
         }
     }
 
+    @Test func afterTheCleanUpTheProcessDiesOfCtrlC() async {
+        await #expect(processExitsWith: .signal(SIGINT)) {
+            try? await Interrupt.guarding("the drill") {
+                try await Task.sleep(for: .seconds(1))
+                kill(getpid(), SIGINT)
+                try await Task.sleep(for: .seconds(30))
+            }
+            Interrupt.passOn()
+        }
+    }
+
     @Test func betweenThePartsCtrlCEndsTheProcess() async {
         await #expect(processExitsWith: .signal(SIGINT)) {
             try await Interrupt.guarding("the first part") { try await Task.sleep(for: .seconds(1)) }

@@ -26,7 +26,8 @@ enum Interrupt {
             await work.result
         } listener: { number in
             guard caught.note(number) else {
-                if number != SIGHUP { _exit(128 + number) }
+                if number == SIGINT { StopSignals.end(by: number) }
+                if number == SIGTERM { _exit(128 + number) }
                 return
             }
             // Printed before the cancellation, since another thread announces the end of the teardown.
@@ -35,9 +36,18 @@ enum Interrupt {
         }
         guard let number = caught.number else { return try result.get() }
         tell("\(what) is torn down; \(leftovers())")
+        if number == SIGINT { hasSeenCtrlC.store(true, ordering: .relaxed) }
         throw ExitCode(128 + number)
     }
 
+    /// Ends the process by SIGINT if Ctrl-C has stopped its work, so that a script which has called it stops too.
+    static func passOn() {
+        guard hasSeenCtrlC.load(ordering: .relaxed) else { return }
+        fflush(nil)
+        StopSignals.end(by: SIGINT)
+    }
+
+    private static let hasSeenCtrlC = Atomic(false)
     private static let names = [SIGINT: "Ctrl-C", SIGTERM: "SIGTERM", SIGHUP: "the terminal is gone"]
 }
 

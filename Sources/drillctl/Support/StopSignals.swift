@@ -35,13 +35,15 @@ final class StopSignals: Sendable {
     }
 
     /// A shell stops its script only if the program has died of the signal, so an exit status would not do.
-    private static func end(by number: Int32) {
+    static func end(by number: Int32) -> Never {
         signal(number, SIG_DFL)
         // The threads of Dispatch block signals.
         var none = sigset_t()
         sigemptyset(&none)
         pthread_sigmask(SIG_SETMASK, &none, nil)
-        kill(getpid(), number)
+        raise(number)
+        // The first process of a container does not die of a signal.
+        _exit(128 + number)
     }
 
     /// Whether SIGHUP is ignored already, as under `nohup`, so that this process must outlive its terminal.
