@@ -14,15 +14,17 @@ extension String {
         self + String(repeating: " ", count: Swift.max(0, width - count))
     }
 
-    /// The text in lines of at most this width, broken at spaces where that is possible.
+    /// The text in lines of at most this width.
+    ///
+    /// A longer word, such as a host name, stays whole on a line of its own.
     func wrapped(to width: Int) -> [String] {
-        var (lines, rest) = ([String](), self[...])
-        while rest.count > width {
-            let line = rest.prefix(width + 1).lastIndex(of: " ").map { rest[..<$0] } ?? rest.prefix(width)
-            lines.append(String(line))
-            rest = rest[line.endIndex...].drop { $0 == " " }
+        split(separator: " ").reduce(into: []) { lines, word in
+            if let last = lines.last, last.count + 1 + word.count <= width {
+                lines[lines.count - 1] += " \(word)"
+            } else {
+                lines.append(String(word))
+            }
         }
-        return lines + [String(rest)]
     }
 }
 

@@ -62,6 +62,21 @@ import Testing
         #expect(table.hasSuffix(words) == (lowered == true))
     }
 
+    @Test func `breaks no host name, and still lines up`() async throws {
+        let host = "documents.accounting.office.example.org"
+        let table = try await withScratch { folder in
+            let store = EvidenceStore(root: folder)
+            var verdict = Verdict.sample(drill: "Loss", case: "the disk of \(host) is lost")
+            verdict.unreadStores = [host]
+            let run = try store.openRun(RunRecord(), signedBy: nil)
+            try run.beginCase(verdict, redactor: .none).finish(verdict)
+            return try store.verdicts().table()
+        }
+        #expect(table.ranges(of: host).count == 2, "\(table)")
+        let lines = table.components(separatedBy: "\n")
+        #expect(lines[0].split(separator: "LOST")[0].count == lines[1].split(separator: "3 of 120")[0].count)
+    }
+
     @Test func `fits 120 columns, and says a repeated note once`() async throws {
         let table = try await withScratch { folder in
             let store = EvidenceStore(root: folder)

@@ -128,19 +128,26 @@ extension VerdictList {
         ].map(\.withoutControls)
     }
 
-    /// The columns' widths, which fit 120 characters; the name gets what the others leave.
+    /// The columns' widths, which fit 120 characters unless single words need more; the name gets what the others leave.
     private static func widths(of rows: [[String]]) -> [Int] {
-        var widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
-        for column in widths.indices.dropFirst() { widths[column] = min(widths[column], 26) }
-        widths[0] = min(widths[0], 120 - widths.dropFirst().reduce(0) { $0 + $1 + 2 })
-        return widths
+        func width(of column: Int, limit: Int) -> Int {
+            let cells = rows.map { $0[column] }
+            let whole = cells.map(\.count).max() ?? 0
+            let longestWord = cells.flatMap { $0.split(separator: " ") }.map(\.count).max() ?? 0
+            return min(whole, max(limit, longestWord + indent.count))
+        }
+        let others = rows[0].indices.dropFirst().map { width(of: $0, limit: 26) }
+        return [width(of: 0, limit: 120 - others.reduce(0) { $0 + $1 + 2 })] + others
     }
+
+    private static let indent = "  "
 
     /// One row; a cell that is too wide goes on in further lines, indented.
     private static func lines(_ cells: [String], widths: [Int], color: Bool) -> [String] {
         let parts = zip(cells, widths).map { cell, width in
             cell.count <= width
-                ? [cell] : cell.wrapped(to: width - 2).enumerated().map { $0 == 0 ? $1 : "  " + $1 }
+                ? [cell]
+                : cell.wrapped(to: width - indent.count).enumerated().map { $0 == 0 ? $1 : indent + $1 }
         }
         return (0..<(parts.map(\.count).max() ?? 0)).map { row in
             var line = zip(parts, widths).enumerated().map { column, cell in
