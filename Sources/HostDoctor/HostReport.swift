@@ -41,8 +41,10 @@ public struct HostReport: Sendable {
             finding.remedy.map { HostCheck.missing(finding.name, finding.seen, remedy: $0) }
                 ?? .good(finding.name, finding.seen)
         }
-        let limits = profile.plan.limitsContainers && !profile.plan.playsNeedVMs ? [controllers] : []
-        let (hasResolver, hasDownloads) = (profile.plan.hasResolver, profile.manifest.downloads != nil)
+        var limits = profile.plan.limitsContainers && !profile.plan.playsNeedVMs ? [controllers] : []
+        if !profile.plan.playsNeedVMs, let confined = HostCheck.appArmor() { limits.append(confined) }
+        let hasResolver = profile.plan.hasResolver
+        let hasDownloads = profile.manifest.downloads != nil
         let servers = [
             hasResolver ? ("dnsmasq", "the lab's names") : nil, hasDownloads ? ("squid", "downloads") : nil,
             hasResolver && hasDownloads ? ("haproxy", "downloads") : nil,

@@ -50,6 +50,9 @@ runuser --user "$user" -- env "XDG_RUNTIME_DIR=/run/user/$uid" \
 # By owner, since a new group would reach only later logins, and Lima keeps one open.
 echo "KERNEL==\"kvm\", OWNER=\"$user\"" >/etc/udev/rules.d/70-recovery-drills-kvm.rules
 [ ! -e /dev/kvm ] || chown "$user" /dev/kvm
+# k3s needs this module, and a container machine cannot load it.
+echo br_netfilter >/etc/modules-load.d/recovery-drills.conf
+modprobe br_netfilter || say "br_netfilter cannot be loaded, so k3s will not run on container machines"
 
 platform=debian12
 [ "$(uname -m)" != aarch64 ] || platform=debian12-aarch64

@@ -50,7 +50,9 @@ extension PlayCheck {
             return "cgroup controllers, and \(obstacle); \(obstacle.remedy)"
         }
         // Without it, a pod's answer from a Service on the same node is lost.
-        return exists("/proc/sys/net/bridge") ? nil : "a module of the host; run `sudo modprobe br_netfilter`"
+        guard !exists("/proc/sys/net/bridge") else { return nil }
+        return
+            "a module of the host; run `sudo modprobe br_netfilter`, and add its name to /etc/modules for the next boot"
     }
 
     private var declaredCollections: String {
