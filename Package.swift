@@ -1,13 +1,17 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-let strict: [SwiftSetting] = [
-    .treatAllWarnings(as: .error),
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("InternalImportsByDefault"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
-]
+/// Only this project's CI sets the variable, so that a warning of a newer compiler stops no user's build.
+let warnings: [SwiftSetting] =
+    Context.environment["SWIFT_WARNINGS_AS_ERRORS"] == "1" ? [.treatAllWarnings(as: .error)] : []
+
+let strict: [SwiftSetting] =
+    warnings + [
+        .enableUpcomingFeature("ExistentialAny"),
+        .enableUpcomingFeature("InternalImportsByDefault"),
+        .enableUpcomingFeature("MemberImportVisibility"),
+        .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
+    ]
 
 let subprocess = Target.Dependency.product(name: "Subprocess", package: "swift-subprocess")
 let mustache = Target.Dependency.product(name: "Mustache", package: "swift-mustache")
@@ -62,12 +66,13 @@ let package = Package(
         .executable(name: "keyless", targets: ["keyless"]),
         .library(name: "DrillTesting", targets: ["DrillTesting", "DrillKit"]),
     ],
+    // A build takes only fixes of the tested releases.
     dependencies: [
-        .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
-        .package(url: "https://github.com/apple/swift-system", from: "1.8.1"),
-        .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2"),
-        .package(url: "https://github.com/jpsim/Yams", from: "6.2.2"),
-        .package(url: "https://github.com/hummingbird-project/swift-mustache", from: "2.1.1"),
+        .package(url: "https://github.com/apple/swift-argument-parser", .upToNextMinor(from: "1.8.2")),
+        .package(url: "https://github.com/apple/swift-system", .upToNextMinor(from: "1.8.1")),
+        .package(url: "https://github.com/swiftlang/swift-subprocess", .upToNextMinor(from: "1.0.2")),
+        .package(url: "https://github.com/jpsim/Yams", .upToNextMinor(from: "6.2.2")),
+        .package(url: "https://github.com/hummingbird-project/swift-mustache", .upToNextMinor(from: "2.1.1")),
     ],
     targets: [
         .systemLibrary(
@@ -129,18 +134,21 @@ let package = Package(
             python: ["components": ["install"]]),
         module("DrillEngine", engineParts + [subprocess]),
         module(
-            "DrillComponents", engineParts + ["DrillEngine", "LabTools", subprocess, yams],
+            "LabInfrastructure", engineParts + ["DrillEngine", "LabTools", subprocess, yams],
             embedding: [
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
-                "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh",
-                "Profile/introduce.sh", "Machine/loop_disk.sh", "OpenTofu/plan.sh",
+                "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh", "Operator/introduce.sh",
             ],
-            python: [
-                "components": [
-                    "services", "chain", "disk", "damage", "containers", "jobs", "cron", "postgres_client",
-                    "run_ansible",
-                ]
-            ]),
+            python: ["components": ["postgres_client", "run_ansible"]]),
+        module(
+            "LabComponents", engineParts + ["DrillEngine", "LabInfrastructure"],
+            python: ["components": ["chain", "disk", "damage", "containers", "jobs", "cron"]]),
+        module(
+            "ManifestRuntime",
+            engineParts + ["DrillEngine", "LabTools", "LabInfrastructure", "LabComponents"],
+            embedding: ["Provisioning/loop_disk.sh", "OpenTofu/plan.sh"], python: ["components": ["services"]]
+        ),
+        module("DrillComponents", ["LabInfrastructure", "LabComponents", "ManifestRuntime"]),
         module(
             "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams],
             python: ["plays": ["read_plays"], "components": ["watch_reads", "sites"]]),

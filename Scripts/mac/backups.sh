@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154
 # Sends the real backups that the manifests name to the VM, for one command. Part of session.sh; guest/backups.py is
-# the other side, and Sources/DrillComponents/Backups has the same rules for the folder and for a pattern.
+# the other side, and Sources/ManifestRuntime/Backups has the same rules for the folder and for a pattern.
 
 # newest_match PATTERN: prints the newest regular file below the current folder that matches. find follows no link.
 newest_match() {

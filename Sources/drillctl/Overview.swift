@@ -8,7 +8,8 @@ struct Overview: ParsableCommand {
         commandName: "drillctl", abstract: Drillctl.configuration.abstract,
         discussion: """
             A drill restores a sandbox of your lab, injects a real fault, follows your runbook, and checks what was \
-            lost. To begin, run setup, init, validate and run in the git repository of your lab.
+            lost. To begin, run setup, init and up in the git repository of your lab. Then run init again, which \
+            drafts the drills, and start them with run.
 
             These are the most common commands. `drillctl --help-hidden` lists all commands and the exit \
             statuses.

@@ -1,7 +1,9 @@
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 struct ArgoReactionsTests {
     @Test(arguments: [(true, "Succeeded", true), (false, "Succeeded", false), (true, "Failed", false)])

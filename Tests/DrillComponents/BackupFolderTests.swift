@@ -6,7 +6,9 @@ import Foundation
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// Which real backup a case gets, and who decides that.
 struct BackupFolderTests {

@@ -2,7 +2,9 @@ import Boundary
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// What probes and commands give as the cause of a failure.
 struct CauseTests {

@@ -1,6 +1,8 @@
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// When a fault counts as gone after the recovery.
 struct ConfirmProbeTests {

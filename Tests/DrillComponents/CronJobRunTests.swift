@@ -2,7 +2,9 @@ import Boundary
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// The script of `cronjob.run`, with a stand-in for kubectl whose job has had a failed pod when it is first asked.
 struct CronJobRunTests {

@@ -3,7 +3,9 @@ import Machines
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// How the components for disks, the network and memory are read; `Tests/verdicts` runs them.
 struct EverydayFaultsTests {

@@ -4,7 +4,9 @@ import Machines
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// A manifest that names the built-in base, and what is said about Argo CD's Applications.
 struct GitOpsTests {

@@ -4,7 +4,9 @@ import Foundation
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// A healthy volume of the claim shop/data with two replicas, as the API server describes it.
 private let objects = """

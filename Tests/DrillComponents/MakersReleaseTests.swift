@@ -3,8 +3,10 @@ import Foundation
 import Machines
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
 @testable import LabTools
+@testable import ManifestRuntime
 
 /// Tools for arm64 from their makers, here from a server on loopback.
 struct MakersReleaseTests {

@@ -5,7 +5,9 @@ import Machines
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// A small profile in a temporary folder.
 final class ProfileFixture {

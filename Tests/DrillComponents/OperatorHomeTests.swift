@@ -2,7 +2,9 @@ import Boundary
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 @Suite struct OperatorHomeTests {
     /// The files that are kept of a home in which a kubeconfig and a file of `~/lab` are new.

@@ -2,7 +2,9 @@ import Evidence
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// `Tests/guard/test_results.py` shows that the callback writes such files.
 struct PlaybookResultsTests {

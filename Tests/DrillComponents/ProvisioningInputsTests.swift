@@ -1,6 +1,8 @@
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// Whatever a play could read is in the checkpoint's key, or hidden from plays.
 struct ProvisioningInputsTests {

@@ -1,6 +1,8 @@
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 struct ProvisioningRecordTests {
     private let edited = ProvisioningRecord(done: ["a", "b", "c"], inputs: "now")

@@ -2,7 +2,9 @@ import Boundary
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// A replica's folder as Longhorn 1.10.1 writes it, for a volume of 1 GiB.
 private final class Replica {

@@ -1,7 +1,9 @@
 import DrillEngine
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 struct ReplicaDigestsTests {
     /// Two snapshots in replicas on pi1, pi2 and so on; only the digests of the second are given.

@@ -1,6 +1,8 @@
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// Which steps an edited file needs.
 struct RolloutTests {

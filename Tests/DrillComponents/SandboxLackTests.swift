@@ -1,7 +1,9 @@
 import Basics
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// A runbook is blamed only for its own faults.
 struct SandboxLackTests {

@@ -2,7 +2,9 @@ import DrillManifest
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// The JSON Schema for editors knows what the decoder knows; `make lint` holds the manifests against it.
 struct SchemaTests {

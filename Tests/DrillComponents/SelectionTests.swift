@@ -1,7 +1,9 @@
 import DrillEngine
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// `swift test` must not be green with a selection that drills nothing.
 struct SelectionTests {

@@ -2,7 +2,9 @@ import Boundary
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// One-line stores against real servers that are set up as Bitnami's charts do, in a network of their own.
 struct StoreLoginTests {

@@ -2,8 +2,10 @@ import DrillManifest
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
 @testable import LabTools
+@testable import ManifestRuntime
 
 struct ToolLockTests {
     @Test func `a profile without tools gets no file, which would make its tree dirty`() throws {

@@ -4,7 +4,9 @@ import Machines
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 @testable import ProjectSetup
 
 /// What `drillctl init` makes of an inventory's variables and of the plays' tasks.

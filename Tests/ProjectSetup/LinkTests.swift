@@ -5,7 +5,9 @@ import ProjectSetup
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// Symbolic links in a user's repository.
 struct LinkTests {

@@ -5,7 +5,9 @@ import Machines
 import ProjectSetup
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// What `drillctl validate` says about plays.
 struct PlayCheckTests {

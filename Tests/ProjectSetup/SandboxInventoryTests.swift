@@ -1,6 +1,8 @@
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 @testable import ProjectSetup
 
 struct SandboxInventoryTests {

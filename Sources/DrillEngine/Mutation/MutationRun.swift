@@ -107,7 +107,7 @@ public final class MutationRun: Sendable {
             if let reason = exemption.need(in: without, asWritten: written) {
                 (result.finding, result.reason) = (.needed, reason)
             } else if without.result != .passed {
-                // A bad night that fails anyway takes nothing from the plain case's answer.
+                // This bad night also fails with the entry, so it cannot show whether the entry is needed.
                 if case .mayDiffer = exemption, written.badNight != nil, written.result == .failed {
                     continue
                 }

@@ -110,7 +110,7 @@ struct ParallelWays {
         findings.append(
             Finding(
                 .question, .alternative, line: line,
-                "\(way) seems to be another way than \(first), and would run after it; "
+                "\(way) seems to be an alternative to \(first), but both would run; "
                     + "give each its `cases`, or set `run: never` or `run: always`",
                 suggest: .rule(subject, line: line, "cases: [CASE]")))
     }

@@ -4,7 +4,9 @@ import Foundation
 import Machines
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 struct DownloadsTests {
     private func manifest(downloads: String, schema: Int = 1) throws -> ProfileManifest {

@@ -3,7 +3,9 @@ import DrillEngine
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// The hostile suite's attempts on the download proxy: each is refused by its rule, and reaches the sink without it.
 @Suite(.enabled(if: HostFiles.isExecutable("/usr/sbin/squid"), "needs squid: Scripts/setup.sh --tests"))

@@ -7,7 +7,9 @@ import Machines
 import Synchronization
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// Names and downloads under `schema: 2`, on a real machine and in a network behind it, as a pod has one.
 @Suite(.enabled(if: HostFiles.isExecutable("/usr/sbin/haproxy"), "needs HAProxy: Scripts/setup.sh --tests"))

@@ -4,7 +4,9 @@ import DrillManifest
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// The download proxy on a stand-in for the host, and a sandbox that reaches it by the proxy's port.
 struct ProxyArena {

@@ -4,7 +4,9 @@ import Runbooks
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// What a manifest says under `gates` for Parity, Canary and Idempotence.
 struct GateSettingsTests {

@@ -1,7 +1,9 @@
 import Evidence
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 struct IdempotenceTests {
     private func checks(

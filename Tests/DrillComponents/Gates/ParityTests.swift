@@ -5,7 +5,9 @@ import Foundation
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 struct ParityTests {
     private static let declarations = """

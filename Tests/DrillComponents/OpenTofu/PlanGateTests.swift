@@ -3,7 +3,9 @@ import Foundation
 import StrictYAML
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// The keys of the gate `Plan`.
 struct PlanGateTests {

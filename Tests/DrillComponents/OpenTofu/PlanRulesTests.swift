@@ -1,7 +1,9 @@
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// The rules, on plans of one change each, written by hand.
 struct PlanRulesTests {

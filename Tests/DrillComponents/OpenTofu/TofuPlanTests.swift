@@ -2,7 +2,9 @@ import DrillManifest
 import Foundation
 import Testing
 
-@testable import DrillComponents
+@testable import LabComponents
+@testable import LabInfrastructure
+@testable import ManifestRuntime
 
 /// What is read as a plan, and what is not.
 struct TofuPlanTests {

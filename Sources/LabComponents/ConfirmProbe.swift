@@ -1,0 +1,74 @@
+import Boundary
+package import DrillEngine
+import DrillManifest
+import Machines
+package import StrictYAML
+
+/// A probe under a case's `confirm`: it must not hold before the fault, must hold with it, and must not hold afterwards.
+package struct ConfirmProbe: Sendable {
+    /// What the probe says when it is asked once.
+    package enum Answer: Equatable {
+        /// The fault is there; with what was seen.
+        case holds(String)
+        case doesNotHold
+        /// It timed out, or could not be run, and so shows nothing; with the error.
+        case none(String)
+    }
+
+    /// The keys that it has beside the probe's own.
+    static let keys = ["within", "history"]
+
+    package let probe: any Probe
+    /// How long the fault may take to show, and to go.
+    package let within: Duration
+    /// Whether the probe reads what has happened, such as a log, so that it still holds after a recovery.
+    package let readsHistory: Bool
+    /// The folder that the fault is on, if it harms nothing else.
+    package var folder: MachineFolder?
+
+    package func ask(in testbed: Testbed) async throws -> Answer {
+        do {
+            return .holds(try await probe.check(in: testbed))
+        } catch {
+            try Task.checkCancellation()
+            let isSilent =
+                switch error {
+                case let error as NotYet: error.isTimeout
+                case let error as DrillError: error.isTimeout
+                default:
+                    error is ControlError || error is MachineError || error is WaitError
+                        || error is BoundaryError
+                }
+            return isSilent ? .none("\(error)") : .doesNotHold
+        }
+    }
+
+    /// Asks until the fault is gone or the time is over; returns the last word, and whether it had held meanwhile.
+    ///
+    /// A fault such as packet loss shows only now and then. So it is gone after two misses in a row, or after five once
+    /// it has been seen again.
+    package static func awaitEnd(
+        within timeout: Duration, every pause: Duration, _ ask: () async throws -> Answer
+    ) async throws -> (answer: Answer, hasHeld: Bool) {
+        let deadline = ContinuousClock.now + timeout
+        var misses = 0
+        var hasHeld = false
+        while true {
+            let answer = try await ask()
+            if case .holds = answer { hasHeld = true }
+            misses = answer == .doesNotHold ? misses + 1 : 0
+            if misses == (hasHeld ? 5 : 2) || (misses == 0 && .now >= deadline) { return (answer, hasHeld) }
+            if misses == 0 { try await Task.sleep(for: pause) }
+        }
+    }
+}
+
+extension ConfirmProbe {
+    package init(_ node: YAMLNode, _ components: Components) throws {
+        let keys = try node.anyMapping()
+        try self.init(
+            probe: components.probe(node, more: Self.keys),
+            within: keys["within"]?.duration() ?? .seconds(60),
+            readsHistory: keys["history"]?.bool() ?? false)
+    }
+}

@@ -1,0 +1,114 @@
+import Boundary
+package import DrillEngine
+import Machines
+
+/// A probe that needs to do less if it has just held, and nothing was done to the lab since.
+protocol RepeatableProbe: Probe {
+    var repeated: Self { get }
+}
+
+/// A probe that cannot hold without certain machines.
+package protocol MachineProbe: Probe {
+    func needs(_ machine: String) -> Bool
+}
+
+/// Waits for several probes, and says what keeps them from holding.
+package struct HealthCheck: Sendable {
+    /// The probes with their names, in the order in which they are awaited.
+    package let probes: [(name: String, probe: any Probe)]
+
+    package init(probes: [(name: String, probe: any Probe)]) { self.probes = probes }
+
+    /// The same check for a lab that has just passed it.
+    package var repeated: HealthCheck {
+        HealthCheck(probes: probes.map { ($0, ($1 as? any RepeatableProbe)?.repeated ?? $1) })
+    }
+
+    /// Waits until all probes hold, and returns what each of them saw.
+    ///
+    /// Only one probe is polled at a time, since a lab that is starting needs the cores. What held while a later probe
+    /// did not may have broken since, so with `together` it is checked again.
+    ///
+    /// - Throws: `Unhealthy` with every probe that does not hold when the time is over.
+    package func wait(in testbed: Testbed, within timeout: Duration, together: Bool = true) async throws
+        -> [String:
+        String]
+    {
+        guard timeout > .zero else { return try await check(in: testbed) }
+        return try await KubernetesConnection.shared(in: testbed) {
+            try await poll(in: testbed, until: .now + timeout, together: together)
+        }
+    }
+
+    private func poll(in testbed: Testbed, until deadline: ContinuousClock.Instant, together: Bool)
+        async throws -> [String: String]
+    {
+        var seen: [String: String] = [:]
+        var outdated: Set<String> = []
+        repeat {
+            for (name, probe) in probes where seen[name] == nil {
+                while seen[name] == nil {
+                    do {
+                        seen[name] = try await probe.check(in: testbed)
+                    } catch {
+                        try Task.checkCancellation()
+                        // The last check names all that is wrong, and a probe that is slow to answer is never cut off.
+                        guard .now < deadline, !(error is Hopeless) else {
+                            return try await check(in: testbed)
+                        }
+                        BringUp.noteObstacle("\(name): \(error)")
+                        if together { outdated = Set(seen.keys) }
+                        try await Task.sleep(for: probe.interval * testbed.slowdown)
+                    }
+                }
+            }
+            let again = await Self.results(of: probes.filter { outdated.contains($0.name) }, in: testbed)
+            for (name, result) in again { seen[name] = try? result.get() }
+            outdated = []
+        } while seen.count < probes.count
+        return seen
+    }
+
+    /// Checks all probes once, side by side.
+    ///
+    /// - Throws: `Unhealthy` with every probe that does not hold.
+    package func check(in testbed: Testbed) async throws -> [String: String] {
+        let results = try await KubernetesConnection.shared(in: testbed) {
+            await Self.results(of: probes, in: testbed)
+        }
+        try Task.checkCancellation()
+        let problems = probes.compactMap { name, _ -> String? in
+            if case .failure(let error)? = results[name] { "\(name): \(error)" } else { nil }
+        }
+        guard problems.isEmpty else { throw Unhealthy(problems) }
+        return results.compactMapValues { try? $0.get() }
+    }
+
+    /// Checks all probes once, side by side, and returns as soon as one of them does not hold.
+    package func anyFails(in testbed: Testbed) async -> Bool {
+        await withTaskGroup { group in
+            for (_, probe) in probes { group.addTask { (try? await probe.check(in: testbed)) == nil } }
+            defer { group.cancelAll() }
+            for await fails in group where fails { return true }
+            return false
+        }
+    }
+
+    private static func results(
+        of probes: [(name: String, probe: any Probe)], in testbed: Testbed
+    ) async -> [String: Result<String, any Error>] {
+        await withTaskGroup(of: (String, Result<String, any Error>).self) { group in
+            for (name, probe) in probes {
+                group.addTask {
+                    // With the call inside the tuple, a release build of Swift 6.3 leaves the name unwritten.
+                    let result: Result<String, any Error>
+                    do { result = .success(try await probe.check(in: testbed)) } catch {
+                        result = .failure(error)
+                    }
+                    return (name, result)
+                }
+            }
+            return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package import DrillEngine
+import StrictYAML
+
+/// `cronjob.run`: runs a CronJob's job now, as its schedule would, and waits until it has succeeded.
+package struct CronJobRun: Action, Component {
+    static let keys = ["cronJob", "timeout"]
+
+    package let cronJob: ObjectName
+    private var timeout = Duration.seconds(120)
+
+    package init(_ name: String) { cronJob = ObjectName(name) }
+
+    init(_ keys: YAMLMapping, _ components: Components) throws {
+        cronJob = try ObjectName(keys.require("cronJob"))
+        timeout = try keys["timeout"]?.duration() ?? timeout
+    }
+
+    package var summary: String { "the CronJob \(cronJob)" }
+    package var target: String { "the lab" }
+
+    /// The job is removed afterwards, since its pod would keep its claims from being deleted.
+    package var script: String {
+        #"""
+        k() { \#(cronJob.kubectl) "$@"; }
+        suspended=$(k get cronjob \#(cronJob.name) --output='jsonpath={.spec.suspend}')
+        [ "$suspended" != true ] || { echo "it is suspended" >&2; exit \#(JobNeverRuns.status); }
+        job=$(k create job "drill-$RANDOM$RANDOM" --from=cronjob/\#(cronJob.name) --output=name)
+        trap 'k delete "$job" --wait=false >/dev/null' EXIT
+        # A pod that fails is not the end: the job may try again.
+        until ended=$(k get "$job" --output='jsonpath={.status.conditions[?(@.status=="True")].type}')
+            [[ " $ended " =~ \ (Complete|Failed)\  ]]; do
+            [ "$SECONDS" -lt \#(timeout.components.seconds) ] || { echo "its job has not ended after $SECONDS s" >&2; exit 1; }
+            sleep 0.5
+        done
+        [[ $ended != *Failed* ]] || { echo "its job has failed: $(k logs "$job" --all-containers --tail=1 2>&1)" >&2; exit 1; }
+        """#
+    }
+
+    package func perform(in testbed: Testbed) async throws {
+        try await testbed.runJob(summary, by: script, timeout: timeout + .seconds(30))
+    }
+}

@@ -1,0 +1,57 @@
+package import DrillEngine
+import DrillManifest
+import LabInfrastructure
+import StrictYAML
+
+/// `job.run`: has a machine's own cron or systemd start one of its jobs now, and waits until that has ended.
+package struct JobRun: Action, Component {
+    static let keys = ["on", "job", "timeout"]
+
+    package let job: String
+    package let target: String
+    private let timeout: Duration
+
+    init(_ keys: YAMLMapping, _ components: Components) throws {
+        job = try keys.require("job").string(
+            matching: /\S+\.timer|\/etc\/cron\.\w+ly\/.+|(?:\/etc\/cron|crontab of ).*: .+/,
+            "a job such as `backup.timer`, `/etc/cron.daily/backup` or `crontab of root: NAME`")
+        target = try components.machine(keys.require("on"))
+        timeout = try keys["timeout"]?.duration() ?? .seconds(300)
+    }
+
+    package var summary: String { "the job `\(job)`" }
+
+    /// The script that starts a job of a machine, or without one lists them all.
+    package static func script(starting job: String?) -> String {
+        let loader = """
+            import sys, types
+            sys.modules["cron"] = types.ModuleType("cron")
+            exec(sys.argv.pop(1), vars(sys.modules["cron"]))
+            exec(sys.argv.pop(1))
+            """
+        let sources = [PackageResources.cron_py, PackageResources.jobs_py].map {
+            String(decoding: $0, as: UTF8.self)
+        }
+        // A job may look for a running copy of itself among the arguments of all processes, and must not find its name.
+        return "JOB=\((job ?? "").asShellWord) exec python3 -IS -c "
+            + ([loader] + sources).map(\.asShellWord).joined(separator: " ")
+    }
+
+    package func perform(in testbed: Testbed) async throws {
+        try await testbed.runJob(
+            "\(summary) on \(target)", by: Self.script(starting: job), on: target, timeout: timeout)
+    }
+}
+
+extension Testbed {
+    /// Runs the script that starts a job.
+    ///
+    /// - Throws: `JobNeverRuns`, or `NotYet` if it has run and failed.
+    func runJob(_ name: String, by script: String, on machine: String? = nil, timeout: Duration) async throws
+    {
+        let output = try await run(["bash", "-euo", "pipefail", "-c", script], on: machine, timeout: timeout)
+        let said = output.lastLine ?? "exit status \(output.exit)"
+        guard output.exit != JobNeverRuns.status else { throw JobNeverRuns(name, because: said) }
+        guard output.exit == 0 else { throw NotYet("\(name): \(said)") }
+    }
+}

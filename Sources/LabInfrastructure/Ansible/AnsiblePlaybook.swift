@@ -1,0 +1,186 @@
+import Boundary
+package import DrillEngine
+package import DrillManifest
+import Evidence
+package import Foundation
+package import Machines
+package import StrictYAML
+import Synchronization
+
+/// A playbook of the profile, run from the operator's side as in production.
+package struct AnsiblePlaybook: Provisioner {
+    /// The playbook and the inventory, relative to the profile's folder.
+    package let playbook: String
+    package let inventory: String
+    /// Further arguments of `ansible-playbook`.
+    private let options: [String]
+
+    /// The name of the sandbox's log with the output of all playbooks, without secrets.
+    package static let fullLog = "plays"
+    /// Only for a play that hangs: one that installs a cluster may rightly wait for more than an hour in all.
+    private static let timeout = Duration.seconds(4 * 3600)
+    /// The output of the one that runs, in the operator's home.
+    private static let log = ".ansible.log"
+    /// The file of its ``PlaybookResults``, in the same place.
+    private static let results = ".ansible-results.json"
+
+    /// One for each playbook of an `ansible` step, in their order.
+    package static func all(in node: YAMLNode, files: ProfileFiles) throws -> [AnsiblePlaybook] {
+        let keys = try node.mapping(keys: ["playbook", "inventory", "vars", "tags", "skipTags"])
+        let inventory = try files.path(keys.require("inventory"))
+        var options = try options(
+            withVariablesIn: (keys["vars"]?.oneOrMany() ?? []).map(files.path), of: files)
+        for (key, option) in [("tags", "--tags"), ("skipTags", "--skip-tags")] {
+            options += try (keys[key]?.oneOrMany() ?? []).map { "\(option)=\(try $0.string())" }
+        }
+        return try keys.require("playbook").oneOrMany().map {
+            AnsiblePlaybook(playbook: try files.path($0), inventory: inventory, options: options)
+        }
+    }
+
+    /// The options that give a playbook its stand-ins.
+    static func options(withVariablesIn paths: [String], of files: ProfileFiles) -> [String] {
+        // Variables beside a playbook outrank the inventory's, and may name production's port.
+        paths.map { "--extra-vars=@\($0)" }
+            + (files.tree == nil ? [] : ["--extra-vars=ansible_port=22 ansible_ssh_port=22"])
+    }
+
+    /// The arguments of `ansible-playbook`.
+    package var arguments: [String] { ["--inventory", inventory] + options + [playbook] }
+
+    /// The files that it names, and the folders of variables that Ansible reads beside them.
+    package var ownFiles: [String] {
+        let beside = [playbook, inventory].flatMap { (path: String) -> [String] in
+            let folder: [String] = path.split(separator: "/").dropLast().map(String.init)
+            return ["group_vars", "host_vars"].map { name in
+                (folder + [name]).joined(separator: "/")
+            }
+        }
+        return [playbook, inventory] + beside + variableFiles
+    }
+
+    /// The files under `vars`, whose values outrank all others.
+    package var variableFiles: [String] {
+        options.compactMap { $0.wholeMatch(of: /--extra-vars=@(.+)/).map { String($0.1) } }
+    }
+
+    /// The options that leave tasks out by their tags.
+    var skipping: [String] { options.filter { $0.hasPrefix("--skip-tags") } }
+
+    /// Its playbook with its tags, since two steps may run parts of one.
+    package var title: String {
+        ([playbook] + options.filter { !$0.hasPrefix("--extra-vars") }).joined(separator: " ")
+    }
+
+    package var summary: String { "run \(title)" }
+
+    /// Runs it, and reports each play when it begins.
+    package func provision(_ testbed: Testbed, progress: BringUp) async throws {
+        let (exit, output, file) = try await run(in: testbed) { progress.detail($0) }
+        let secrets = (try? Redactor(SecretStore(folder: testbed.sandbox.safe).secrets())) ?? .none
+        let log = secrets.redact(output)
+        let results = PlaybookResults(file, without: secrets)
+        let full = testbed.sandbox.log(Self.fullLog)
+        try HostFiles.write("\(HostFiles.text(full) ?? "")# \(summary)\n\(log)\n", to: full)
+        for failure in results.ignored { progress.note("  ignored: \(failure)") }
+        try await InstalledFiles(in: testbed.sandbox).add(results.installs ?? [], in: testbed)
+        guard exit != 0 else { return }
+        let (cause, details) = results.cause(log: log)
+        let units = await secrets.redact(testbed.failedUnits())
+        let ownUnits = details.contains("journalctl") ? await testbed.failedUnits(namedIn: details) : ""
+        var error = DrillError(
+            "\(cause ?? "Ansible exited with \(exit)") (\(playbook))", lastSeen: details + units,
+            next: Self.remedy(
+                for: details + ownUnits,
+                hasFailedUnits: !units.isEmpty))
+        error.withoutOutput = "\(results.failedTask ?? "Ansible exited with \(exit)") (\(playbook))"
+        throw error
+    }
+
+    /// Runs it with further options, and calls `began` with each play.
+    ///
+    /// - Returns: Its status, all that it printed, and the file of its results; both may contain secrets.
+    package func run(
+        with options: [String] = [], in testbed: Testbed,
+        began: @escaping @Sendable (String) -> Void = { _ in }
+    ) async throws -> (exit: Int, log: String, results: Data?) {
+        let home = testbed.root.home
+        let log = SharedPath("\(home)/\(Self.log)")
+        let results = SharedPath("\(home)/\(Self.results)")
+        try log.remove()
+        defer { try? results.remove() }
+        let script = """
+            umask 022
+            export PLAY_RESULTS="$HOME/\(Self.results)"
+            export ANSIBLE_CALLBACKS_ENABLED="recovery_drills.sandbox.results${ANSIBLE_CALLBACKS_ENABLED:+,$ANSIBLE_CALLBACKS_ENABLED}"
+            # `operator.env` may have replaced the path, and the callback must still be found.
+            export ANSIBLE_COLLECTIONS_PATH="$ANSIBLE_COLLECTIONS_PATH:/collections"
+            exec ansible-playbook "$@" >"$HOME/\(Self.log)" 2>&1
+            """
+        let ended = Mutex(false)
+        let reported = Mutex(0)
+        async let reporting: Void = eventually(
+            "the plays end", within: Self.timeout * testbed.slowdown * 2, every: .seconds(1)
+        ) {
+            let hasEnded = ended.withLock { $0 }
+            let plays = PlaybookResults(try? results.data(), without: .none).plays
+            for play in plays.dropFirst(reported.withLock { $0 }) { began(play) }
+            reported.withLock { $0 = max($0, plays.count) }
+            if !hasEnded { throw NotYet("they still run") }
+        }
+        let output = try await testbed.run(
+            ["sh", "-c", script, "sh"] + options + arguments, timeout: Self.timeout)
+        ended.withLock { $0 = true }
+        try await reporting
+        return (output.exit, (try? log.text()) ?? output.stderr, try? results.data())
+    }
+
+    /// What to do about an error; some are no mistake of the play, but the sandbox's difference from a server.
+    static func remedy(for error: String, hasFailedUnits: Bool = false) -> String {
+        if error.contains(/No package matching|Unable to locate package/) {
+            return "if Debian has the package, add it to `image.offers`"
+        }
+        if error.contains(/permission denied on key|\/proc\/modules|\/lib\/modules|adjtimex|swap(?:on|off):/)
+        {
+            return "a container has no kernel of its own: add the task to `ansible.leaveOut`, "
+                + "or use VMs with `needs: [own-kernel]`"
+        }
+        if error.contains(/(?i)failed to find \w+ cgroup|pids cgroup (controller|support) not found/) {
+            return "k3s needs cgroup controllers: \(ResourceLimits.obstacle?.remedy ?? "set `schema: 3`"), "
+                + "or use VMs with `needs: [own-kernel]`"
+        }
+        if error.contains("while adding custom device") {
+            return "a container machine has no devices of its own: use VMs with `needs: [own-kernel]`, "
+                + "or let the device be a link to /dev/null, by a file in /etc/tmpfiles.d"
+        }
+        if error.contains(
+            /must be installed|You need to install|Unable to encrypt nor hash|resolve module\/action/)
+        {
+            return
+                "the sandbox's Ansible has only what is listed in `ansible.pip` and `ansible.requirements`: add it there"
+        }
+        if error.contains("Failed to import the required Python library") {
+            return "add the library to `image.packages`, or to `ansible.pip` if the task runs on localhost"
+        }
+        if error.contains(
+            /Could not find the requested service|Failed to find required executable|command not found/)
+        {
+            return "if production has this before the plays run, add its Debian package to `image.packages`"
+        }
+        if error.contains(/' is undefined|no vault secrets|Decryption failed|undecryptable/) {
+            return
+                "a sandbox gets no encrypted or ignored variables: if this is one, give it a stand-in under `vars`"
+        }
+        if error.contains("Permission denied (publickey") {
+            return "if a task has removed the sandbox's SSH key, add that task to `ansible.leaveOut`"
+        }
+        if error.contains(/in name resolution|Could not resolve|Name or service not known|no such host/) {
+            return "a sandbox reaches only its machines and the hosts under `downloads`: add the host there"
+        }
+        if error.contains(/certificate verify failed|signed by unknown authority|SSL certificate problem/) {
+            return "if your network or server has its own CA, install that in a `run` step before the plays"
+        }
+        return hasFailedUnits
+            ? "look at the failed units first, since they may be the cause" : "fix the play and run again"
+    }
+}

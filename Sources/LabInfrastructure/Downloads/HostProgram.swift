@@ -1,0 +1,31 @@
+import Boundary
+import DrillManifest
+import Foundation
+
+/// A program of the host that serves a sandbox's network.
+package struct HostProgram {
+    static let dnsmasq = HostProgram(
+        path: "/usr/sbin/dnsmasq", neededBy: "`schema: 2`", package: "dnsmasq-base")
+    package static let squid = HostProgram(path: "/usr/sbin/squid", neededBy: "`downloads`", package: "squid")
+    static let haproxy = HostProgram(path: "/usr/sbin/haproxy", neededBy: "`downloads`", package: "haproxy")
+
+    let path: String
+    /// What a manifest has if it needs the program.
+    let neededBy: String
+    /// Debian's package; one that has the program's own name also brings a service.
+    let package: String
+
+    /// Its file, also where its path is a link through `/etc/alternatives`.
+    var file: String { URL(filePath: path).resolvingSymlinksInPath().path }
+
+    package func checkInstalled() throws {
+        guard !HostFiles.isExecutable(path) else { return }
+        let sudo = HostRequirements.sudo
+        let masking = path.hasSuffix("/\(package)") ? "\(sudo)systemctl mask \(package) && " : ""
+        throw DrillError(
+            "the manifest has \(neededBy), which needs \(path), but it is not installed on this host",
+            next:
+                "install it without a service: \(masking)\(sudo)apt-get install --no-install-recommends \(package)"
+        )
+    }
+}

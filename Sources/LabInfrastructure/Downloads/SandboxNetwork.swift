@@ -1,0 +1,91 @@
+import Boundary
+package import DrillManifest
+import Foundation
+import Machines
+
+/// What the machines of one sandbox find on their network: a resolver, its buckets and, while something may be downloaded, the proxy.
+package actor SandboxNetwork: SiteService {
+    /// A prefix for squid's command, with which tests give it a network of their own.
+    @TaskLocal static var launcher: [String] = []
+
+    private let site: Site
+    package private(set) var resolver: Resolver?
+    private(set) var proxy: DownloadProxy?
+    package private(set) var buckets: BucketServer?
+    private var names: (downloads: [String], ingress: [String]) = ([], [])
+
+    init(at site: Site) { self.site = site }
+
+    /// Has the resolver, if the lab has one, answer for these download hosts too.
+    func resolve(_ downloads: [String]) async throws {
+        names.downloads = downloads
+        try await updateResolver()
+    }
+
+    /// Has it lead these hosts to the first machine, unless they lead somewhere else.
+    func resolve(ingress hosts: [String]) async throws {
+        names.ingress = hosts
+        try await updateResolver()
+    }
+
+    private func updateResolver() async throws {
+        guard site.plan.hasResolver else { return }
+        var plan = site.plan
+        for host in names.ingress where !names.downloads.contains(host) && plan.hosts[host] == nil {
+            plan.wildcards[host] = plan.wildcards[host] ?? plan.machines[0].address
+        }
+        let configuration = Resolver.configuration(for: plan, downloads: names.downloads)
+        // Clients may be at work, and would notice a new start.
+        guard configuration != resolver?.configuration else { return }
+        await resolver?.stop()
+        resolver = try await Resolver(
+            configuration: configuration, in: site.namespace, log: site.log("resolver"))
+    }
+
+    /// Starts the server for these buckets, if there are any, and has the operator's side trust it.
+    package func serve(_ wanted: [ProfileManifest.Bucket]) async throws {
+        guard !wanted.isEmpty else { return }
+        let authorities = PublicAuthorities(sandbox: site.folder)
+        async let collected: Void = authorities.collect()
+        let server = try await BucketServer(for: wanted, at: site)
+        buckets = server
+        try await collected
+        try await authorities.include(server.authority, as: "sandbox-buckets")
+    }
+
+    /// Ends the proxy that runs, and starts one with these rules; with nil, nothing can be downloaded.
+    @discardableResult
+    func allow(_ rules: SquidConfiguration?) async throws -> DownloadProxy? {
+        await stopProxy()
+        guard let rules else { return nil }
+        let folder = "\(site.folder)/downloads"
+        // An earlier proxy of this sandbox has left its logs, which would pass for this one's.
+        try? FileManager.default.removeItem(atPath: folder)
+        try SharedPath("\(site.shared)/downloads.sock").remove()
+        try await PublicAuthorities(sandbox: site.folder).collect()
+        proxy = try await DownloadProxy(
+            configuration: rules.text, relay: site.plan.hasResolver ? .byName(rules.sources) : .proxyPort,
+            for: site.namespace, shared: site.shared, folder: folder, launcher: Self.launcher)
+        return proxy
+    }
+
+    package func stopProxy() async { await proxy.take()?.stop() }
+
+    /// The resolver uses no file of the sandbox, and ends with it.
+    func stop() async {
+        await stopProxy()
+        await buckets.take()?.stop()
+    }
+}
+
+extension Sandbox {
+    /// That of a manifest's lab.
+    package var network: SandboxNetwork {
+        get throws {
+            guard let network = service as? SandboxNetwork else {
+                throw DrillError("\(id) was not built from a manifest")
+            }
+            return network
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package import Boundary
+package import DrillEngine
+package import DrillManifest
+import Foundation
+import LabTools
+package import Machines
+package import StrictYAML
+
+/// Deploys a project's working trees on the built-in base, and follows the rollout (docs/gitops.md).
+///
+/// The work is done inside the sandbox, by the programs in `Sources/Python/gitops`.
+package struct GitOps: Sendable {
+    /// What one look at the Applications has found.
+    package struct Findings: Decodable, Sendable {
+        /// Empty if all is healthy.
+        let problems: [String]
+        /// Whether they are errors, and not only a rollout that takes its time.
+        let hasFailed: Bool
+        /// What was or would be pruned, and pages that their app does not know.
+        package let notes: [String]
+        /// The hosts of the Ingresses.
+        let hosts: [String]
+    }
+
+    package static let standInsFile = "stand-ins.yml"
+    /// The folder beside the manifest with the user's own images.
+    package static let imagesFolder = "images"
+    /// The base's probe, which ``follow(in:grace:within:say:)`` includes.
+    package static let probe = "applications"
+    /// The variable that keeps this probe from asking Argo CD for a refresh, which would help a section.
+    package static let withoutRefresh = "GITOPS_NO_REFRESH"
+    /// Whether a restored lab is for `watch`, which deploys by itself, since it must go on if that fails.
+    @TaskLocal package static var isWatched = false
+
+    /// Its command on the operator's side.
+    package static let program = "/base/gitops/run"
+
+    package static var programs: String { "\(Installation.folder)/Sources/Python/gitops" }
+
+    /// What the operator's side sees of the base.
+    package static var mounts: [Mount] {
+        [BuiltInBase.oneNode, "cluster/plays", "cluster/bootstrap", "cluster/ansible.cfg"].map {
+            Mount(source: "\(BuiltInBase.fixtures)/\($0)", target: "/base/\($0)")
+        } + [Mount(source: programs, target: "/base/gitops")]
+    }
+
+    /// The files that its checkpoint is built from, by name.
+    package static var provisioningInputs: [String: String] {
+        let fixtures =
+            ["base.yml", "build"].map { "\(BuiltInBase.oneNode)/\($0)" } + [
+                "\(BuiltInBase.threeNodes)/base.yml", "cluster/plays", "cluster/bootstrap",
+            ]
+        return Dictionary(
+            uniqueKeysWithValues: fixtures.map { ($0, "\(BuiltInBase.fixtures)/\($0)") }
+                + ["kube.py", "provisioner.py", "volumes.py"].map { ($0, "\(programs)/\($0)") })
+    }
+
+    package let settings: GitOpsSettings
+    private let images: String
+
+    /// - Parameter original: If the files are a copy, their original folder, which has the images that git ignores.
+    package init(_ node: YAMLNode, of manifest: ProfileManifest, files: ProfileFiles, original: String?)
+        throws
+    {
+        let folder = URL(filePath: manifest.folder).standardizedFileURL.path
+        settings = try GitOpsSettings(node, of: manifest, in: folder, files: files, original: original)
+        images = "\(original ?? files.folder)\(folder.dropFirst(files.folder.count))/\(Self.imagesFolder)"
+        guard (try? FileManager.default.destinationOfSymbolicLink(atPath: images)) == nil else {
+            throw node.error("\(images) is a link, which is never followed; make it a folder")
+        }
+    }
+
+    /// The files and folders with the first Applications.
+    package var roots: [String] { settings.roots }
+    /// The names of the Applications that are not deployed.
+    package var skipped: [String] { settings.skip.keys.sorted() }
+
+    /// Whether the project has anything in the base's Vault.
+    package var usesVault: Bool { settings.usesVault }
+
+    /// The host's paths of the user's image archives.
+    package var archives: [String] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: images)) ?? []).filter { $0.hasSuffix(".tar") }
+            .map { "\(images)/\($0)" }
+    }
+
+    /// The host's folder with the images that were pulled; each profile has its own, since a sandbox writes them.
+    package func pulledImages(in cache: Cache) -> String {
+        var key = CacheKey()
+        key.add("profile", string: images)
+        return "\(cache.root)/pulled/images-\(key.digest.prefix(16))"
+    }
+
+    /// A text that changes when that folder is deleted, which is the only way to pull a tag again.
+    package func generationOfPulledImages(in cache: Cache) throws -> String {
+        try HostFiles.makePrivateFolder(pulledImages(in: cache))
+        let mark = SharedPath("\(pulledImages(in: cache))/generation")
+        if try !mark.exists() { try mark.replace(with: Array(UUID().uuidString.utf8)) }
+        return try mark.text()
+    }
+
+    /// Gives the lab the files of `~/lab`, and has Argo CD begin with them.
+    ///
+    /// - Parameter drillFiles: The paths that a saved lab lacks, and that alone are no reason for a commit.
+    package func deploy(in testbed: Testbed, drillFiles: [String]) async throws {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        _ = try await run(
+            ["deploy"] + drillFiles,
+            input: String(decoding: encoder.encode(settings), as: UTF8.self), in: testbed)
+    }
+
+    /// Leaves on the machines what `deploy` needs in a sandbox that is restored from them.
+    package func save(in testbed: Testbed) async throws { _ = try await run(["save"], in: testbed) }
+
+    /// Waits until every Application is healthy, and has the hosts of their Ingresses lead to the cluster.
+    ///
+    /// - Parameters:
+    ///   - grace: How long an error may last; with nil, even rejected manifests have until the timeout.
+    ///   - say: Takes what is awaited, whenever that has taken a while.
+    /// - Throws: `Unhealthy`.
+    package func follow(
+        in testbed: Testbed, grace: Duration?, within timeout: Duration, say: (String) -> Void
+    )
+        async throws -> Findings
+    {
+        let deadline = ContinuousClock.now + timeout
+        let turn = Duration.seconds(15)
+        var said: [String] = []
+        while true {
+            let limits = [grace ?? turn, min(turn, timeout)].map { "\($0 / .seconds(1))" }
+            let findings = try await JSONDecoder().decode(
+                Findings.self, from: Data(run(["follow"] + limits, in: testbed).utf8))
+            try await testbed.sandbox.network.resolve(ingress: findings.hosts)
+            guard !findings.problems.isEmpty else { return findings }
+            guard .now < deadline, grace == nil || !findings.hasFailed else {
+                throw Unhealthy([(findings.problems + findings.notes).joined(separator: "\n")])
+            }
+            if findings.problems != said {
+                say("waiting for \(findings.problems.prefix(3).joined(separator: "; "))")
+            }
+            said = findings.problems
+            if findings.hasFailed { try await Task.sleep(for: .seconds(2)) }
+        }
+    }
+
+    private func run(_ arguments: [String], input: String? = nil, in testbed: Testbed) async throws -> String
+    {
+        let pulled = try pulledImages(in: .standard())
+        try HostFiles.makePrivateFolder(pulled)
+        return try await testbed.with {
+            $0.mounts.append(Mount(source: pulled, target: "/images/pulled", writable: true))
+            if HostFiles.isFolder(images) { $0.mounts.append(Mount(source: images, target: "/images/own")) }
+        }.output(of: [Self.program] + arguments, input: input, timeout: .seconds(1800))
+    }
+
+    /// Downloads the base's tools unless they are cached; returns the operator's folder and the text of `tools.lock`.
+    package static func tools(progress: BringUp) async throws -> (folder: String, lock: String) {
+        // An installation is read-only, and another processor adds to the lock.
+        let scratch = FileManager.default.temporaryDirectory.appending(path: "drillctl-\(UUID().uuidString)")
+            .path
+        try HostFiles.makePrivateFolder(scratch)
+        defer { try? FileManager.default.removeItem(atPath: scratch) }
+        let lock = "\(scratch)/\(ToolLock.fileName)"
+        try FileManager.default.copyItem(
+            atPath: "\(BuiltInBase.fixtures)/\(BuiltInBase.oneNode)/\(ToolLock.fileName)", toPath: lock)
+        let bare = try YAMLNode(parsing: "{schema: 3, base: \(BuiltInBase.oneNode), gitops: {}}", file: "")
+        let store = try ToolStore(cache: .standard(), manifest: ProfileManifest(bare, folder: scratch))
+        let folder = try await store.fetch(progress: progress).operator
+        return (folder, try String(contentsOfFile: lock, encoding: .utf8))
+    }
+}

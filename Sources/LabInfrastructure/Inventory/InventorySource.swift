@@ -1,0 +1,56 @@
+package import DrillManifest
+import Foundation
+import Machines
+
+/// The files of production's inventory, of which the sandbox's is a copy with other addresses.
+///
+/// The copy records their digest, so that a sandbox gets a new one after a variable was edited.
+package struct InventorySource {
+    /// The inventory, a file or a folder, relative to the profile's files.
+    package let path: String
+    private let folder: String
+
+    /// How the comment begins by which a copy records its source.
+    package static let label = "# source-sha256: "
+
+    package init(_ path: String, in folder: String) {
+        self.path = path
+        self.folder = folder
+    }
+
+    /// The inventory and the folders of variables beside it.
+    package var places: [String] {
+        let beside = path.lastIndex(of: "/").map { path[...$0] } ?? ""
+        return [path, "\(beside)group_vars", "\(beside)host_vars"]
+    }
+
+    /// Its files and those of the `group_vars` and `host_vars` beside it, whether git ignores the inventory or not.
+    package func files(in tree: WorkingTree) -> [String] {
+        guard tree.paths(following: path).isEmpty else { return places.flatMap(tree.paths(following:)) }
+        let real = places.compactMap { WorkingTree.resolve($0, in: folder) }
+        let files = real.flatMap { place in
+            [place]
+                + ((try? FileManager.default.subpathsOfDirectory(atPath: "\(folder)/\(place)")) ?? []).map {
+                    "\(place)/\($0)"
+                }
+        }.filter { !tree.leadsOutside($0) && FileManager.default.contents(atPath: "\(folder)/\($0)") != nil }
+        return files + places.filter { tree.isLink($0) && !tree.leadsOutside($0) }
+    }
+
+    /// The comment by which a copy records what it was made of.
+    package func stamp(in tree: WorkingTree) -> String {
+        var key = CacheKey()
+        // A link that leads to no file has no variables.
+        for file in files(in: tree) { try? key.add(file, file: "\(folder)/\(file)") }
+        return Self.label + key.digest
+    }
+
+    /// Whether a copy was made of other files than those that are there now.
+    ///
+    /// A copy without a stamp is the user's own work, and a clone may lack an inventory that git ignores.
+    package func isNewer(than copy: String, in tree: WorkingTree) -> Bool {
+        let text = (try? String(contentsOfFile: "\(folder)/\(copy)", encoding: .utf8)) ?? ""
+        return text.contains(Self.label) && FileManager.default.fileExists(atPath: "\(folder)/\(path)")
+            && !text.contains(stamp(in: tree))
+    }
+}

@@ -1,0 +1,59 @@
+import Boundary
+package import DrillEngine
+package import DrillManifest
+import Foundation
+import Machines
+
+/// Carries what plays leave in the operator's home, such as a kubeconfig, from provisioning into every sandbox.
+///
+/// It travels in the secret store, and so is redacted from evidence. All copying is done inside the sandbox, where no
+/// link leads to the host's files.
+package enum OperatorHome {
+    /// Where the files of a user's own repository are shown, of which `~/lab` is a copy that plays may write to.
+    static let pristine = "/profile"
+    /// The file that is written once the home is filled; what is newer has been left by plays.
+    private static let mark = ".filled"
+
+    /// Fills the home, unless that has been done in this sandbox.
+    package static func fill(in testbed: Testbed) async throws {
+        guard !FileManager.default.fileExists(atPath: "\(testbed.root.home)/\(mark)") else { return }
+        let script = """
+            [ ! -d \(pristine) ] || cp -a \(pristine)/. ~/lab
+            [ ! -d /safe/home ] || cp -a /safe/home/. ~
+            : >~/\(mark)
+            """
+        try await testbed.output(of: ["sh", "-ec", script], timeout: .seconds(120))
+    }
+
+    /// Brings some files of `~/lab` to what they are in a user's working tree now; deleted ones are removed.
+    package static func update(
+        _ files: [String], of manifest: ProfileManifest, texts: [String: String] = [:], in testbed: Testbed
+    ) async throws {
+        // The sandbox does not see this part of its own folder, so nobody inside can leave a link there.
+        let copy = "\(testbed.sandbox.folder)/edited"
+        defer { try? FileManager.default.removeItem(atPath: copy) }
+        try WorkingTree(of: manifest.files.folder).keeping(files).copy(
+            to: copy, replacing: manifest.addressesInFiles, texts: texts)
+        let script = #"cd ~/lab; xargs -0 -r rm -rf --; cp -a /edited/. ."#
+        try await testbed.with { $0.mounts.append(Mount(source: copy, target: "/edited")) }
+            .output(of: ["sh", "-ec", script], input: files.joined(separator: "\0"), timeout: .seconds(120))
+    }
+
+    /// Keeps the files that were written since, but for caches and logs.
+    package static func keep(in testbed: Testbed) async throws {
+        try await testbed.output(of: keeping(in: "/safe/home"), timeout: .seconds(120))
+    }
+
+    /// The command that copies those files to a folder.
+    ///
+    /// Where `~/lab` is the profile's own folder, mounted read-only, what is new in it was saved on the host.
+    static func keeping(in folder: String) -> [String] {
+        let script = """
+            cd ~; mkdir -p "$0"
+            [ -w lab ] || set -- -o -path ./lab
+            find . -xdev \\( -name '.ansible*' -o -name .cache -o -name cache -o -name __pycache__ "$@" \\) -prune \\
+                -o -type f -cnewer \(mark) -exec cp --parents --target-directory="$0" {} +
+            """
+        return ["sh", "-ec", script, folder]
+    }
+}

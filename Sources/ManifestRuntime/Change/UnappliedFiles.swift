@@ -1,0 +1,100 @@
+import Boundary
+import DrillEngine
+import DrillManifest
+import Evidence
+import Foundation
+import LabInfrastructure
+import LabTools
+import StrictYAML
+
+/// Finds the changed files that could not take effect in a lab, and says why.
+struct UnappliedFiles {
+    let before: ManifestProfile, after: ManifestProfile
+    /// The files that no step of `provision` has opened.
+    let unopened: Set<String>
+    /// The files and folders from which a GitOps lab is deployed; nil if that is not known.
+    let deployed: [String]?
+
+    func among(_ files: [String]) -> [Verdict.Change.UnappliedFile] {
+        let inputs = ProvisioningInputs(of: after)
+        let ofInventory = Set(after.inventoryFiles(among: files))
+        let manifest = after.manifest
+        let folder = String(
+            URL(filePath: manifest.folder).standardizedFileURL.path.dropFirst(manifest.files.folder.count + 1)
+        )
+        return files.compactMap { path in
+            if let reason = reasonInSandbox(for: path) { return .init(path, because: reason) }
+            guard !after.changes.contains(where: { $0.entry.covers(path) }) else { return nil }
+            if path.relative(to: folder) == ProfileManifest.fileName {
+                return hasOtherSteps ? nil : .init(path, because: nil)
+            }
+            let isOfDrills = path.fileName == ToolLock.fileName || !folder.isEmpty && path.isInside(folder)
+            let isForProduction = inputs.includes(path) && !isOfDrills
+            if after.gitOps != nil {
+                let own = after.profileFiles.clone(having: path)?.ownPath(of: path) ?? path
+                let isDeployed = deployed.map { path.lies(in: $0) || own.lies(in: $0) } ?? isForProduction
+                if isDeployed || path.fileName == "stand-ins.yml" { return nil }
+                return .init(path, because: isForProduction ? "no Application of the lab deploys it" : nil)
+            }
+            // The host reads a clone, the inventory and a step's `script`, and hands them over in another form.
+            if after.profileFiles.clone(having: path) != nil || ofInventory.contains(path) { return nil }
+            guard inputs.includes(path) else { return .init(path, because: nil) }
+            guard unopened.contains(path), !manifest.provisioningKeys.contains(path) else { return nil }
+            return .init(path, because: isForProduction ? "no step of `provision` has read it" : nil)
+        }
+    }
+
+    private var hasOtherSteps: Bool {
+        func text(_ key: String, _ profile: ManifestProfile) -> String? {
+            (try? profile.manifest.document.anyMapping())?[key]?.canonicalText
+        }
+        return (after.gitOps == nil ? ["provision", "ansible"] : ["gitops"]).contains {
+            text($0, before) != text($0, after)
+        }
+    }
+
+    /// Why a sandbox has other values than a file, whoever reads it.
+    private func reasonInSandbox(for path: String) -> String? {
+        guard let tree = after.manifest.files.tree else { return nil }
+        if tree.paths.contains(path), tree.isEncrypted(path) { return "it is encrypted" }
+        let standIns = after.playbooks.flatMap(\.variableFiles)
+        guard !standIns.contains(path), "/\(path)".contains(/vars\/|\/defaults\//) else { return nil }
+        let old = variables(in: path, of: before)
+        let new = variables(in: path, of: after)
+        let replaced = Set(standIns.flatMap { variables(in: $0, of: after).keys })
+        let edited = Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }
+        let hidden = edited.filter { replaced.contains($0) || new[$0]?.contains("$ANSIBLE_VAULT;") == true }
+        return hidden.isEmpty ? nil : "the sandbox has a stand-in for \(hidden.sorted().inWords)"
+    }
+
+    /// The text of each top-level key; Ansible's own tags, such as `!vault`, would stop a strict reader.
+    private func variables(in path: String, of profile: ManifestProfile) -> [String: String] {
+        let text = HostFiles.text(profile.profileFiles.hostPath(of: path)) ?? ""
+        let entries = text.matches(of: /(?m)^(\w+):(.*(?:\n[ \t-].*)*)/).map { (String($0.1), String($0.2)) }
+        return Dictionary(entries) { $1 }
+    }
+}
+
+extension GitOps {
+    /// The files and folders that its Applications read, each relative to its repository; nil if they may read any.
+    func deployedPaths(of profile: ManifestProfile, in testbed: Testbed) async -> [String]? {
+        let script = #"""
+            kubectl get applications.argoproj.io --all-namespaces --output=json | jq -r '.items[].spec | (.sources // [.source])[]
+                | (.path // empty), (.path as $path | .helm.valueFiles[]? | if test("^[$/]") then sub("^[^/]*"; "") else "\($path)/\(.)" end)'
+            """#
+        // These can lead to any other folder.
+        let leadsElsewhere = ((profile.manifest.files.tree?.paths ?? []) + profile.filesOfClones).contains {
+            path in
+            ["kustomization.yaml", "kustomization.yml", "Chart.yaml"].contains(path.fileName)
+                && HostFiles.text(profile.profileFiles.hostPath(of: path))?.contains("../") == true
+        }
+        guard !leadsElsewhere,
+            let printed = try? await testbed.output(of: ["bash", "-o", "pipefail", "-c", script])
+        else { return nil }
+        let paths = (printed.split(separator: "\n").map(String.init) + settings.roots + settings.applied).map
+        {
+            URL(filePath: "/\($0)").standardized.pathComponents.filter { $0 != "/" }.joined(separator: "/")
+        }
+        return paths.contains("") ? nil : paths
+    }
+}

@@ -1,0 +1,38 @@
+import DrillEngine
+import LabComponents
+import StrictYAML
+
+/// A fidelity gate that a manifest names under `gates`.
+protocol GateComponent: Sendable {
+    /// What holds if it passes.
+    static var summary: String { get }
+    /// Whether it also runs in a lab that is not as `parity.yml` declares.
+    static var judgesDrift: Bool { get }
+    /// Files and folders of the profile that only it reads, so that their edits need no new checkpoint.
+    var plannedOnly: [String] { get }
+
+    init(_ node: YAMLNode, _ components: Components) throws
+
+    /// Records its checks of a healthy lab.
+    func check(_ run: CheckRun, of profile: ManifestProfile, in testbed: Testbed) async throws
+}
+
+extension GateComponent {
+    static var judgesDrift: Bool { false }
+    var plannedOnly: [String] { [] }
+}
+
+extension Components {
+    static var gates: [String: any GateComponent.Type] {
+        [
+            "Parity": Parity.self,
+            "Canary": Canary.self,
+            "Idempotence": Idempotence.self,
+            "Plan": PlanGate.self,
+        ]
+    }
+
+    func gate(_ entry: YAMLMapping.Entry) throws -> (any GateComponent)? {
+        try Self.gates[entry.keyNode.choice("gate", among: Self.gates.keys)]?.init(entry.value, self)
+    }
+}

@@ -1,0 +1,32 @@
+import Boundary
+import DrillEngine
+import DrillManifest
+import Foundation
+import LabInfrastructure
+import Machines
+
+extension ManifestProfile {
+    /// Brings some files of `~/lab` to what they are now in the project or in a seeded clone; deleted ones are removed.
+    func update(_ files: [String], in testbed: Testbed) async throws {
+        if inventoryFiles(among: files).isEmpty, !inventories.contains(where: files.contains) {
+            try await OperatorHome.update(files, of: manifest, in: testbed)
+        } else {
+            // A copy that is up to date goes too, since an earlier edit may just have been taken back.
+            let copies = inventories.filter { manifest.files.tree?.paths.contains($0) == true }
+            try await OperatorHome.update(
+                files + copies, of: manifest, texts: derivedInventories(), in: testbed)
+        }
+        // The sandbox does not see this part of its own folder, so nobody inside can leave a link there.
+        let copy = "\(testbed.sandbox.folder)/edited-clones"
+        defer { try? FileManager.default.removeItem(atPath: copy) }
+        for clone in profileFiles.clones {
+            let own = files.compactMap(clone.ownPath)
+            guard !own.isEmpty else { continue }
+            try WorkingTree(of: clone.tree.folder).keeping(own)
+                .copy(to: "\(copy)/\(clone.seed.place)", replacing: manifest.addressesInFiles)
+        }
+        guard HostFiles.isFolder(copy) else { return }
+        try await testbed.with { $0.mounts.append(Mount(source: copy, target: "/edited")) }
+            .output(of: ["sh", "-ec", "cp -a /edited/. ~/lab"], timeout: .seconds(120))
+    }
+}

@@ -1,0 +1,14 @@
+import LabInfrastructure
+package import Machines
+
+extension ManifestProfile {
+    /// Keeps the listed downloads open, for a lab in which Argo CD and the kubelet fetch at any time.
+    package func openDownloads(in sandbox: Sandbox) async throws {
+        try await Downloads(of: manifest).open(in: sandbox)
+    }
+
+    /// What the lab has asked for in vain, each with the line that would allow it; the newest come last.
+    package func refusedDownloads(in sandbox: Sandbox) async -> [String] {
+        await (try? Downloads(of: manifest))?.refusals(in: sandbox) ?? []
+    }
+}

@@ -1,0 +1,176 @@
+package import DrillEngine
+import DrillManifest
+import Evidence
+import Foundation
+import Judges
+import LabInfrastructure
+package import Machines
+import StrictYAML
+package import Surveys
+
+extension Testbed {
+    /// Surveys the lab from the operator's side and on each machine that runs.
+    ///
+    /// - Parameter first: The first survey of the same lab, if this is a later one.
+    package func survey(of profile: ManifestProfile, withData: Bool = true, after first: LabSurvey? = nil)
+        async throws -> LabSurvey
+    {
+        let manifest = profile.manifest
+        let machines = try await sandbox.runningMachines()
+        // A change may meet production's data.
+        let seconds = (profile.isBaseOfChange ? 240 : 60) * slowdown
+        var outside = SurveyRequest(
+            withData ? [.kubernetes, .vault] : [.kubernetes], in: Self.outside, seconds: seconds, after: first
+        )
+        outside.vault = manifest.vaultAddress
+        outside.isForChange = profile.isBaseOfChange
+        let settings = try profile.isBaseOfChange ? InstalledFiles(in: sandbox).atBuild() : []
+        let readers: [SurveyRequest.Reader] =
+            [.units, .cron, .ports, .containers, .firewall, .kubernetes]
+            + (withData ? [.postgres, .mariadb, .redis, .etcd, .programs] : [])
+        let requests = machines.map { machine in
+            var request = SurveyRequest(readers, in: machine, seconds: seconds, after: first)
+            request.sites = profile.sites
+            request.programs = profile.baseline.programs(on: machine)
+            request.isForChange = profile.isBaseOfChange
+            return request
+        }
+        guard withData else {
+            return LabSurvey(joining: try await ask(requests + [outside]) + [LabSurvey(running: machines)])
+        }
+        let answers = try await ask(requests + [outside]) { machine, own, cluster in
+            var request = SurveyRequest(
+                [.folders, .claims, .sqlite, .files], in: machine, seconds: seconds, after: first)
+            request.folders = manifest.dataFolders[machine] ?? []
+            request.installed = manifest.installedFolders
+            let claims = cluster.items(.claim).filter { !$0.about.isEmpty }
+            request.claims = Dictionary(uniqueKeysWithValues: claims.map { ($0.name, $0.about) })
+            request.isForChange = profile.isBaseOfChange
+            request.settings = settings
+            request.add(own)
+            return request
+        }
+        var survey = LabSurvey(joining: answers + [LabSurvey(running: machines)])
+        survey.nameWhatNoReaderReached()
+        return survey
+    }
+
+    /// Starts the readers on each machine, so that its first survey need not wait for that.
+    func loadReaders() async {
+        _ = try? await ask(sandbox.plan.machines.map { SurveyRequest([], in: $0.name, seconds: 60) })
+    }
+
+    /// The traces of all lasting files, from each machine that answers; a fault may have broken any.
+    func traces(of manifest: ProfileManifest, after first: LabSurvey) async -> LabSurvey {
+        await withTaskGroup(of: LabSurvey?.self) { group in
+            for machine in (try? await sandbox.runningMachines()) ?? [] {
+                group.addTask {
+                    var request = SurveyRequest([.traces], in: machine, seconds: 45 * slowdown, after: first)
+                    request.folders = manifest.dataFolders[machine] ?? []
+                    request.installed = manifest.installedFolders
+                    return await traces(by: request)
+                }
+            }
+            return LabSurvey(joining: await group.reduce(into: []) { $0 += $1.map { [$0] } ?? [] })
+        }
+    }
+
+    /// A machine that is too slow is named as unread; nil for one that is too broken to be asked.
+    private func traces(by request: SurveyRequest) async -> LabSurvey? {
+        do {
+            let found = try await ask(request, within: .seconds(60))
+            if found.unread.isEmpty {
+                return LabSurvey(joining: [found, LabSurvey(running: [request.place])])
+            }
+            guard found.unread.contains(where: { $0.isTimeout == true }) else { return nil }
+        } catch {
+            guard error.isExpiredWait else { return nil }
+        }
+        var late = LabSurvey()
+        late.unread = [
+            .timeout(of: "its files", in: request.place)
+        ]
+        return late
+    }
+
+    private static let outside = "the operator's side"
+
+    /// The answers in the order of the requests, and after them those about the files of each machine.
+    ///
+    /// Files come second. Only the API knows whose a volume is, and only a server knows where its data is.
+    private func ask(
+        _ requests: [SurveyRequest],
+        thenFiles files: ((_ machine: String, _ own: LabSurvey, _ cluster: LabSurvey) -> SurveyRequest)? = nil
+    ) async throws -> [LabSurvey] {
+        try await withThrowingTaskGroup(of: [Int: LabSurvey].self) { group in
+            for (index, request) in requests.enumerated() {
+                group.addTask { [index: try await ask(request)] }
+            }
+            var answers: [Int: LabSurvey] = [:]
+            var waiting = Set(requests.indices.filter { requests[$0].place != Self.outside })
+            while let answer = try await group.next() {
+                answers.merge(answer) { $1 }
+                let known = requests.indices.compactMap { answers[$0] }
+                let knowsClaims = answers[requests.count - 1]?.items(.claim).isEmpty == false
+                guard let files, knowsClaims || known.count == requests.count else { continue }
+                for (index, own) in answers where waiting.remove(index) != nil {
+                    let request = files(requests[index].place, own, LabSurvey(joining: known))
+                    group.addTask { [requests.count + index: try await ask(request)] }
+                }
+            }
+            return answers.sorted { $0.key < $1.key }.map(\.value)
+        }
+    }
+
+    private func ask(_ request: SurveyRequest, within timeout: Duration? = nil) async throws -> LabSurvey {
+        let printed = try await output(
+            of: SurveyRequest.command, on: request.place == Self.outside ? nil : request.place,
+            input: request.input(), timeout: timeout ?? .seconds(request.seconds / slowdown + 30))
+        return try JSONDecoder().decode(LabSurvey.self, from: Data(printed.utf8))
+    }
+}
+
+extension LabSurvey {
+    fileprivate init(running machines: [String]) {
+        self.init(items: machines.map { Item(.machine, $0, in: $0, states: [.runs]) })
+    }
+}
+
+extension ProfileManifest {
+    /// The folders of its tools and offered packages, and those of a built-in base that have caches or are read as claims.
+    fileprivate var installedFolders: [String] {
+        tools.filter { !$0.libraries.isEmpty }.map { "/opt/\($0.name)" } + [DebianImage.offersFolder]
+            + (base == nil ? [] : [BuiltInBase.volumes, "/var/lib/argocd-redis", "/var/lib/argocd-cache"])
+    }
+
+    /// The address of the first store that is in Vault.
+    fileprivate var vaultAddress: String? {
+        stores.compactMap { try? $0.value.anyMapping() }.first { (try? $0["use"]?.string()) == "vault" }
+            .flatMap { try? $0["address"]?.oneOrMany().first?.string() }
+    }
+}
+
+extension ManifestProfile: SurveyedProfile {
+    /// The host names that its probes ask by HTTPS, by their ports.
+    fileprivate var sites: [String: [String]] {
+        let text = manifest.probes.flatMap(\.value.leaves).compactMap { try? $0.string() }.joined(
+            separator: " ")
+        return Dictionary(grouping: text.matches(of: /https:\/\/([a-z][\w.-]*)(?::(\d+))?/)) {
+            String($0.2 ?? "443")
+        }.mapValues { $0.map { String($0.1) }.distinct }
+    }
+
+    package var judgesBySurvey: Bool { manifest.version.judgesBySurvey }
+
+    package func addSurveyInputs(to key: inout CacheKey, withBackupOf one: DrillCase?) throws {
+        let keys = try manifest.document.anyMapping()
+        let shared = ["probes", "stores", "data", "baseline", "gitops", "afterBoot", "operator"].compactMap {
+            keys[$0]
+        }
+        let backup = cases.first { $0.declared == one }?.entry.backup ?? []
+        key.add("manifest", string: try checks().digest(of: shared + backup))
+        if isBaseOfChange { key.add("for a change", string: "") }
+        // The base's checkpoint has nothing of what is deployed on it.
+        try addDeployedInputs(to: &key)
+    }
+}
