@@ -111,7 +111,7 @@ has_mysql() { [[ $(dpkg-query --show --showformat='=${db:Status-Status}' 'mysql-
 [ -z "$tests" ] || has_mysql || wanted+=(mariadb-server-core mariadb-client)
 [ -z "$tests$downloads" ] || wanted+=(squid haproxy)
 # Each of these packages starts a service for the whole host. Drills and tests start their own, so those are kept off.
-declare -A service_of=([squid]=squid [haproxy]=haproxy [etcd-server]=etcd)
+declare -A service_of=([squid]=squid [haproxy]=haproxy [etcd-server]=etcd [qemu-guest-agent]=qemu-guest-agent)
 
 # bao_is_there FOLDER
 bao_is_there() { [ -x "$1/bao" ] && [ -x "$1/vault" ]; }
@@ -210,6 +210,17 @@ apt_install() {
         -o DPkg::Lock::Timeout=600 -o Acquire::Retries=3 "$@" >>"$log" 2>&1 </dev/null
 }
 
+# without_cluster COMMAND...: keeps PostgreSQL's package from making and starting a cluster. Masking its service would
+# also stop the clusters that this host has already, or gets later.
+without_cluster() (
+    if [[ " $* " == *" postgresql "* ]]; then
+        settings=/etc/postgresql-common/createcluster.d/recovery-drills.conf
+        trap 'as_root rm -f "$settings"' EXIT
+        as_root install -d "${settings%/*}" && as_root tee "$settings" <<<'create_main_cluster = false' >/dev/null || exit
+    fi
+    "$@"
+)
+
 install_packages() {
     say "installing these Debian packages and what they depend on: $*"
     # The first command asks for the password, and shows whether this user may become root at all.
@@ -232,7 +243,7 @@ install_packages() {
         as_root mkdir -p /etc/systemd/system
         as_root ln -sf /dev/null "/etc/systemd/system/$name.service"
     done
-    [ $# = 0 ] || apt_install "$@" || {
+    [ $# = 0 ] || without_cluster apt_install "$@" || {
         tail -15 "$log" >&2
         die "apt-get could not install them; its full output is in $log"
     }
