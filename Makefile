@@ -86,8 +86,10 @@ test: build ## set up, build, and run the quick tests, which need no machine and
 	@Scripts/pytest
 	@Scripts/test.sh
 
-slices: build ## run all other tests, with container machines and real servers; CI runs one slice of them
-	@Scripts/pytest -m 'lab or slow'
+slices: build ## run all other tests, with container machines and real servers; resumes if it was stopped, unless NEW=1
+	@$(if $(filter 1,$(NEW)),rm -f .build/slices.jsonl)
+	@Scripts/pytest --resume=.build/slices.jsonl
+	@rm .build/slices.jsonl
 
 recordings: build ## run the cases that Tests/Judges replays, and save them again; FILTER chooses by name
 	@Scripts/pytest Tests/verdicts/record.py $(if $(FILTER),-k '$(FILTER)')

@@ -16,7 +16,7 @@ os.environ.setdefault("DRILLCTL", str(Path(__file__).parents[1] / ".build/debug/
 
 def pytest_addoption(parser):
     parser.addoption("--slice", type=int, metavar="N", help="only this slice of the slow tests; any number chooses one")
-    parser.addoption("--changed", action="store_true", help="only a slice of the slow tests that suits recent commits")
+    parser.addoption("--changed", action="store_true", help="only the slow tests that suit recent changes")
     parser.addoption("--resume", type=Path, metavar="FILE", help="all slow tests but those that FILE lists as passed")
     parser.addoption("--rounds", type=int, metavar="N", help="only the readers' generator, N rounds for each program")
     parser.addoption("--seed", type=int, default=0, metavar="N", help="the seed of the generator's first round")
@@ -82,13 +82,16 @@ def numbered_slice(config, groups):
 
 def changed_slice(config, groups):
     files, commit = slices.recent_changes(config.rootpath)
-    chosen = slices.choose(groups, files, seed=commit)
+    required = slices.required(groups, slices.changes_since_release(config.rootpath))
+    others = [group for group in groups if group not in required]
+    chosen = slices.choose(others, files, seed=commit)
+    left_out = [group for group in others if group not in chosen]
     say = config.get_terminal_writer().line
-    for title, listed in ("not chosen", [group for group in groups if group not in chosen]), ("chosen", chosen):
+    for title, listed in ("not chosen", left_out), ("required", required), ("chosen", chosen):
         say(f"{title}, {slices.minutes(listed):.1f} minutes:")
         for group in listed:
             say(f"{group.minutes:6.1f}  {'affected' if group.is_affected_by(files) else '':8}  {group.name}")
-    return chosen
+    return required + chosen
 
 
 def keep(config, items, chosen):

@@ -14,6 +14,8 @@ AFFECTED_MINUTES = 6
 RECENT_COMMITS = 30
 #: The order among equals lasts for so many commits, so that a fix usually meets the test that failed.
 COMMITS_PER_TURN = 20
+#: These tests take no turns. All of them run if what they cover has changed since the last release.
+REQUIRED = ("readers/", "swift/*gate", "whole/*the_gate")
 COVERS = tomllib.loads(Path(__file__).with_name("covers.toml").read_text())
 
 
@@ -32,6 +34,12 @@ class Group:
     def is_affected_by(self, files):
         covered = [path for tests, paths in COVERS.items() if fnmatch(self.name, f"Tests/{tests}*") for path in paths]
         return any(fnmatch(file, f"{path}*") for file in files for path in [self.file, *covered])
+
+
+def required(groups, files):
+    """The groups that must run, whatever the budget is, because these files have changed."""
+    named = [group for group in groups if any(fnmatch(group.name, f"Tests/{tests}*") for tests in REQUIRED)]
+    return [group for group in named if group.is_affected_by(files)]
 
 
 def minutes(groups):
@@ -63,6 +71,12 @@ def choose(groups, files, seed):
             if group not in chosen and minutes(chosen) < enough and minutes([*chosen, group]) <= MINUTES:
                 chosen.append(group)
     return chosen
+
+
+def changes_since_release(repository):
+    release = (repository / "Scripts/releases.txt").read_text().splitlines()[-1].split()[0]
+    command = ["git", "diff", "--name-only", "--no-renames", release]
+    return set(subprocess.check_output(command, cwd=repository, text=True).splitlines())
 
 
 def recent_changes(repository):

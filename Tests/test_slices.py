@@ -1,6 +1,7 @@
 """How CI spends its minutes."""
 
 import subprocess
+import sys
 from fnmatch import fnmatch
 from pathlib import Path
 
@@ -28,6 +29,37 @@ def test_a_wide_change_stays_within_the_budget_and_tests_take_turns():
     runs = choices("Sources/DrillEngine/Case/CaseRun.swift")
     assert max(map(slices.minutes, runs)) == slices.MINUTES
     assert all(any(group in chosen for chosen in runs) for group in [*OTHERS, SHORT])
+
+
+def test_a_change_of_the_readers_or_the_gate_requires_all_their_tests():
+    readers = [Group(f"Tests/readers/test_{name}.py", 6) for name in ("files", "postgres", "vault")]
+    gate = Group("Tests/swift/test_slow_suites.py", 3, ["Tests/swift/test_slow_suites.py::test_the_group[gate]"])
+    groups = [*readers, gate, *OTHERS]
+    assert slices.required(groups, {"Sources/Python/survey/rows.py"}) == readers
+    assert slices.required(groups, {"Sources/drill-gate/main.swift"}) == [gate]
+    assert slices.required(groups, {"Sources/Report/Page.swift"}) == []
+
+
+def test_a_run_continues_with_the_whole_group_in_which_it_stopped(tmp_path):
+    tests = """import os, pytest
+pytestmark = pytest.mark.slow(minutes=1)
+@pytest.mark.slow(minutes=1)
+def test_alone(): pass
+def test_first(): pass
+def test_second(): exec(os.environ["SECOND"])
+"""
+    (tmp_path / "test_some.py").write_text(tests)
+
+    def run(second):
+        command = [sys.executable, "-Bm", "pytest", "-c", "pyproject.toml", f"--resume={tmp_path}/passed", tmp_path]
+        variables = {"PATH": "/usr/bin", "SECOND": second}
+        done = subprocess.run(command, cwd=Path(__file__).parents[1], env=variables, capture_output=True, text=True)
+        return done.returncode, done.stdout.splitlines()[-1].partition(" in ")[0]
+
+    assert run("pytest.exit('stopped')") == (2, "2 passed")
+    assert run("assert False") == (1, "1 failed, 1 passed, 1 deselected")
+    assert run("pass") == (0, "2 passed, 1 deselected")
+    assert run("assert False") == (0, "3 deselected")
 
 
 def test_each_group_is_in_one_numbered_slice():
