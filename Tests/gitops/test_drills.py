@@ -36,7 +36,6 @@ def drilled(new_folder, world):
         project = make_project(folder, world)
         project.write(MANIFEST, (project.top / MANIFEST).read_text() + DRILL)
         project.write("RECOVERY.md", RUNBOOK)
-        project.edit(".gate/policy.yml", "checks: {}", "checks: {sandbox: {gitops: [Apply]}}")
         project.edit("RECOVERY_MAP.md", "|---|\n", f"|---|\n{ROW} - | - | - | - |\n")
         project.run("bash", "-ec", COMMIT)
         yield project

@@ -83,7 +83,7 @@ def test_starting_over_finds_the_one_break_that_is_enough(new_project):
         "Once": ("failed", 2),
         "Oldest": ("failed", 1),
     }
-    assert "No single break fails this case" in found["Careful"].notes
+    assert "No single break fails this case" in " ".join(found["Careful"]["warnings"])
     assert len(found["Once"]["steps"]) == 4
     assert project.drillctl("verify").endswith("\nverified\n")
 
@@ -100,7 +100,8 @@ def test_a_loss_stays_failed_although_no_single_break_repeats_it(new_project):
     project.drillctl("run", "Careful", "--bad-night", "--case", OVER)
     (case,) = cases(project).values()
     assert case.said.startswith(f"failed: {OVER}: box: file /srv/notes/first") and "No single break" in case.notes
-    assert len(case["steps"]) == 5 and len(list(case.folder.iterdir())) == 3
+    assert len(case["steps"]) == 5
+    assert sorted(file.stem for file in case.folder.iterdir()) == ["journal", "ledger", "record", "verdict"]
     assert project.drillctl("verify").endswith("\nverified\n")
 
 
