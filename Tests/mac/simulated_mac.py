@@ -13,6 +13,7 @@ from pathlib import Path
 REPOSITORY = Path(__file__).resolve().parents[2]
 STAND_INS = Path(__file__).resolve().parent / "stand-ins"
 DEADLINE = 60
+MAC_TOOLS = os.environ.get("MAC_TOOLS")
 
 # What follows the real Makefile's block for macOS.
 LINUX_TARGETS = """
@@ -64,20 +65,12 @@ def wait_for(file, text="", seconds=DEADLINE):
     )
 
 
-@contextlib.contextmanager
-def own_network():
-    """Makes a network with nothing but a loopback, and gives the command that enters it."""
-    is_root = os.getuid() == 0
-    unshare = ["unshare", "--net", *([] if is_root else ["--map-root-user"])]
-    script = "PATH=$PATH:/usr/sbin; ip link set lo up && echo up && exec cat"
-    with subprocess.Popen([*unshare, "sh", "-c", script], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
-        assert holder.stdout.readline() == b"up\n"
-        yield ["nsenter", f"--target={holder.pid}", "--net", *([] if is_root else ["--user", "--preserve-credentials"])]
-
-
 class Mac:
-    def __init__(self, world, manager, vm_network, network=()):
-        self.world, self.manager, self.network = world, manager, network
+    def __init__(self, world, manager, enter, vm_network):
+        """`enter` makes the beginning of a Mac's command from its folder. `vm_network` enters the VM's network."""
+        self.world = world
+        self.manager = manager
+        self.enter = enter
         self.home = world / "Users/Ann Lee"
         for folder in "bin", "tmp", "lima", "vm/ssh", "vm/bin", "vm/home", "vm/Users", self.home:
             (world / folder).mkdir(parents=True)
@@ -91,12 +84,11 @@ class Mac:
         write(world, {"vm/home/.ssh/authorized_keys": (world / "lima/user.pub").read_text()})
         # Foundation takes `~` from this file, and not from HOME.
         write(world, {"vm/passwd": Path("/etc/passwd").read_text().replace(":/root:", f":{world}/vm/home:")})
-        tools = os.environ.get("MAC_TOOLS")
         self.environment = {
             "WORLD": str(world),
             "HOME": str(self.home),
             "TMPDIR": f"{world}/tmp/",
-            "PATH": ":".join(filter(None, [f"{world}/bin", tools, "/usr/bin", "/bin"])),
+            "PATH": ":".join(filter(None, [f"{world}/bin", MAC_TOOLS, "/usr/bin", "/bin"])),
             "VM_NETWORK": " ".join(vm_network),
             "VM_SSHD": f"{sys.executable} {STAND_INS}/sshd.py",
             "CHIP": "Apple M4 Pro",
@@ -109,9 +101,9 @@ class Mac:
         scripts = self.checkout / "Scripts/mac"
         shutil.copytree(REPOSITORY / "Scripts/mac", scripts)
         shutil.copytree(REPOSITORY / "Scripts/git", self.checkout / "Scripts/git")
-        if tools and Path(tools, "bash").exists():
+        if MAC_TOOLS and Path(MAC_TOOLS, "bash").exists():
             for script in scripts / "make.sh", scripts / "drillctl":
-                script.write_text(script.read_text().replace("#!/bin/bash", f"#!{tools}/bash", 1))
+                script.write_text(script.read_text().replace("#!/bin/bash", f"#!{MAC_TOOLS}/bash", 1))
         head, separator, _ = (REPOSITORY / "Makefile").read_text().partition("\nelse\n")
         self.drillctl = scripts / "drillctl"
         write(self.checkout, {"Scripts/setup.sh": '#!/bin/sh\necho "setup.sh $*" >>"$WORLD/calls"\n'})
@@ -166,8 +158,7 @@ class Mac:
         streams = streams or {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
         environment = self.environment | variables
         with subprocess.Popen(
-            [*self.network, *command],
-            cwd=cwd or self.checkout,
+            [*self.enter(cwd or self.checkout), *command],
             env=environment,
             text=True,
             start_new_session=True,
@@ -191,7 +182,7 @@ class Mac:
                 finally:
                     os.killpg(drillctl.pid, signal.SIGINT)
                     drillctl.wait(DEADLINE)
-        assert drillctl.returncode == 130, Path(log.name).read_text()
+        assert drillctl.returncode == -signal.SIGINT, Path(log.name).read_text()
 
     def run(self, *command, status=0, given="", seconds=DEADLINE, **options):
         with self.start(*command, **options) as process:

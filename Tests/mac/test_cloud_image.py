@@ -1,14 +1,9 @@
 """The machines' image on a host with the apt sources of Debian's cloud image, which the Mac's VM is."""
 
-import contextlib
-import functools
 import hashlib
-import http.server
-import subprocess
-import threading
 
 import pytest
-from simulated_mac import DEADLINE, REPOSITORY, write
+from simulated_mac import REPOSITORY, write
 
 PACKAGES = "Package: hello\nVersion: 1\nArchitecture: all\nFilename: hello.deb\nSize: 1\n"
 RELEASE = f"""Origin: Debian
@@ -22,18 +17,16 @@ SHA256:
 
 
 @pytest.fixture
-def mirror(tmp_path):
+def mirror(isolation, tmp_path):
     """The URL of a Debian mirror on loopback, whose files are in the folder `debian`."""
     write(tmp_path / "debian/dists/bookworm", {"Release": RELEASE, "main/binary-amd64/Packages": PACKAGES})
-    handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=tmp_path)
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler) as server, contextlib.ExitStack() as stack:
-        threading.Thread(target=server.serve_forever).start()
-        stack.callback(server.shutdown)
-        yield f"http://127.0.0.1:{server.server_port}/debian"
+    isolation.serve("python3 -m http.server --bind 127.0.0.1 8080", until=": </dev/tcp/127.0.0.1/8080")
+    return "http://127.0.0.1:8080/debian"
 
 
-def begin_image(folder, address, suite="bookworm"):
+def begin_image(isolation, address, suite="bookworm"):
     """Runs image.sh with the real apt and this one source, up to an mmdebstrap that only keeps the sources it gets."""
+    folder = isolation.folder
     write(
         folder,
         {
@@ -45,37 +38,35 @@ def begin_image(folder, address, suite="bookworm"):
         },
     )
     (folder / "bin/mmdebstrap").chmod(0o755)
-    environment = {"PATH": f"{folder}/bin:/usr/bin:/bin", "APT_CONFIG": f"{folder}/apt.conf"}
-    run = functools.partial(subprocess.run, cwd=folder, env=environment, text=True, timeout=DEADLINE)
-    run(["apt-get", "update", "--error-on=any"], check=True)
-    script = REPOSITORY / "Sources/ContainerProvider/Scripts/image.sh"
-    return run(["bash", script, "tree", suite, "deploy"], capture_output=True).stderr
+    isolation.variables |= {"PATH": f"{folder}/bin:/usr/bin", "APT_CONFIG": f"{folder}/apt.conf"}
+    isolation.run("apt-get update --error-on=any")
+    return isolation.call(f"bash '{REPOSITORY}/Sources/ContainerProvider/Scripts/image.sh' tree {suite} deploy").stderr
 
 
-def test_a_list_of_mirrors_becomes_its_first_url(tmp_path, mirror):
+def test_a_list_of_mirrors_becomes_its_first_url(isolation, tmp_path, mirror):
     write(tmp_path, {"debian.list": f"# nearest first\n{mirror}\tpriority:1\n{mirror}-other\tpriority:2\n"})
-    begin_image(tmp_path, f"mirror+file://{tmp_path}/debian.list")
+    begin_image(isolation, f"mirror+file://{tmp_path}/debian.list")
     assert (tmp_path / "sources").read_text() == f"deb {mirror} bookworm main\n"
 
 
-def test_a_url_stays(tmp_path, mirror):
-    begin_image(tmp_path, mirror)
+def test_a_url_stays(isolation, tmp_path, mirror):
+    begin_image(isolation, mirror)
     assert (tmp_path / "sources").read_text() == f"deb {mirror}/ bookworm main\n"
 
 
 @pytest.mark.usefixtures("mirror")
-def test_a_list_without_a_url_is_named(tmp_path):
+def test_a_list_without_a_url_is_named(isolation, tmp_path):
     write(tmp_path, {"debian.list": f"file:{tmp_path}/debian\n"})
-    errors = begin_image(tmp_path, f"mirror+file://{tmp_path}/debian.list")
+    errors = begin_image(isolation, f"mirror+file://{tmp_path}/debian.list")
     assert f"{tmp_path}/debian.list names no mirror that a machine can reach" in errors
     assert not (tmp_path / "sources").exists()
 
 
-def test_another_release_comes_from_the_same_mirror(tmp_path, mirror):
+def test_another_release_comes_from_the_same_mirror(isolation, tmp_path, mirror):
     write(tmp_path / "debian/dists/trixie", {"Release": ""})
-    begin_image(tmp_path, mirror, "trixie")
+    begin_image(isolation, mirror, "trixie")
     assert (tmp_path / "sources").read_text() == f"deb {mirror}/ trixie main\n"
 
 
-def test_a_mirror_without_that_release_is_not_used(tmp_path, mirror):
-    assert "no mirror of this host has Debian trixie" in begin_image(tmp_path, mirror, "trixie")
+def test_a_mirror_without_that_release_is_not_used(isolation, mirror):
+    assert "no mirror of this host has Debian trixie" in begin_image(isolation, mirror, "trixie")

@@ -112,11 +112,11 @@ def test_at_a_terminal_the_command_can_read_it_and_gets_ctrl_c(mac):
     keyboard, terminal = pty.openpty()
     streams = dict.fromkeys(["stdin", "stdout", "stderr"], terminal)
     # The first terminal that the leader of a session opens becomes its own.
-    with mac.start("sh", "-c", 'exec "$0" run <"$1"', mac.drillctl, os.ttyname(terminal), streams=streams) as drillctl:
+    with mac.start("sh", "-c", 'exec "$0" run </dev/stdin', mac.drillctl, streams=streams) as drillctl:
         os.write(keyboard, b"typed\n")
         wait_for(mac.world / "began")
         os.write(keyboard, b"\x03")
-        assert drillctl.wait(DEADLINE) == 130
+        assert drillctl.wait(DEADLINE) == -signal.SIGINT
     assert (mac.checkout / "evidence/cut-off").exists()
     os.close(keyboard)
     os.close(terminal)
@@ -146,7 +146,7 @@ def test_a_second_command_runs_beside_a_drill_that_writes_evidence(mac):
         assert mac.run(mac.drillctl, "list").stdout == "begun\n"
         assert mac.calls("make") == ["make build"], "a build would wait for the drill"
         first.send_signal(signal.SIGINT)
-        assert first.wait(DEADLINE) == 130
+        assert first.wait(DEADLINE) == -signal.SIGINT
     assert (mac.checkout / "evidence/chain.jsonl").read_text() == "begun\nended\n"
 
 

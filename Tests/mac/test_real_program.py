@@ -13,7 +13,9 @@ from pathlib import Path
 
 import pytest
 import yaml
-from simulated_mac import REPOSITORY, Mac, wait_for, wait_until
+from simulated_mac import REPOSITORY, Mac, wait_for, wait_until, write
+
+from Tests.isolation import PIPES
 
 LAB_SECONDS = 1200
 
@@ -47,9 +49,19 @@ def prefix(tmp_path_factory):
 
 
 @pytest.fixture
-def mac(prefix, tmp_path, network):
+def enter_network():
+    script = "ip link set lo up && echo up && exec cat"
+    with subprocess.Popen(["unshare", "--net", "sh", "-c", script], **PIPES) as holder:
+        assert holder.stdout.readline() == "up\n"
+        yield lambda folder: ["nsenter", f"--target={holder.pid}", "--net", "env", f"--chdir={folder}"]
+
+
+@pytest.fixture
+def mac(prefix, tmp_path, enter_network):
     assert os.getuid() == 0, "only root can go from the Mac's network back to this host's"
-    mac = Mac(tmp_path, "limactl", vm_network=["nsenter", f"--target={os.getpid()}", "--net"], network=network)
+    mac = Mac(tmp_path, "limactl", enter_network, vm_network=["nsenter", f"--target={os.getpid()}", "--net"])
+    # This VM is not isolated, so it gets none of the scripts that would change it as root.
+    write(mac.checkout / "Scripts/mac/guest", dict.fromkeys(["provision.sh", "install-swift.sh", "routes.py"], ""))
     mac.in_vm(f"PATH='{prefix}/bin':$PATH; exec drillctl \"$@\"")
     shutil.copytree(REPOSITORY / "Examples/shop", mac.checkout / "Examples/shop")
     mac.run("make", "install", "PREFIX=~/.local")

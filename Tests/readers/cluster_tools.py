@@ -42,7 +42,7 @@ def install(machine, package, *programs):
     folder = fetch(package, programs)
     for name in programs:
         try:
-            os.link(folder / name, machine.folder / "run" / name)
+            os.link(folder / name, machine.root / "run" / name)
         except OSError:
-            shutil.copy(folder / name, machine.folder / "run")
+            shutil.copy(folder / name, machine.root / "run")
         machine.run(f"ln -s /run/{name} /usr/local")

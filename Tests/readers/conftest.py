@@ -6,12 +6,12 @@ import json
 import os
 import shlex
 import subprocess
-import time
 from pathlib import Path
 
 import generator
 import pytest
-from namespaces import PIPES, Namespaces
+
+from Tests.isolation import PIPES, TOOLS, Isolation, read_only
 
 READERS = Path(__file__).parents[2] / "Sources/Python/survey"
 
@@ -46,16 +46,18 @@ def sources():
     return {file.name.removesuffix(".py"): file.read_text() for file in READERS.glob("[a-z]*.*")}
 
 
-class Machine(Namespaces):
-    first, root = None, "/"
+class Machine(Isolation):
+    first = None
+    #: The folder that the readers take for the machine's root.
+    chroot = "/"
 
-    def serve(self, command, until):
-        """Starts a server, and waits until another command succeeds."""
-        self.run(f"setsid -f bash -ec {shlex.quote(command)} >/tmp/server.log 2>&1")
-        deadline = time.monotonic() + 30
-        while self.run(until, check=False) is None:
-            assert time.monotonic() < deadline, self.run("cat /tmp/server.log")
-            time.sleep(0.05)
+    def __init__(self, root):
+        shared = [f"/usr/share/{name}" for name in ("mysql", "mariadb", "postgresql", "zoneinfo", "git-core")]
+        mounts = ["--dir", "/safe", "--dir", "/tools", "--tmpfs", "/usr/share", *read_only("/var/lib/dpkg", *shared)]
+        for openbao in TOOLS.glob("openbao-*[0-9]"):
+            mounts += ["--ro-bind", openbao, "/tools"]
+        super().__init__(root, mounts, has_users=True)
+        self.variables["PATH"] = "/tools:/usr/local:/usr/sbin:/usr/bin"
 
     def read(self, *readers, **more):
         """Surveys it as the engine does: each reading but the first is told what the first has found."""
@@ -70,7 +72,7 @@ class Machine(Namespaces):
 
     def survey(self, request):
         given = f"{json.dumps(request)}\n{json.dumps(sources(), sort_keys=True)}\n"
-        return self.run(f"chroot {self.root} python3 -IS -c {shlex.quote(sources()['start'])}", given)
+        return self.run(f"chroot {self.chroot} python3 -IS -c {shlex.quote(sources()['start'])}", given)
 
     def losses(self, damage, *readers, **more):
         """Reads it, runs a script, reads it again, and returns what is lost."""

@@ -59,7 +59,7 @@ class Packaged(Subject):
         return {"folders": self.folders}
 
     def start(self):
-        tree, copy = unpacked(self.packages), self.machine.folder / "run/packages"
+        tree, copy = unpacked(self.packages), self.machine.root / "run/packages"
         can_link = tree.stat().st_dev == copy.parent.stat().st_dev
         subprocess.run(["cp", "-al" if can_link else "-a", tree, copy], check=True)
         self.machine.run(INSTALL)

@@ -24,7 +24,7 @@ for folder in usr proc dev; do mount --rbind /$folder /merged/$folder; done
 @pytest.fixture
 def container(machine):
     machine.run(IMAGE)
-    machine.root = "/merged"
+    machine.chroot = "/merged"
     return machine
 
 
@@ -75,7 +75,7 @@ def test_a_remembered_file_is_read_again_after_a_change_that_keeps_its_size_and_
     (pid,) = residents(container)
     assert int(container.run(f"stat -L -c %s $(find /proc/{pid}/fd -lname '/memfd:*')")) > 10 * others
     assert not first.lost_in(container.read("folders", folders=["/srv/data"]))
-    container.run("cd /merged/srv/data; touch -r photo /old/time; printf x 1<>photo; touch -r /old/time photo")
+    container.run("cd /merged/srv/data; touch -r photo /run/time; printf x 1<>photo; touch -r /run/time photo")
     assert first.lost_in(container.read("folders", folders=["/srv/data"]))
 
 

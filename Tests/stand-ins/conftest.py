@@ -5,14 +5,15 @@ import re
 import subprocess
 import sys
 import tempfile
-import time
+from contextlib import closing
 from pathlib import Path
 from shutil import which
 
 import pytest
 
+from Tests.isolation import TOOLS, Isolation
+
 SOURCES = Path(__file__).parents[2] / "Sources"
-TOOLS = Path(os.environ.get("DRILL_CACHE") or Path.home() / ".cache/recovery-drills") / "tools"
 
 
 def install(spec, scratch):
@@ -48,35 +49,7 @@ def openbao():
     return max(TOOLS.glob("openbao-*[0-9]/bao"))
 
 
-class Network:
-    def __init__(self, folder):
-        self.folder, self.variables = folder, {"PATH": "/usr/sbin:/usr/bin", "HOME": str(folder)}
-        spaces = "unshare --map-root-user --mount-proc --net --pid --fork --kill-child".split()
-        command = [*spaces, "sh", "-ec", "ip link set lo up; echo ready; exec cat"]
-        self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        assert self.process.stdout.readline() == b"ready\n"
-        self.pid = Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children").read_text().strip()
-
-    def run(self, script, fails=False):
-        """The output of a script, or its errors if it is to fail."""
-        enter = f"nsenter --target={self.pid} --user --preserve-credentials --mount --net --pid".split()
-        command = [*enter, "env", f"--chdir={self.folder}", "bash", "-euo", "pipefail", "-c", script]
-        done = subprocess.run(command, env=self.variables, input="", capture_output=True, text=True, timeout=120)
-        assert bool(done.returncode) == fails, done.stdout + done.stderr
-        return (done.stderr if fails else done.stdout).strip()
-
-    def serve(self, command, until):
-        """Starts a server, and waits until another command prints something."""
-        self.run(f"setsid -f {command} >server.log 2>&1")
-        deadline = time.monotonic() + 60
-        while not self.run(f"{until} || true"):
-            assert time.monotonic() < deadline, self.run("cat server.log")
-            time.sleep(0.1)
-
-
 @pytest.fixture(scope="module")
 def network(tmp_path_factory):
-    network = Network(tmp_path_factory.mktemp("network"))
-    yield network
-    # All of its processes end with the first one.
-    network.process.communicate()
+    with closing(Isolation.around(tmp_path_factory.mktemp("network"))) as network:
+        yield network

@@ -34,8 +34,14 @@ def run(network, conda):
     }
     (network.folder / "hosts").write_text("".join(f"{one[0]} {one[2]} {one[4]}.{one[2]}\n" for one in BUCKETS))
     network.run("mount --bind hosts /etc/hosts; ip link add br0 up type bridge; echo text >file")
-    network.serve(f"bash {SOURCES}/DrillComponents/Buckets/buckets.sh 100", until="ss -Hltn src 10.77.0.252")
-    return network.run
+    network.serve(f"bash {SOURCES}/LabInfrastructure/Buckets/buckets.sh 100", until="ss -Hltn src 10.77.0.252 | grep .")
+
+    def output(script, fails=False):
+        done = network.call(script)
+        assert bool(done.returncode) == fails, done.stdout + done.stderr
+        return (done.stderr if fails else done.stdout).strip()
+
+    return output
 
 
 def test_keys_are_listed_in_byte_order_so_a_second_sync_does_nothing(run):

@@ -4,10 +4,11 @@ import json
 import os
 import re
 import shutil
-import subprocess
 import sys
 import textwrap
 from pathlib import Path
+
+from Tests.isolation import Isolation
 
 EXAMPLE = Path(__file__).parents[3] / "Examples/k3s-longhorn/drills/k3s-longhorn"
 VOLUME = "pvc-7c1d4e52-90ab-4f6e-8d33-5b2a6c0e19f4"
@@ -22,7 +23,7 @@ IMAGES = {
 }
 PROGRAMS = {
     "kubectl": f'exec {sys.executable} {Path(__file__).with_name("kubectl.py")} "$@"',
-    # Each node has a disk with a path of its own, so all can be this host.
+    # Each node has a disk with a path of its own, so all can be one machine.
     "ssh": '[ "$1" != -n ] || { shift; exec </dev/null; }\nexport NODE=$1; shift; exec sh -c "$*"',
     "sudo": 'exec "$@"',
     "sleep": ":",
@@ -66,8 +67,10 @@ def item(kind: str, name: str, labels: dict[str, str] | None = None, **parts: ob
 class Cluster:
     """The operator's folder, and all that his commands reach."""
 
-    def __init__(self, root: Path) -> None:
-        self.root = root
+    def __init__(self, isolation: Isolation) -> None:
+        self.isolation = isolation
+        self.root = root = isolation.folder
+        isolation.variables |= {"PATH": f"{root}/bin:/usr/bin", "OBJECTS": f"{root}/objects"}
         shutil.copytree(EXAMPLE / "scripts", root / "scripts")
         (root / "bin").mkdir()
         for name, script in PROGRAMS.items():
@@ -113,9 +116,10 @@ class Cluster:
         self.save([one for one in self.objects() if one not in dump])
 
     def run(self, script: str) -> None:
-        variables = {"PATH": f"{self.root}/bin:{os.environ['PATH']}", "OBJECTS": f"{self.root}/objects"}
-        command = ["bash", "-euo", "pipefail", "-c", script]
-        subprocess.run(command, cwd=self.root, env=variables, stdin=subprocess.DEVNULL, check=True, timeout=120)
+        done = self.isolation.call(script)
+        sys.stdout.write(done.stdout)
+        sys.stderr.write(done.stderr)
+        done.check_returncode()
 
     def follow(self, *titles: str) -> None:
         """Runs each step of these sections in a new shell."""

@@ -19,8 +19,8 @@ BASE, OWN, USERS, HEAD = IMAGES
 
 
 @pytest.fixture
-def cluster(tmp_path: Path) -> Cluster:
-    return Cluster(tmp_path)
+def cluster(isolation) -> Cluster:
+    return Cluster(isolation)
 
 
 def replica_nodes(cluster: Cluster) -> list[str]:
