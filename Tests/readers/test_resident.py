@@ -86,10 +86,10 @@ with open("/merged/srv/data/index", "r+b") as file:
     mapped = mmap.mmap(file.fileno(), 0)
 os.closerange(3, 100)
 while True:
-    mapped[0] = 1 + os.path.exists("/old/again")
+    mapped[0] = 1 + os.path.exists("/run/again")
     time.sleep(0.05)
 """
     container.run(f"head -c 1M /dev/zero >/merged/srv/data/index; python3 -c '{writer}' >/dev/null 2>&1 & sleep 2")
     first = container.read("folders", folders=["/srv/data"])
-    container.run("touch /old/again; sleep 0.5")
+    container.run("touch /run/again; sleep 0.5")
     assert first.lost_in(container.read("folders", folders=["/srv/data"]))

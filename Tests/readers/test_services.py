@@ -3,8 +3,8 @@
 
 def test_cron_jobs_and_ports(machine):
     machine.run("mkdir /etc/cron.d; printf '0 4 * * * root dump\n0 5 * * * root copy\n' >/etc/cron.d/backup")
-    machine.serve("exec socat TCP-LISTEN:8080 -", until="ss -lnt | grep 8080")
-    damage = "sed -i '1s/^/#/' /etc/cron.d/backup; kill $(pgrep -x socat); while ss -lnt | grep 8080; do :; done"
+    machine.serve("exec socat TCP-LISTEN:8080,fork -", until="ss -lnt | grep 8080")
+    damage = "sed -i '1s/^/#/' /etc/cron.d/backup; pkill -x socat; while ss -lnt | grep 8080; do :; done"
     assert machine.losses(damage, "cron", "ports") == {"crontab /etc/cron.d/backup": ["1 rows"], "port 8080": ["all"]}
 
 
