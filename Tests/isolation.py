@@ -85,15 +85,14 @@ class Isolation:
         return process
 
     def prove(self):
-        """Looks around in the same way as a test's commands enter."""
+        for name in "user", "net":
+            if os.path.samefile(f"/proc/{self.pid}/ns/{name}", f"/proc/self/ns/{name}"):
+                raise NotIsolated(f"it has the host's {name} namespace")
         own = self.root.stat()
         if self.run("stat --printf %d:%i /") != f"{own.st_dev}:{own.st_ino}":
             raise NotIsolated(f"its root is not {self.root}")
         if devices := set(self.run("find /dev -xtype b,c ! -type l").split()) - DEVICES:
             raise NotIsolated(f"it has these devices: {sorted(devices)}")
-        for link in "/proc/self/ns/user", "/proc/self/ns/net":
-            if self.run(f"readlink -n {link}") == os.readlink(link):
-                raise NotIsolated(f"it has the host's {link}")
         listing = "findmnt --json --list --output TARGET,MAJ:MIN,VFS-OPTIONS --types noproc,binfmt_misc,autofs"
         hosts = {one["maj:min"] for one in json.loads(subprocess.check_output(listing.split()))["filesystems"]}
         for one in json.loads(self.run(listing))["filesystems"]:

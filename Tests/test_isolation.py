@@ -11,7 +11,7 @@ from Tests.isolation import REPOSITORY, Isolation, NotIsolated
         ("--bind /nowhere /srv", "did not start"),
         ("--ro-bind / /", "its root is not"),
         ("--dev-bind /dev/null /dev/sda", "it has these devices: .*/dev/sda"),
-        ("--share-net", "it has the host's /proc/self/ns/net"),
+        ("--share-net", "it has the host's net namespace"),
         ("--bind {host} /srv", "it can write to the host through /srv"),
     ],
 )
