@@ -31,7 +31,8 @@ server.socket = context.wrap_socket(server.socket, server_side=True)
 threading.Thread(target=server.serve_forever, daemon=True).start()
 
 # Without the API server this ends, and systemd starts it again.
-watch = Request("https://node1:6443/apis/longhorn.io/v1beta2/replicas?watch")
+# It begins at any version, since a watch from the newest one can time out while the API server waits for its cache.
+watch = Request("https://node1:6443/apis/longhorn.io/v1beta2/replicas?watch&resourceVersion=0")
 watch.add_header("Authorization", "Bearer " + Path("tokens.csv").read_text().split(",")[0])
 for line in urlopen(watch, context=ssl.create_default_context(cafile="server.crt")):
     replica = json.loads(line)["object"]
