@@ -31,8 +31,7 @@ package struct HealthCheck: Sendable {
     ///
     /// - Throws: `Unhealthy` with every probe that does not hold when the time is over.
     package func wait(in testbed: Testbed, within timeout: Duration, together: Bool = true) async throws
-        -> [String:
-        String]
+        -> [String: String]
     {
         guard timeout > .zero else { return try await check(in: testbed) }
         return try await KubernetesConnection.shared(in: testbed) {

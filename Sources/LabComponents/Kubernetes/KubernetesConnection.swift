@@ -31,9 +31,7 @@ package actor KubernetesConnection {
     /// Runs `body` with a connection, which is made only if it asks the API server.
     nonisolated(nonsending) package static func shared<Value>(
         in testbed: Testbed, by body: () async throws -> Value
-    )
-        async throws -> Value
-    {
+    ) async throws -> Value {
         let connection = KubernetesConnection(in: testbed)
         do {
             let value = try await $current.withValue(connection) { try await body() }

@@ -121,9 +121,7 @@ package struct GitOps: Sendable {
     /// - Throws: `Unhealthy`.
     package func follow(
         in testbed: Testbed, grace: Duration?, within timeout: Duration, say: (String) -> Void
-    )
-        async throws -> Findings
-    {
+    ) async throws -> Findings {
         let deadline = ContinuousClock.now + timeout
         let turn = Duration.seconds(15)
         var said: [String] = []

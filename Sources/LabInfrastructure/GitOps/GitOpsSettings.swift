@@ -139,8 +139,8 @@ extension GitOpsSettings.StandIns {
         let keys = try document.mapping(keys: [
             "secrets", "vault", "variables", "kinds", "middlewares", "projects",
         ])
-        func values(_ key: String, _ form: Regex<Substring>, _ words: String) throws -> [String: [String:
-            String]]
+        func values(_ key: String, _ form: Regex<Substring>, _ words: String) throws
+            -> [String: [String: String]]
         {
             try (keys[key]?.entries() ?? []).reduce(into: [:]) {
                 $0[try $1.keyNode.string(matching: form, words)] = try $1.value.stringsByKey()

@@ -104,9 +104,7 @@ package struct Rollout: Sendable {
     package func apply(
         in sandbox: Sandbox, downloads: Bool = true, progress: BringUp,
         delivered: (Testbed) -> Void = { _ in }
-    )
-        async throws
-    {
+    ) async throws {
         let testbed = try await deliver(to: sandbox)
         delivered(testbed)
         guard !isEmpty else { return }
@@ -130,8 +128,8 @@ package struct Rollout: Sendable {
     /// Waits for the probes that the entries name, and returns what each saw.
     ///
     /// - Throws: `Unhealthy` with those that do not hold when the time is over.
-    package func becomesHealthy(in sandbox: Sandbox, within timeout: Duration) async throws -> [String:
-        String]
+    package func becomesHealthy(in sandbox: Sandbox, within timeout: Duration) async throws
+        -> [String: String]
     {
         let named = Set(stages.flatMap(\.probes))
         return try await HealthCheck(probes: profile.health.probes.filter { named.contains($0.name) })

@@ -11,9 +11,7 @@ extension WorkingTree {
     func snapshot(
         in cache: Cache, replacing addresses: [String: String], with clones: [ProfileFiles.Clone] = [],
         texts: [String: String] = [:]
-    )
-        async throws -> CacheEntry
-    {
+    ) async throws -> CacheEntry {
         let files = FileManager.default
         let kind = "files"
         let trees = [(place: "", tree: self)] + clones.map { ("\($0.seed.place)/", $0.tree) }
