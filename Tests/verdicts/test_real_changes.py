@@ -33,7 +33,7 @@ date | sudo tee "/srv/books/scans/$(sudo -u postgres psql -Atc 'select min(name)
 ```
 """
 
-pytestmark = pytest.mark.lab(minutes=10)
+pytestmark = pytest.mark.lab(minutes=7)
 
 
 def dump(schema):
@@ -118,6 +118,7 @@ def test_a_failed_restore_proves_nothing(empty, tmp_path):
     assert after_restore(empty).said.startswith("unproven: nothing was applied, since RealBackup has not restored")
 
 
+@pytest.mark.lab(minutes=3)
 @pytest.mark.parametrize(("change", "result"), [("no-way-back", "failed"), ("new-release", "passed")])
 def test_bad_night(empty, change, result):
     office_changes.make(change, empty)
