@@ -1,4 +1,4 @@
-"""The shop as four releases wrote it, each with an evidence branch: it verifies, and passes again."""
+"""The shop as five releases wrote it, each with an evidence branch: it verifies, and passes again."""
 
 import os
 import re
@@ -9,12 +9,12 @@ import pytest
 
 RELEASED = Path(__file__).parent.parent / "released"
 #: Verdicts count for 40 days, so the gate is asked on the day after the newest of these.
-NEXT_DAY = "2027-01-02"
+NEXT_DAY = "2027-01-03"
 
-pytestmark = [pytest.mark.lab(minutes=3), pytest.mark.usefixtures("release")]
+pytestmark = [pytest.mark.lab(minutes=5), pytest.mark.usefixtures("release")]
 
 
-@pytest.fixture(params=["signed-shop.bundle", "surveyed-shop.bundle", "bad-night-shop.bundle", "baseline-shop.bundle"])
+@pytest.fixture(params=sorted(bundle.name for bundle in RELEASED.glob("*.bundle")))
 def shell(request, tmp_path):
     """Runs a script that must succeed in a clone with the evidence unpacked, and returns what it has printed."""
     variables = {name: value for name, value in os.environ.items() if name != "CI"}
@@ -50,12 +50,17 @@ def test_its_bad_night_is_reported_and_passes_again(shell):
     assert "3 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" run RedisIsDown --bad-night')
 
 
-@pytest.mark.parametrize("shell", ["baseline-shop.bundle"], indirect=True)
+@pytest.mark.parametrize("shell", ["baseline-shop.bundle", "quiet-shop.bundle"], indirect=True)
 def test_its_failure_is_reported_and_its_other_drills_pass_again(shell):
     run = shell("""grep -lE '"cause" ?: ?"section"' evidence/*/RedisIsDown/*/verdict.json""").split("/")[1]
     assert "redis-cache.service" in shell(f'"$DRILLCTL" report --run {run} --out ../report.html; cat ../report.html')
     assert "2 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" run PowerCut TheCartsAreGone')
     assert shell("git status --porcelain") == ""
+
+
+@pytest.mark.parametrize("shell", ["quiet-shop.bundle"], indirect=True)
+def test_its_harmless_change_still_passes(shell):
+    assert "1 passed, 0 failed, 0 unproven" in shell('CI=true "$DRILLCTL" apply --base origin/main')
 
 
 def test_it_still_passes_and_its_trail_goes_on(shell):
