@@ -33,11 +33,18 @@ def advance(kube: Kube, project: Project) -> list[Object]:
                 if not last or last["wanted"] != now:
                     refresh(kube, item, ends_sync=bool(last))
                     refreshed[metadata["uid"]] = {"wanted": now, "outdated": attempt(item) if last else None}
+                elif is_syncing(item) and attempt(item) == last["outdated"]:
+                    # Argo CD overwrites a request to end if it arrives during a try that then fails.
+                    refresh(kube, item, ends_sync=True)
                 elif item["kind"] == "Application" and needs_sync(item, last["outdated"]):
                     start_sync(kube, item)
             elif item["kind"] == "Application" and is_overdue(item):
                 refresh(kube, item)
     return items
+
+
+def is_syncing(item: Object) -> bool:
+    return bool(dig(item, "status", "operationState", "phase") == "Running")
 
 
 def is_overdue(item: Object) -> bool:
@@ -55,7 +62,7 @@ def refresh(kube: Kube, item: Object, ends_sync: bool = False) -> None:
         kube.patch(item, {"status": {"conditions": None}}, "/status")
     change: Object = {"metadata": {"annotations": {key: value}}}
     # Argo CD would retry the old commit for minutes, and only then look at the new one.
-    if ends_sync and dig(item, "status", "operationState", "phase") == "Running":
+    if ends_sync and is_syncing(item):
         change["status"] = {"operationState": {"phase": "Terminating"}}
     kube.patch(item, change)
     item["metadata"].setdefault("annotations", {})[key] = value
