@@ -53,7 +53,8 @@ struct FakeLab: SurveyedSystem, Baseline {
             }
             let recording = try Data(contentsOf: folder.appending(path: "Broken, one.json"))
             var replayed = Ruling.verdict(on: try JSONDecoder().decode(CaseRecord.self, from: recording))
-            (replayed.finished, replayed.reason) = (verdict.finished, replayed.reason.brief)
+            replayed.finished = verdict.finished
+            if let full = replayed.explanation { replayed.explain(full.brief) }
             guard replayed == verdict else {
                 throw NotYet("the recording gives \(replayed), and not \(verdict)")
             }
