@@ -11,6 +11,7 @@ have() { command -v "$1" >/dev/null || { say "$1 is not installed; its check is 
 
 say "swift format"
 swift format lint --strict --parallel --recursive Sources Tests Drills Scripts/mac Package.swift || status=1
+Scripts/tuple-assignments.py Sources || status=1
 
 # Scripts are recognized by their first line, because the tools that the runbook names do not end in `.sh`.
 scripts=()

@@ -16,12 +16,14 @@ package struct BlockingCommand {
     private let environment: [String: String]
 
     package init(words: [String], environment: [String: String]) {
-        (self.words, self.environment) = (words, environment)
+        self.words = words
+        self.environment = environment
     }
 
     /// Runs it in a process group of its own, where Ctrl-C does not cut it off.
     func capture(input: String?) throws -> (status: Int32, output: Data, errors: Data) {
-        var (readers, given) = ([Int32](), [try Self.descriptor(reading: input)])
+        var readers = [Int32]()
+        var given = [try Self.descriptor(reading: input)]
         defer { for descriptor in readers + given { close(descriptor) } }
         for _ in 0..<2 {
             var ends: [Int32] = [-1, -1]

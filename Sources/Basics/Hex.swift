@@ -12,7 +12,8 @@ extension Sequence<UInt8> {
 
     /// Their SHA-256, as 64 such digits.
     package var sha256: String {
-        var (bytes, digest) = (Array(self), [UInt8](repeating: 0, count: 32))
+        var bytes = Array(self)
+        var digest = [UInt8](repeating: 0, count: 32)
         guard SHA256(&bytes, bytes.count, &digest) != nil else { fatalError("OpenSSL has no SHA-256") }
         return digest.hex
     }

@@ -96,7 +96,8 @@ enum ContainerHost {
 
     /// Every systemd, kubelet and container shim takes some, and all of them count as this user's.
     private static var watches: HostFinding {
-        let (name, needed) = ("inotify instances", 512)
+        let name = "inotify instances"
+        let needed = 512
         let text = HostFiles.text("/proc/sys/fs/inotify/max_user_instances") ?? ""
         let allowed = Int(text.trimmingCharacters(in: .whitespacesAndNewlines)) ?? 0
         guard allowed < needed else { return HostFinding(name, seen: "\(allowed) for each user") }

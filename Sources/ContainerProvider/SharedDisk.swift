@@ -16,7 +16,8 @@ struct SharedDisk: Encodable {
     /// Nil if the lab has no shared folder.
     init?(at site: Site) {
         guard let folder = site.plan.sharedFolder else { return nil }
-        (disk, self.folder) = ("\(site.folder)/machines/\(Self.name)", folder)
+        disk = "\(site.folder)/machines/\(Self.name)"
+        self.folder = folder
     }
 
     /// Makes it, with the files of a checkpoint or empty.

@@ -61,7 +61,10 @@ extension ProfileManifest {
                 throw url.error(
                     "expected an endpoint and a bucket's name, such as https://s3.example.org/backups")
             }
-            (scheme, host, self.port, name) = (String(parts.1), String(parts.2), port, String(parts.4))
+            scheme = String(parts.1)
+            host = String(parts.2)
+            self.port = port
+            name = String(parts.4)
             accessKey =
                 try keys?["accessKey"]?.string(
                     matching: /[^\s=,]{3,}/, "at least three characters, without a space, `=` or `,`")

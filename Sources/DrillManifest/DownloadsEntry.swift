@@ -32,7 +32,9 @@ extension ProfileManifest {
         }
 
         private init(duringDrills: [Source]) {
-            (hosts, mirrors, self.duringDrills) = (duringDrills, [], duringDrills)
+            hosts = duringDrills
+            mirrors = []
+            self.duringDrills = duringDrills
         }
 
         init(_ node: YAMLNode, production: Production, schema: Version) throws {

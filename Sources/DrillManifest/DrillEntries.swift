@@ -87,13 +87,15 @@ extension ProfileManifest {
             }
             name = try keys.require("name")
                 .string(matching: /[^;|\n]+/, "a name without `;` and `|`, which RECOVERY_MAP.md needs")
-            (backup, prepare, expect, needs) = (
-                nodes("backup"), nodes("prepare"), nodes("expect"), nodes("needs")
-            )
+            backup = nodes("backup")
+            prepare = nodes("prepare")
+            expect = nodes("expect")
+            needs = nodes("needs")
             inject = try someNodes("inject")
             confirm = try keys["confirm"] == nil ? [] : someNodes("confirm")
             realBackups = try keys["realBackups"]?.entries() ?? []
-            (keepsWorking, allowedLoss) = try (storeNames("keepsWorking"), storeNames("allowedLoss"))
+            keepsWorking = try storeNames("keepsWorking")
+            allowedLoss = try storeNames("allowedLoss")
             mustReport = try keys["mustReport"]?.string()
             healsItself = try keys["healsItself"]?.string()
             discards = try storeNames("discards")

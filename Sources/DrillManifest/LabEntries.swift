@@ -110,7 +110,8 @@ extension ProfileManifest {
                     try $0.string(matching: /[a-z_][a-z0-9_-]*/, "a user name")
                 }
                 guard let first = users.first else { throw node.error("name at least one user") }
-                (user, furtherUsers) = (first, Set(users).subtracting([first]).sorted())
+                user = first
+                furtherUsers = Set(users).subtracting([first]).sorted()
             }
             packages = try Self.packages(in: keys["packages"])
             offers = try Self.packages(in: keys["offers"])
@@ -157,7 +158,8 @@ extension ProfileManifest {
                 try node.string(matching: /[a-z0-9][a-z0-9_.-]*=[0-9][0-9A-Za-z_.]*/, "NAME=VERSION")
             }
             let parts = try package(keys.require("conda")).split(separator: "=")
-            (name, version) = (String(parts[0]), String(parts[1]))
+            name = String(parts[0])
+            version = String(parts[1])
             libraries = try keys["libraries"]?.oneOrMany().map(package) ?? []
             if !libraries.isEmpty, let other = keys["for"] ?? keys["programs"] ?? keys["arm64"] {
                 throw other.error(

@@ -101,7 +101,9 @@ public struct ProfileManifest: Sendable {
         version = schema
         let keys = try document.mapping(keys: Self.keys)
         let files = try ProfileFiles(ofProfile: folder, root: keys["root"])
-        (self.folder, self.files, self.document) = (folder, files, document)
+        self.folder = folder
+        self.files = files
+        self.document = document
         let base = try BuiltInBase(namedIn: keys)
         self.base = base?.name
         gitOps = try base.map { _ in try keys.require("gitops") }

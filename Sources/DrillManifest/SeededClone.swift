@@ -57,7 +57,8 @@ package struct SeededClone: Sendable {
     ///
     /// A worktree can be anywhere, so a path that leads nowhere from it is taken from the main worktree.
     package static func repository(_ written: String, from other: String) -> String {
-        let (path, git) = (folder(written, from: other), Git(in: other))
+        let path = folder(written, from: other)
+        let git = Git(in: other)
         guard !FileManager.default.fileExists(atPath: path), let main = git.worktrees.first,
             let below = git.answer(["rev-parse", "--show-prefix"])
         else { return path }

@@ -42,17 +42,19 @@ package struct Settings: Sendable {
     package init(variables: [String: String]) {
         func value(_ name: String) -> String? { variables[name].flatMap { $0.isEmpty ? nil : $0 } }
         self.variables = variables
-        (profile, provider, runbook) = (
-            value("DRILL_PROFILE"), value("DRILL_PROVIDER"), value("CLUSTER_RECOVERY")
-        )
+        profile = value("DRILL_PROFILE")
+        provider = value("DRILL_PROVIDER")
+        runbook = value("CLUSTER_RECOVERY")
         holdsFailedLabs = value("KEEP") == "1"
         isCI = !["0", "false"].contains(value("CI")?.lowercased() ?? "0")
         allowsColor = value("NO_COLOR") == nil
-        (filter, cases, stale) = (value("FILTER"), value("CASES"), value("STALE"))
+        filter = value("FILTER")
+        cases = value("CASES")
+        stale = value("STALE")
         isBadNight = value("BAD_NIGHT") == "1"
-        (chosenByMake, progressFile, runNote) = (
-            value("DRILL_OTHERS"), value("DRILL_PROGRESS"), value("DRILL_RUN_NOTE")
-        )
+        chosenByMake = value("DRILL_OTHERS")
+        progressFile = value("DRILL_PROGRESS")
+        runNote = value("DRILL_RUN_NOTE")
     }
 
     /// These settings with the options `--profile` and `--provider` over them.

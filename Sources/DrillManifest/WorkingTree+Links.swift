@@ -5,7 +5,9 @@ extension WorkingTree {
     ///
     /// An absolute link counts as leaving, since it would leave any other clone.
     package static func resolve(_ path: String, in folder: String) -> String? {
-        var (done, left, links) = ([Substring](), Array(path.split(separator: "/").reversed()), 0)
+        var done = [Substring]()
+        var left = Array(path.split(separator: "/").reversed())
+        var links = 0
         while let part = left.popLast() {
             let place = "\(folder)/\((done + [part]).joined(separator: "/"))"
             if part == ".." {

@@ -29,7 +29,9 @@ package struct Runner: Sendable {
         _ chosen: Selection.Chosen, in environment: DrillEnvironment,
         as run: CurrentRun = CurrentRun(.verdicts)
     ) {
-        (self.chosen, self.environment, self.run) = (chosen, environment, run)
+        self.chosen = chosen
+        self.environment = environment
+        self.run = run
     }
 
     /// Chooses the cases; nothing is built or started yet.
@@ -81,7 +83,8 @@ package struct Runner: Sendable {
     {
         var prepared = try await prepare(environment)
         prepared.observesAgain = !chosen.gates.isEmpty
-        let (lab, run) = (prepared, run)
+        let lab = prepared
+        let run = run
         let isClean = await withTaskGroup(of: Verdict.Result?.self) { group in
             func add(_ name: String, _ body: @escaping @Sendable () async throws -> Verdict.Result) {
                 group.addTask {

@@ -91,7 +91,8 @@ enum TestFront {
     ///
     /// - Parameter suite: A drill or a fidelity gate that has no case to run.
     static func refuseEmpty(_ suite: String) throws {
-        let (arguments, environment) = (CommandLine.arguments, try runner.environment)
+        let arguments = CommandLine.arguments
+        let environment = try runner.environment
         let filters = zip(arguments, arguments.dropFirst()).compactMap { before, word in
             before == "--filter"
                 ? word : word.hasPrefix("--filter=") ? String(word.dropFirst("--filter=".count)) : nil

@@ -11,8 +11,11 @@ package struct DataTable: Sendable {
 
         package init(data: String, savedBy: String, copyIsOn: String, restoredIn: String, standing: Standing)
         {
-            (self.data, self.savedBy, self.copyIsOn) = (data, savedBy, copyIsOn)
-            (self.restoredIn, self.standing) = (restoredIn, standing)
+            self.data = data
+            self.savedBy = savedBy
+            self.copyIsOn = copyIsOn
+            self.restoredIn = restoredIn
+            self.standing = standing
         }
     }
 
@@ -23,7 +26,8 @@ package struct DataTable: Sendable {
     package let remarks: [String]
 
     package init(profile: String, rows: [Row], remarks: [String]) {
-        (self.profile, self.remarks) = (profile, remarks)
+        self.profile = profile
+        self.remarks = remarks
         self.rows = rows.sorted { ($0.standing, $0.data) < ($1.standing, $1.data) }
     }
 

@@ -42,7 +42,8 @@ public struct DrillOutcome: Sendable, Equatable {
         result =
             results.contains(.failed) ? .failed : results.contains(.unproven) ? .unproven : .passed
         sectionSHA256 = digest
-        (finished, firstFinished) = (last, first)
+        finished = last
+        firstFinished = first
         let recoveries = newest.values.compactMap(\.recoverySeconds)
         recoverySeconds = recoveries.count == newest.count ? recoveries.max() : nil
     }

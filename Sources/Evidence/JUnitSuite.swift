@@ -19,7 +19,8 @@ package struct JUnitSuite {
     ) {
         let time = seconds.map { String(format: " time=\"%.1f\"", $0) } ?? ""
         let head = "  <testcase classname=\"\(Self.escaped(group))\" name=\"\(Self.escaped(test))\"\(time)"
-        let (first, all) = (Self.escaped(reasons.first ?? ""), Self.escaped(reasons.joined(separator: "\n")))
+        let first = Self.escaped(reasons.first ?? "")
+        let all = Self.escaped(reasons.joined(separator: "\n"))
         let body =
             (outcome.map { "<\($0) message=\"\(first)\">\(all)</\($0)>" } ?? "")
             + (output.map { "<system-out>\(Self.escaped($0))</system-out>" } ?? "")

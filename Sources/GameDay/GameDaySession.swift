@@ -25,7 +25,10 @@ package struct GameDaySession: Sendable {
         say: @escaping @Sendable (String) -> Void,
         drill: @escaping Drilling
     ) {
-        (self.plan, self.store, self.say, self.drill) = (plan, store, say, drill)
+        self.plan = plan
+        self.store = store
+        self.say = say
+        self.drill = drill
         var providers: [AskedCase: String] = [:]
         for profile in profiles {
             let candidates = fastestFirst.filter { $0.name == profile.defaultProvider } + fastestFirst
@@ -41,7 +44,8 @@ package struct GameDaySession: Sendable {
     /// Drills everything that is left of the game day, until the task is cancelled.
     package func hold(_ begun: GameDayState) async throws -> GameDayState {
         var state = begun
-        let (shelf, forecast) = (GameDayShelf(of: store), GameDayForecast(try RunHistory(of: store)))
+        let shelf = GameDayShelf(of: store)
+        let forecast = GameDayForecast(try RunHistory(of: store))
         state.running = .current
         try shelf.save(state)
         let began = ContinuousClock.now
@@ -49,7 +53,8 @@ package struct GameDaySession: Sendable {
         let open = plan.cases.filter { !board.hasAnswer($0) && !plan.leftOut.contains($0) }
         for (index, row) in plan.rows.enumerated() {
             let asked = plan.asked(in: row).filter { !plan.leftOut.contains($0) }
-            let (title, left) = ("\(row.profile) \(row.drill)", asked.filter(open.contains))
+            let title = "\(row.profile) \(row.drill)"
+            let left = asked.filter(open.contains)
             for one in plan.asked(in: row) where plan.leftOut.contains(one) {
                 say("\(title) / \(one.name): not run, because it needs another provider")
             }
@@ -89,7 +94,8 @@ package struct GameDaySession: Sendable {
             $0.key < $1.key
         }) {
             var settings = Settings.current.with(profile: row.profile, provider: provider)
-            (settings.gameDay, settings.holdsFailedLabs) = (day.id, false)
+            settings.gameDay = day.id
+            settings.holdsFailedLabs = false
             do {
                 if try await !drill(selection(of: own, in: row), settings) { isClean = false }
             } catch {
@@ -103,7 +109,8 @@ package struct GameDaySession: Sendable {
 
     /// Exactly these cases, and the variants of theirs that are only listed.
     private func selection(of cases: [AskedCase], in row: RecoveryMap.Row) -> Selection {
-        let (names, variants) = (cases.map(\.name), plan.variants(in: row))
+        let names = cases.map(\.name)
+        let variants = plan.variants(in: row)
         var selection = Selection(drills: [row.drill], cases: names)
         guard !variants.isEmpty else { return selection }
         selection.given = (declared[row.profile, default: []] + variants).filter {

@@ -45,11 +45,13 @@ package struct GameDayStart: Sendable {
                 nil
             }
         if let obstacle {
-            (state, reason) = (fresh, "the game day \(last.id) is \(obstacle)")
+            state = fresh
+            reason = "the game day \(last.id) is \(obstacle)"
         } else {
             var resumed = last
             resumed.running = nil
-            (state, reason) = (resumed, "resuming the game day \(last.id)")
+            state = resumed
+            reason = "resuming the game day \(last.id)"
         }
     }
 }

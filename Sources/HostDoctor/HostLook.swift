@@ -77,7 +77,8 @@ struct HostLook {
             guard said.errorText.contains("no line matching user") else {
                 return .missing("owners", said.lastWords, remedy: HostRequirements.allowingNamespaces)
             }
-            let (first, last) = (Self.firstFreeOwner, Self.firstFreeOwner + 65535)
+            let first = Self.firstFreeOwner
+            let last = Self.firstFreeOwner + 65535
             return .missing(
                 "owners", said.lastWords,
                 remedy: "sudo usermod --add-subuids \(first)-\(last) --add-subgids \(first)-\(last) "

@@ -12,7 +12,8 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
 
         /// - Parameter lacking: By default, half of the span.
         package init(from began: Double, to end: Double, lacking: Double? = nil) {
-            (span, self.lacking) = (min(began, end)...end, lacking ?? (end - began) / 2)
+            span = min(began, end)...end
+            self.lacking = lacking ?? (end - began) / 2
         }
     }
 

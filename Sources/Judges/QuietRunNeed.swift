@@ -48,7 +48,8 @@ package struct QuietRunNeed: Sendable {
             let wantsFresh = rules.areEnforced && failing.mayBeChance && !isEnough
             if reading.quietRuns.last?.doubt == nil, next != nil || wantsFresh {
                 self.reading = index
-                (self.next, goal) = (next, next.map(own.stages.contains) == false ? plain : own)
+                self.next = next
+                goal = next.map(own.stages.contains) == false ? plain : own
                 return
             }
             guard failing.differences.isEmpty else { return nil }

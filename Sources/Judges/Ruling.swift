@@ -31,7 +31,8 @@ package enum Ruling {
         } else {
             let words =
                 record.isDrill ? CourseCheck.success(of: verdict, in: record) : ListCheck.success(of: verdict)
-            (verdict.result, verdict.reason) = (.passed, record.section.prefix(for: verdict.badNight) + words)
+            verdict.result = .passed
+            verdict.reason = record.section.prefix(for: verdict.badNight) + words
         }
         return verdict
     }

@@ -8,6 +8,7 @@ extension DebianImage {
         let user = manifest.image.user == "root" ? "admin" : manifest.image.user
         self.init(
             suite: manifest.image.debian, packages: manifest.image.packages, user: user, programs: programs)
-        (isStockServer, offers) = (manifest.version.hasStockServers, manifest.image.offers)
+        isStockServer = manifest.version.hasStockServers
+        offers = manifest.image.offers
     }
 }

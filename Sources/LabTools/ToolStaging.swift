@@ -9,7 +9,8 @@ package struct ToolStaging {
 
     /// Makes the folder, and removes those of processes that were killed.
     package init(in cache: Cache) throws {
-        let (tools, prefix) = ("\(cache.root)/tools", ".download-")
+        let tools = "\(cache.root)/tools"
+        let prefix = ".download-"
         for name in (try? FileManager.default.contentsOfDirectory(atPath: tools)) ?? []
         where name.hasPrefix(prefix) {
             guard let owner = Int32(name.dropFirst(prefix.count).prefix(while: \.isNumber)),

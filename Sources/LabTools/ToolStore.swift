@@ -9,7 +9,9 @@ package struct ToolStore {
     let architecture: Architecture
 
     package init(cache: Cache, manifest: ProfileManifest, architecture: Architecture = .host) {
-        (self.cache, self.manifest, self.architecture) = (cache, manifest, architecture)
+        self.cache = cache
+        self.manifest = manifest
+        self.architecture = architecture
     }
 
     private var platform: String { architecture == .arm64 ? "linux-aarch64" : "linux-64" }

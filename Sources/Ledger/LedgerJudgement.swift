@@ -55,7 +55,8 @@ public struct LedgerJudgement: Sendable, Equatable {
             unread = "it was never read back"
             return
         }
-        (unread, isDamaged) = (last.failure, last.isDamaged)
+        unread = last.failure
+        isDamaged = last.isDamaged
         let outcomes = Dictionary(
             history.writes.map { ($0.number, $0.outcome) }, uniquingKeysWith: { first, _ in first })
         let there = Dictionary(grouping: last.found, by: \.number)

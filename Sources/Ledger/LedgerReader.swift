@@ -76,7 +76,8 @@ struct LedgerReader {
     }
 
     private mutating func answer(_ line: LedgerLine, _ outcome: WriteHistory.Outcome) throws {
-        let (store, number) = (try store(line), try number(line))
+        let store = try store(line)
+        let number = try number(line)
         guard let place = places[store]?[number] else {
             throw Contradiction(words: "write \(number) of \(store) is answered but was never sent")
         }
@@ -92,7 +93,8 @@ struct LedgerReader {
     private mutating func close(_ line: LedgerLine, failure: String?, isDamaged: Bool = false) throws {
         let store = try store(line)
         var reading = open.removeValue(forKey: store) ?? Reading(began: began ?? line.at, found: [])
-        (reading.failure, reading.isDamaged) = (failure, isDamaged)
+        reading.failure = failure
+        reading.isDamaged = isDamaged
         stores[store, default: .init()].readings.append(reading)
     }
 

@@ -13,7 +13,8 @@ struct PsqlError {
             ),
             let match = last.wholeMatch(of: /(?:psql:<stdin>:(\d+): )?(ERROR:  .*)/)
         else { return nil }
-        (message, inputLine) = (String(match.2.prefix(400)), match.1.flatMap { Int($0) })
+        message = String(match.2.prefix(400))
+        inputLine = match.1.flatMap { Int($0) }
     }
 
     /// The runbook's line, if the block gives one here-document to psql.

@@ -20,7 +20,8 @@ public enum ShellLint {
             atPath: folder, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
         defer { try? FileManager.default.removeItem(atPath: folder) }
 
-        var (sections, notChecked) = (sections, [String]())
+        var sections = sections
+        var notChecked = [String]()
         let blocks = sections.map(\.blockScripts)
         let errors = try await syntaxErrors(in: Set(blocks.joined().map(\.text)), folder: folder)
         for (index, scripts) in blocks.enumerated() {

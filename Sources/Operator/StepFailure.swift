@@ -45,9 +45,8 @@ struct StepFailure: Sendable, Equatable {
         let complaint = BashComplaint.last(in: said, file: step.file)
         // A failed bash test (`[`) prints nothing: what the block printed before it explains more than an earlier
         // complaint.
-        let (complained, printed) = (
-            PsqlError(in: said)?.message ?? LastWords.of(said), LastWords.of(result.stdout.text)
-        )
+        let complained = PsqlError(in: said)?.message ?? LastWords.of(said)
+        let printed = LastWords.of(result.stdout.text)
         let lastSaid =
             isTest(result.notes.failure?.line, of: step) ? printed ?? complained : complained ?? printed
         let lastWords =

@@ -95,10 +95,8 @@ struct StepRunner {
             comments.append("on \(host)" + (step.logins.last?.user.map { " as \($0)" } ?? ""))
         }
         for block in step.blocks {
-            let (written, run) = (
-                (block.written ?? "").split(separator: "\n", omittingEmptySubsequences: false),
-                block.script.split(separator: "\n", omittingEmptySubsequences: false)
-            )
+            let written = (block.written ?? "").split(separator: "\n", omittingEmptySubsequences: false)
+            let run = block.script.split(separator: "\n", omittingEmptySubsequences: false)
             for (offset, pair) in zip(written, run).enumerated()
             where block.written != nil && pair.0 != pair.1 {
                 comments.append("line \(block.firstLine + offset) as written: \(pair.0)")

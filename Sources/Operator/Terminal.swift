@@ -27,14 +27,16 @@ final class Terminal: Sendable {
     }
 
     init() throws(OperatorError) {
-        var (near, far): (Int32, Int32) = (-1, -1)
+        var near: Int32 = -1
+        var far: Int32 = -1
         var name = [CChar](repeating: 0, count: 128)
         guard openpty(&near, &far, &name, nil, nil) == 0 else {
             throw OperatorError(
                 "no pseudo-terminal for the operator: \(String(cString: strerror(errno))); "
                     + "is /dev/pts mounted, and are any left?")
         }
-        (self.near, self.far) = (near, far)
+        self.near = near
+        self.far = far
         path = String(decoding: name.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)), as: UTF8.self)
         for descriptor in [near, far] {
             _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC)
@@ -75,7 +77,8 @@ final class Terminal: Sendable {
     private static func printed(on near: Int32, beforeMarkAt far: Int32) -> [UInt8] {
         let mark = Array("\u{1E}\(UInt64.random(in: .min ... .max))\u{1E}".utf8)
         let end = ContinuousClock.now + .seconds(5)
-        var (isMarked, heard) = (false, [UInt8]())
+        var isMarked = false
+        var heard = [UInt8]()
         while ContinuousClock.now < end {
             if !isMarked { isMarked = write(far, mark, mark.count) == mark.count }
             var waiting = pollfd(fd: near, events: Int16(POLLIN), revents: 0)

@@ -25,7 +25,8 @@ struct Forge {
             !["gitlab", "bitbucket"].contains(where: { found.1.lowercased().contains($0) })
         else { return nil }
         name = found.1.lowercased().contains("github") ? "GitHub" : "Gitea"
-        (path, branch) = (String(found.2), branches.nameOfBase)
+        path = String(found.2)
+        branch = branches.nameOfBase
         workflowFolders = (name == "GitHub" ? ["github"] : ["forgejo", "gitea", "github"]).map {
             ".\($0)/workflows"
         }

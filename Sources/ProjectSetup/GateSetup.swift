@@ -23,7 +23,8 @@ package struct GateSetup {
                     "`\(sha256)` is not a SHA-256 digest",
                     next: "give the 64 hexadecimal digits that `sha256sum` prints")
             }
-            (self.url, self.sha256) = (url, sha256)
+            self.url = url
+            self.sha256 = sha256
         }
     }
 
@@ -135,7 +136,8 @@ package struct GateSetup {
     }
 
     private static func path(of target: String, from folder: String) -> String {
-        let (to, from) = (target.split(separator: "/"), folder.split(separator: "/"))
+        let to = target.split(separator: "/")
+        let from = folder.split(separator: "/")
         let shared = zip(to, from).prefix { $0 == $1 }.count
         return (from.dropFirst(shared).map { _ in ".." } + to.dropFirst(shared)).joined(separator: "/")
     }

@@ -185,7 +185,9 @@ package struct NewProject: Sendable {
             return (path.isInside(folder) ? [] : [choice], [])
         }
         let pages = pages.filter { !$0.isInside(folder) }
-        var (all, skipped, withoutSteps): ([RunbookChoice], [String], [String]) = ([], [], [])
+        var all: [RunbookChoice] = []
+        var skipped: [String] = []
+        var withoutSteps: [String] = []
         for page in pages.prefix(Self.mostPages) {
             do throws(RunbookError) {
                 let choice = try RunbookChoice(page, in: tree.folder)
@@ -207,7 +209,8 @@ package struct NewProject: Sendable {
     }
 
     private func relative(_ path: String) throws -> String {
-        let (whole, top) = (URL(filePath: path).resolvingSymlinksInPath().path, tree.folder + "/")
+        let whole = URL(filePath: path).resolvingSymlinksInPath().path
+        let top = tree.folder + "/"
         guard whole.hasPrefix(top), FileManager.default.fileExists(atPath: whole) else {
             throw DrillError("there is no \(path) in the repository \(tree.folder)")
         }

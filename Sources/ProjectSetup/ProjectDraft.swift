@@ -255,7 +255,8 @@ struct ProjectDraft {
     }
 
     private var playbooks: String {
-        let (chosen, others) = (lab.playbooks.chosen, lab.playbooks.others)
+        let chosen = lab.playbooks.chosen
+        let others = lab.playbooks.others
         let found = others.isEmpty ? "None was found" : "Found: \(others.joined(separator: ", "))"
         let todo = "TODO: the playbooks that build the lab, in their order. \(found)"
         var lines = ["playbook: \(chosen.isEmpty ? Self.quoted(todo) : Self.list(chosen))"]

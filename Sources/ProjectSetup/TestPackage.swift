@@ -6,7 +6,8 @@ import Runbooks
 /// The Swift package in a project's `drills/`, with one parameterized test for each drill (docs/swift-test.md).
 package struct TestPackage {
     private let project: Checkout
-    private static let (manifest, tests) = ("drills/Package.swift", "drills/Tests")
+    private static let manifest = "drills/Package.swift"
+    private static let tests = "drills/Tests"
 
     package init(of project: Checkout) { self.project = project }
 

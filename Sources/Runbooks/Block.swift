@@ -47,7 +47,8 @@ public struct Block: Sendable, Hashable {
     func standIns(wording: Wording) -> [(text: String, line: Int, likelihood: Likelihood)] {
         let found = wording.standIns(script) { Self.standIns(in: $0, wording: wording) }
         guard !found.isEmpty else { return [] }
-        let (parsed, isOpen) = (ShellScript(script), openness())
+        let parsed = ShellScript(script)
+        let isOpen = openness()
         // A machine may well be called `your-server`.
         return found.filter { isOpen($0.0) && wording.machines[parsed.text($0.0)] == nil }.map {
             (parsed.text($0.0), firstLine + parsed.line(at: $0.0.lowerBound), $0.1)
@@ -128,7 +129,8 @@ public struct Block: Sendable, Hashable {
         func text(_ all: String) -> String {
             all.lines.dropFirst(lines.lowerBound).prefix(lines.count).map { $0 + "\n" }.joined()
         }
-        let (before, now) = (written.map(text), text(script))
+        let before = written.map(text)
+        let now = text(script)
         return Block(
             file: file, language: language, script: now, firstLine: firstLine + lines.lowerBound,
             lastLine: firstLine + lines.upperBound, written: before == now ? nil : before, settled: settled)

@@ -63,7 +63,9 @@ package struct Login: Sendable, Hashable {
     /// Reads `sudo -i`, `sudo -s`, `sudo -iu postgres`, `sudo bash`, `sudo su - postgres` and `su -`.
     private static func user(_ words: [String]) -> Kind? {
         guard words.first == "sudo" || words.first == "su" else { return nil }
-        var (name, isLoginShell, isShell) = ("root", false, false)
+        var name = "root"
+        var isLoginShell = false
+        var isShell = false
         var rest = words.dropFirst(words.first == "sudo" ? 1 : 0)
         while let option = rest.first, option.hasPrefix("-") {
             rest = rest.dropFirst()
@@ -72,11 +74,11 @@ package struct Login: Sendable, Hashable {
             if option.isFlag("u") || option == "--user" { name = rest.popFirst() ?? name }
         }
         if rest.first == "su" {
-            let (options, names) = (
-                rest.filter { $0.hasPrefix("-") }, rest.dropFirst().filter { !$0.hasPrefix("-") }
-            )
+            let options = rest.filter { $0.hasPrefix("-") }
+            let names = rest.dropFirst().filter { !$0.hasPrefix("-") }
             guard options.allSatisfy(["-", "-l", "--login"].contains), names.count <= 1 else { return nil }
-            (name, isLoginShell) = (names.first ?? "root", !options.isEmpty)
+            name = names.first ?? "root"
+            isLoginShell = !options.isEmpty
         } else if !(rest.isEmpty ? isShell : Self.isShell(rest)) {
             return nil
         }

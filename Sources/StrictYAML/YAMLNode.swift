@@ -59,7 +59,8 @@ public struct YAMLNode: Sendable {
             }
             content = .list(list)
         case .mapping(let pairs):
-            var (own, merged): ([YAMLMapping.Entry], [YAMLMapping.Entry]) = ([], [])
+            var own: [YAMLMapping.Entry] = []
+            var merged: [YAMLMapping.Entry] = []
             for (key, value) in pairs {
                 let keyLine = key.mark?.line ?? line
                 guard let name = key.scalar?.string else {

@@ -34,7 +34,8 @@ struct YAMLSyntax {
         guard text.hasOddSpace, let seen = Self.shape(of: text.withPlainSpaces), Self.shape(of: text) != seen
         else { return nil }
         let lines = text.textLines
-        let (plain, suspects) = (lines.map(\.withPlainSpaces), lines.indices.filter { lines[$0].hasOddSpace })
+        let plain = lines.map(\.withPlainSpaces)
+        let suspects = lines.indices.filter { lines[$0].hasOddSpace }
         let culprit = suspects.prefix(50).first { index in
             var tried = plain
             tried[index] = lines[index]

@@ -13,8 +13,11 @@ struct Cells {
     /// Nil if the table lacks one of the columns, or is too large for its cells to be known.
     init?(_ columns: [String], of table: LabSurvey.Item) {
         guard let all = table.columns, !all.isEmpty, let cells = table.cells else { return nil }
-        (self.columns, values, width) = (columns, cells.values, all.count)
-        (offsets, rows) = (columns.compactMap(all.firstIndex), 0..<cells.values.count / all.count)
+        self.columns = columns
+        values = cells.values
+        width = all.count
+        offsets = columns.compactMap(all.firstIndex)
+        rows = 0..<cells.values.count / all.count
         guard offsets.count == columns.count else { return nil }
     }
 
@@ -60,8 +63,10 @@ struct TableChanges {
         guard let was = Cells(columns, of: old), let now = Cells(columns, of: new) else { return nil }
         let same = was.pair(Array(was.rows), with: Array(now.rows), of: now)
         let kept = Set(same.values)
-        let (left, came) = (was.rows.filter { same[$0] == nil }, now.rows.filter { !kept.contains($0) })
-        (key, gone) = (was, left)
+        let left = was.rows.filter { same[$0] == nil }
+        let came = now.rows.filter { !kept.contains($0) }
+        key = was
+        gone = left
 
         // A table need not declare a key. So take the one that finds most rows again.
         var pairs: [Int: Int] = [:]
@@ -71,7 +76,10 @@ struct TableChanges {
                 let was = Cells(names, of: old), let now = Cells(names, of: new), mayRepeat || was.isKey
             else { return }
             let found = was.pair(left, with: came, of: now)
-            if found.count > pairs.count { (key, pairs) = (was, found) }
+            if found.count > pairs.count {
+                key = was
+                pairs = found
+            }
         }
         for column in columns { tryKey([column]) }
         for length in 2...3 { tryKey(Array(columns.prefix(length))) }

@@ -7,8 +7,11 @@ struct Checksums: Sendable, Hashable {
     /// Those that the others have too, each as often as both have it, and the rest; both must be sorted.
     func split(by others: Checksums) -> (shared: Checksums, missing: Checksums) {
         guard self != others else { return (self, Checksums(values: [])) }
-        var (shared, missing, next) = ([UInt32](), [UInt32](), 0)
-        let (others, end) = (others.values, others.values.count)
+        var shared = [UInt32]()
+        var missing = [UInt32]()
+        var next = 0
+        let others = others.values
+        let end = others.count
         for value in values {
             while next < end, others[next] < value { next += 1 }
             if next < end, others[next] == value {
@@ -28,7 +31,8 @@ struct Checksums: Sendable, Hashable {
     /// How many further copies of them the others have; 0 if new rows may have these checksums by chance.
     func count(repeatedIn others: Checksums) -> Int {
         guard self != others else { return 0 }
-        let (known, kept) = (Set(values), shared(with: others).values.count)
+        let known = Set(values)
+        let kept = shared(with: others).values.count
         let repeats = others.values.count(where: known.contains) - kept
         let expected = Double(known.count) * Double(others.values.count - kept) / 0x1p32
         let chance = (0..<repeats).reduce(0) { $0 + log(expected / Double($1 + 1)) }

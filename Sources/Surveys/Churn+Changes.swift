@@ -35,7 +35,10 @@ extension Churn.Changes {
 
     private mutating func learnRows(from was: Checksums, to now: Checksums) {
         let (shared, missing) = was.split(by: now)
-        if !missing.values.isEmpty { (lastingRows, replacedRows) = (shared, [missing]) }
+        if !missing.values.isEmpty {
+            lastingRows = shared
+            replacedRows = [missing]
+        }
     }
 
     private mutating func learnCells(of table: TableChanges) {

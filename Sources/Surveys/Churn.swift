@@ -29,7 +29,8 @@ package struct Churn: Codable, Sendable, Equatable {
 
     /// Learns from two surveys of a quiet run: a lab to which no harm was done between them.
     package init(from first: LabSurvey, to second: LabSurvey) {
-        let (earlier, later) = (first.itemsByID, second.itemsByID)
+        let earlier = first.itemsByID
+        let later = second.itemsByID
         added = Set(later.keys).subtracting(earlier.keys)
         grown = Set(earlier.filter { later[$0]?.count ?? 0 > $1.count ?? 0 }.keys)
         isMeasured = true
@@ -48,7 +49,8 @@ package struct Churn: Codable, Sendable, Equatable {
             let found = old.looksLike == nil ? Changes(from: old, to: new) : Changes()
             if found != Changes() { changes[id] = found }
             guard let was = old.trace, let now = new.trace else { continue }
-            let (replaced, touched) = (was.replaced(by: now), was.touched(by: now))
+            let replaced = was.replaced(by: now)
+            let touched = was.touched(by: now)
             guard !replaced.isEmpty || !touched.isEmpty || was.written != now.written else { continue }
             let staying = was.names.subtracting(replaced)
             motions[id] = Motion(staying: staying, untouched: staying.subtracting(touched))
@@ -95,7 +97,8 @@ package struct Churn: Codable, Sendable, Equatable {
             let slash = item.name.lastIndex(of: "/")
         else { return false }
         var folder = item
-        (folder.kind, folder.name) = (.folder, String(item.name[..<slash]))
+        folder.kind = .folder
+        folder.name = String(item.name[..<slash])
         return isPassing(folder)
     }
 }

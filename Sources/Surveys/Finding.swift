@@ -156,7 +156,8 @@ extension [SurveyComparison.Finding] {
     /// A lost or replaced key comes before all else, and what anybody can make again comes last.
     var mostTellingFirst: Self {
         let isKey = { (one: Element) in one.worth == .key && one.gravity <= .otherContent }
-        let (keys, rest) = (filter(isKey), filter { !isKey($0) })
+        let keys = filter(isKey)
+        let rest = filter { !isKey($0) }
         return keys.prefix(1) + (keys.dropFirst() + rest.filter { $0.worth != .none }).inRounds
             + rest.filter { $0.worth == .none }.inRounds
     }

@@ -24,7 +24,8 @@ extension Impact {
             let change = last[item.id] == nil ? Change.gone : .lostFiles(top.sorted())
             return names.isEmpty ? [] : [(.init(item: item, changes: [change]), fails)]
         }
-        let (had, has) = (item.trace?.names ?? [], names(in: last))
+        let had = item.trace?.names ?? []
+        let has = names(in: last)
         guard item.looksLike == .backup else {
             if item.kind == .file, item.trace?.files?.isEmpty == false,
                 last[item.id]?.trace?.files?.isEmpty == true

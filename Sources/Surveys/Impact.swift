@@ -26,8 +26,12 @@ struct Impact {
         of history: CaseHistory, from first: [String: LabSurvey.Item], to last: [String: LabSurvey.Item],
         churn: Churn
     ) {
-        (self.history, self.churn, self.first, self.last) = (history, churn, first, last)
-        (beforeFault, afterFault) = (history.beforeFault.itemsByID, history.afterFault.itemsByID)
+        self.history = history
+        self.churn = churn
+        self.first = first
+        self.last = last
+        beforeFault = history.beforeFault.itemsByID
+        afterFault = history.afterFault.itemsByID
         servers = Set(first.values.filter { $0.isWhole && hasHit($0) }.compactMap(\.server))
     }
 

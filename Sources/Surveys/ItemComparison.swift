@@ -9,7 +9,9 @@ struct ItemComparison {
     private(set) var lines: RowComparison?
 
     init(old: LabSurvey.Item, new: LabSurvey.Item, ignoring: Churn.Changes = .init()) {
-        (self.old, self.new, self.ignoring) = (old, new, ignoring)
+        self.old = old
+        self.new = new
+        self.ignoring = ignoring
         rows = RowComparison(from: old, to: new, ignoring: ignoring)
         if ignoring.aspects.contains(.content), old.facts["content"] != new.facts["content"],
             let was = old.lines, let now = new.lines

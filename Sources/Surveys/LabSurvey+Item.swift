@@ -139,7 +139,10 @@ extension LabSurvey {
         var packages: [String: String]?
 
         package init(_ kind: Kind, _ name: String, in place: String, states: [State] = []) {
-            (self.kind, self.name, self.place, self.states) = (kind, name, place, states)
+            self.kind = kind
+            self.name = name
+            self.place = place
+            self.states = states
         }
 
         /// How messages and `mayDiffer` name it, such as `db: table payments`.
@@ -191,11 +194,19 @@ extension LabSurvey.Item: Codable {
         facts = try value(.facts) ?? [:]
         parts = try value(.parts) ?? [:]
         about = try value(.about) ?? [:]
-        (position, count) = try (value(.position), value(.count))
-        (rows, columns, cells) = try (value(.rows), value(.columns), value(.cells))
-        (trace, server, doubt) = try (value(.trace), value(.server), value(.doubt))
-        (looksLike, extras) = try (value(.looksLike), value(.extras))
-        (lines, isJSON, packageFiles) = try (value(.lines), value(.isJSON), value(.packageFiles))
+        position = try value(.position)
+        count = try value(.count)
+        rows = try value(.rows)
+        columns = try value(.columns)
+        cells = try value(.cells)
+        trace = try value(.trace)
+        server = try value(.server)
+        doubt = try value(.doubt)
+        looksLike = try value(.looksLike)
+        extras = try value(.extras)
+        lines = try value(.lines)
+        isJSON = try value(.isJSON)
+        packageFiles = try value(.packageFiles)
         settings = try value(.settings)
         certificates = try value(.certificates)
         columnIDs = try value(.columnIDs)

@@ -15,7 +15,10 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         var paths: [String]?
 
         package init(place: String, what: String, kinds: [Kind], reason: String) {
-            (self.place, self.what, self.kinds, self.reason) = (place, what, kinds, reason)
+            self.place = place
+            self.what = what
+            self.kinds = kinds
+            self.reason = reason
         }
 
         package static func timeout(of what: String, in place: String) -> Self {
@@ -38,7 +41,8 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     package init(joining parts: [LabSurvey]) {
         var seen: Set<String> = []
         items = parts.flatMap(\.items).filter { seen.insert($0.id).inserted }
-        (unread, starting) = (parts.flatMap(\.unread), parts.flatMap(\.starting))
+        unread = parts.flatMap(\.unread)
+        starting = parts.flatMap(\.starting)
     }
 
     /// Whether a machine, a unit, a container or a pod was started again by the time of a later survey.

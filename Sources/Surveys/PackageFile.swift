@@ -12,7 +12,8 @@ extension LabSurvey.Item {
     var packageFindings: [SurveyComparison.Finding] {
         (packageFiles ?? []).map { file in
             var old = Self(.file, file.path, in: place)
-            (old.facts, old.isExtra) = (file.was, true)
+            old.facts = file.was
+            old.isExtra = true
             guard let facts = file.now else { return .init(item: old, changes: [.gone]) }
             var new = old
             new.facts = facts

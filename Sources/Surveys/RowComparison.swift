@@ -35,7 +35,8 @@ struct RowComparison {
         guard seen.differEachTime,
             let allowance = seen.allowance(for: was.count(missingFrom: now), among: was.values.count)
         else { return }
-        (lost, allowances) = (0, [allowance])
+        lost = 0
+        allowances = [allowance]
     }
 
     /// Compares single cells where they are known; nil if the rows were only counted.

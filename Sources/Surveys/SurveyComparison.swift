@@ -62,11 +62,13 @@ package struct SurveyComparison: Sendable {
         from before: LabSurvey, to after: LabSurvey, churn: Churn = Churn(), allowing patterns: [String] = [],
         baselines: [String] = [], history: CaseHistory = CaseHistory()
     ) {
-        (allowed, self.baselines) = (Declarations(patterns: patterns), Declarations(patterns: baselines))
+        allowed = Declarations(patterns: patterns)
+        self.baselines = Declarations(patterns: baselines)
         self.churn = churn
         unread = Set((before.unread + after.unread).map(\.description)).sorted()
         failedDumps = before.unread.filter { $0.paths != nil }
-        let (then, now) = (before.itemsByID, after.itemsByID)
+        let then = before.itemsByID
+        let now = after.itemsByID
         let impact = Impact(of: history, from: then, to: now, churn: churn)
         ephemeral = impact.endedWithTheirPods
         let stopped = Set(before.items(.machine).filter { now[$0.id] == nil }.map(\.place))
@@ -124,7 +126,8 @@ package struct SurveyComparison: Sendable {
         weighDifferences(in: before)
         describeDifferences(from: before, to: after, now: now)
         destroyed = Set(then.filter { impact.wasDestroyed($1, id: $0) }.keys)
-        (differences, unseen) = (differences.mostTellingFirst, unseen.mostTellingFirst)
+        differences = differences.mostTellingFirst
+        unseen = unseen.mostTellingFirst
         touched = history.afterFault.changedPackageFiles.union(
             differences.map(\.item).filter(impact.isSurelyHit).map(\.id))
     }
@@ -232,7 +235,8 @@ package struct SurveyComparison: Sendable {
 
     /// Decides whether an item without a difference is shown to be back.
     private mutating func account(for comparison: ItemComparison, _ impact: Impact) {
-        let (old, new) = (comparison.old, comparison.new)
+        let old = comparison.old
+        let new = comparison.new
         allowances += (comparison.rows ?? comparison.lines)?.allowances.map { $0.words(for: old) } ?? []
         if !comparison.ignoring.aspects.contains(.lines), let gone = comparison.goneRows {
             excuse(gone, of: old, impact)

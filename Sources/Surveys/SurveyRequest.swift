@@ -14,8 +14,11 @@ package struct SurveyRequest: Encodable, Sendable {
         let process: [String], folders: [String], ignore: [String]
 
         package init(name: String, run: String, process: [String], folders: [String], ignore: [String]) {
-            (self.name, self.run, self.process) = (name, run, process)
-            (self.folders, self.ignore) = (folders, ignore)
+            self.name = name
+            self.run = run
+            self.process = process
+            self.folders = folders
+            self.ignore = ignore
         }
     }
 
@@ -25,8 +28,13 @@ package struct SurveyRequest: Encodable, Sendable {
         let about: [String: String], isExtra: Bool, isWhole: Bool
 
         init(_ item: LabSurvey.Item) {
-            (place, kind, name, within) = (item.place, item.kind, item.name, item.within)
-            (about, isExtra, isWhole) = (item.about, item.isExtra, item.isWhole)
+            place = item.place
+            kind = item.kind
+            name = item.name
+            within = item.within
+            about = item.about
+            isExtra = item.isExtra
+            isWhole = item.isWhole
         }
     }
 
@@ -54,7 +62,9 @@ package struct SurveyRequest: Encodable, Sendable {
 
     /// - Parameter first: The lab's first survey, so that a later one reads the same things in the same way.
     package init(_ readers: [Reader], in place: String, seconds: Int, after first: LabSurvey? = nil) {
-        (self.readers, self.place, self.seconds) = (readers, place, seconds)
+        self.readers = readers
+        self.place = place
+        self.seconds = seconds
         let readsFiles = !Set(readers).isDisjoint(with: [.folders, .claims, .sqlite, .files, .traces])
         let others = Set(first?.items(.machine).map(\.place) ?? []).subtracting([place])
         earlier = first?.items.filter { item in

@@ -54,11 +54,16 @@ extension StorePlan {
             let login = try need(credentials.postgres)
             client = .postgres(address: address, database: "erp", user: login.user, sslMode: "verify-full")
             secret = login.password
-        case .app: (client, secret) = (.links(url: address), try need(credentials.app).token)
-        case .volume: (client, secret) = (.http(url: address + "/uploads"), try need(credentials.app).token)
+        case .app:
+            client = .links(url: address)
+            secret = try need(credentials.app).token
+        case .volume:
+            client = .http(url: address + "/uploads")
+            secret = try need(credentials.app).token
         case .git:
             let login = try need(credentials.git)
-            (client, secret) = (.git(url: address, user: login.user), login.password)
+            client = .git(url: address, user: login.user)
+            secret = login.password
         }
         let named = StoreClientPlan(
             name: store.rawValue, client: client, interval: interval, timeout: patience, readTimeout: reading)

@@ -6,7 +6,8 @@ import Subprocess
 func exchange(
     _ execution: Execution<CustomWriteInput, SequenceOutput, SequenceOutput>, input: [UInt8]?, limit: Int
 ) async throws -> (stdout: [UInt8], stderr: [UInt8]) {
-    let (output, errors) = (execution.standardOutput, execution.standardError)
+    let output = execution.standardOutput
+    let errors = execution.standardError
     let writer = execution.standardInputWriter
     async let stdout = capture(output, limit: limit)
     async let stderr = capture(errors, limit: limit)

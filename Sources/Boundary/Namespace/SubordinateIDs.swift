@@ -16,7 +16,8 @@ package struct SubordinateIDs: Sendable, Equatable {
     ///
     /// - Throws: `BoundaryError.hostLacks` if the user has too few.
     package static func current() throws -> SubordinateIDs {
-        let (user, id) = (NSUserName(), geteuid())
+        let user = NSUserName()
+        let id = geteuid()
         let firsts = try ["/etc/subuid", "/etc/subgid"].map { file in
             if let first = first(in: HostFiles.text(file) ?? "", of: [user, "\(id)"]) { return first }
             if id == 0 { return firstOfRoot }

@@ -25,7 +25,8 @@ struct IPNetwork: Sendable, Hashable {
 
     /// A few of its addresses, plain, for the proof to try: all of up to four, else the first and the last.
     var samples: [String] {
-        let (first, last) = (addresses.lowerBound, addresses.upperBound)
+        let first = addresses.lowerBound
+        let last = addresses.upperBound
         return (last - first < 4 ? Array(first...last) : [first, last]).map(Self.plain)
     }
 }

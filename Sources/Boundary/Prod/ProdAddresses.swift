@@ -10,7 +10,10 @@ public struct ProdAddresses: Sendable {
     /// The address in each word so far; most words of a runbook come many times.
     private let known: Memo<String?>
 
-    init(networks: [IPNetwork]) { (self.networks, known) = (networks, Memo()) }
+    init(networks: [IPNetwork]) {
+        self.networks = networks
+        known = Memo()
+    }
 
     /// The lab's three nodes, 192.168.1.201–203.
     public static let lab = ProdAddresses(networks: [IPNetwork(0xC0A8_01C9, 0xC0A8_01CB)])

@@ -36,7 +36,8 @@ public struct SocketTrace: Sendable {
     public init(_ trace: String, host: String) throws {
         let reading = try TraceReading(trace, host: host)
         var findings: [Finding] = []
-        var (outside, behind) = (0, 0)
+        var outside = 0
+        var behind = 0
         for call in reading.calls {
             guard let isHarmless = Self.isHarmless(call) else { continue }
             let isApart = reading.networks.isApart(call.thread, at: call.began)

@@ -64,7 +64,8 @@ public enum HostRequirements {
                 what: "/dev/net/tun cannot be used (\(last))",
                 remedy: "\(sudo)modprobe tun && \(sudo)chmod 0666 /dev/net/tun")
         }
-        let (profile, disabled) = ("\(appArmor)/\(bwrapProfile)", "\(appArmor)/disable")
+        let profile = "\(appArmor)/\(bwrapProfile)"
+        let disabled = "\(appArmor)/disable"
         if last.contains("Operation not permitted"), FileManager.default.fileExists(atPath: profile),
             !FileManager.default.fileExists(atPath: "\(disabled)/\(bwrapProfile)")
         {

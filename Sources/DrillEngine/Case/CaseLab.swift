@@ -34,9 +34,13 @@ struct CaseLab: Sendable {
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft, round: Round = .only,
         after earlier: Attempt? = nil
     ) throws {
-        (self.system, self.label, self.draft, self.round) = (system, label, draft, round)
+        self.system = system
+        self.label = label
+        self.draft = draft
+        self.round = round
         var record = CaseRecord(label.naming(draft.verdict))
-        (record.ledger.stores, record.ledger.slowStores) = (system.stores.names, system.stores.slow)
+        record.ledger.stores = system.stores.names
+        record.ledger.slowStores = system.stores.slow
         record.host.isEmulating = record.draft.sandbox.accelerator == Accelerator.emulation.rawValue
         record.draft.started = earlier?.verdict.started ?? record.draft.started
         if system.stores.names.isEmpty, record.draft.kind != .gate {
@@ -47,7 +51,8 @@ struct CaseLab: Sendable {
         }
         newRecord = record
         let safe = system.sandbox.safe
-        (secretStore, unlearnedSecrets) = (FolderChanges(in: safe), FolderChanges(in: safe))
+        secretStore = FolderChanges(in: safe)
+        unlearnedSecrets = FolderChanges(in: safe)
         secrets = try draft.secrets(safe)
         let redactor = try Redactor(secrets)
         evidence =

@@ -52,7 +52,8 @@ public struct DrillPlan: Sendable {
         human: HumanTable, stepDeadline: Duration
     ) {
         self.drill = drill
-        (self.caseName, declaredName) = (caseName, caseName)
+        self.caseName = caseName
+        declaredName = caseName
         self.section = section
         self.row = row
         self.bindings = bindings
@@ -84,7 +85,8 @@ public struct DrillPlan: Sendable {
     /// A record with what the ruling has to know of this plan.
     func completing(_ blank: CaseRecord) -> CaseRecord {
         var record = blank
-        (record.section.lines, record.section.isByHand) = (section.steps.map(\.position), isByHand)
+        record.section.lines = section.steps.map(\.position)
+        record.section.isByHand = isByHand
         record.ledger.budget = row.lossBudget
         return record
     }

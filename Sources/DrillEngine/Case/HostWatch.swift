@@ -23,7 +23,8 @@ final class HostWatch: Sendable {
 
     /// Takes a sample each second, until the case is over.
     init(of sandbox: Sandbox, now: @escaping @Sendable () -> Double) {
-        (self.sandbox, self.now) = (sandbox, now)
+        self.sandbox = sandbox
+        self.now = now
         state = Mutex(([], now(), false))
         Thread.detachNewThread { [weak self] in
             var queued = Self.secondsInRunQueue()
@@ -45,7 +46,8 @@ final class HostWatch: Sendable {
         }
         // No drill notices a shorter sleep.
         let asleep = (began.duration(to: .now) - beganAwake.duration(to: .now)).seconds
-        (record.slept, record.stop) = (asleep < 2 ? nil : asleep, sandbox.diskWatch.reason)
+        record.slept = asleep < 2 ? nil : asleep
+        record.stop = sandbox.diskWatch.reason
         record.harm = await harm()
     }
 
@@ -77,7 +79,8 @@ final class HostWatch: Sendable {
     }
 
     private func sample(queued: inout Double) {
-        let (share, before) = (Self.shareOfProcessor(), queued)
+        let share = Self.shareOfProcessor()
+        let before = queued
         queued = Self.secondsInRunQueue()
         let span = state.withLock(\.sampled)...now()
         let delay = Self.delay(in: span, queued: queued - before, share: share, isOwnLoad: sandbox.isOwnLoad)
@@ -100,7 +103,8 @@ final class HostWatch: Sendable {
             clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
             return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
         }
-        let (began, before) = (ContinuousClock.now, used())
+        let began = ContinuousClock.now
+        let before = used()
         while used() - before < 0.01 {}
         return 0.01 / began.duration(to: .now).seconds
     }

@@ -93,7 +93,8 @@ struct SectionPlayer: Sendable {
 
     private func entry(for event: SectionEvent) -> JournalEntry {
         guard backupOutput != nil, case .stepFinished(var record) = event else { return JournalEntry(event) }
-        (record.stdout, record.stderr) = (CaseRecord.withheld, "")
+        record.stdout = CaseRecord.withheld
+        record.stderr = ""
         return JournalEntry(.stepFinished(record))
     }
 

@@ -21,12 +21,14 @@ package enum MemoryLimits {
 
     /// Each new limit must be an old one, or stand in the place of an old one that is no higher.
     private static func lowers(_ before: [String], to after: [String]) -> Bool {
-        var (old, new) = (before, [String]())
+        var old = before
+        var new = [String]()
         for limit in after {
             if let same = old.firstIndex(of: limit) { old.remove(at: same) } else { new.append(limit) }
         }
         // A variable may stand for anything.
-        let (had, has) = (old.compactMap(bytes).sorted(), new.compactMap(bytes).sorted())
+        let had = old.compactMap(bytes).sorted()
+        let has = new.compactMap(bytes).sorted()
         return has.count < new.count || has.count > had.count || zip(has, had).contains { $0 < $1 }
     }
 
@@ -40,7 +42,8 @@ package enum MemoryLimits {
         return text.split(whereSeparator: \.isNewline).compactMap { line -> Substring? in
             let words = line.drop { $0 == " " || $0 == "-" }
             guard !words.hasPrefix("#") else { return nil }
-            let (indentation, key) = (line.count - words.count, words.prefix { $0 != ":" })
+            let indentation = line.count - words.count
+            let key = words.prefix { $0 != ":" }
             parents.removeAll { $0.indentation >= indentation }
             defer { parents.append((indentation, key)) }
             if key == "memory", let parent = parents.last?.key,

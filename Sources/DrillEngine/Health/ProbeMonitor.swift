@@ -22,9 +22,11 @@ struct ProbeMonitor: Sendable {
     }
 
     private func failures(of name: String, _ check: () async throws -> Void) async -> [ProbeFailure] {
-        var (ended, open) = ([ProbeFailure](), ProbeFailure?.none)
+        var ended = [ProbeFailure]()
+        var open = ProbeFailure?.none
         while !Task.isCancelled {
-            let (asked, isEarly) = (now(), !isFaultConfirmed())
+            let asked = now()
+            let isEarly = !isFaultConfirmed()
             do {
                 try await check()
                 open?.to = asked

@@ -28,10 +28,8 @@ package struct BuildAge {
     init(of program: String?) {
         let linked = program.flatMap(Self.modified)
         let folder = program.map { URL(filePath: $0).deletingLastPathComponent() }
-        let (begun, ended) = (
-            folder.flatMap { Self.modified($0.appending(path: "begun").path) },
-            folder.flatMap { Self.modified($0.appending(path: "ended").path) }
-        )
+        let begun = folder.flatMap { Self.modified($0.appending(path: "begun").path) }
+        let ended = folder.flatMap { Self.modified($0.appending(path: "ended").path) }
         if let linked, let begun, let ended, linked <= ended { current = begun } else { current = linked }
     }
 

@@ -49,7 +49,10 @@ package actor SpareLab {
         guard let sandbox = await restoring?.value else { return }
         repeat {
             let found = try? await EarlyReading(of: sandbox, profile: profile)
-            if !Task.isCancelled { (latest, isReady) = (found, true) }
+            if !Task.isCancelled {
+                latest = found
+                isReady = true
+            }
         } while (try? await Task.sleep(for: .seconds(30) * sandbox.provider.slowdown)) != nil
     }
 
@@ -64,7 +67,8 @@ package actor SpareLab {
 
     /// The sandbox, which the caller then owns; nil if there is none, or it has stopped.
     func take() async -> (sandbox: Sandbox, reading: EarlyReading?, age: Duration)? {
-        let (found, reading) = (latest, reading)
+        let found = latest
+        let reading = reading
         guard let restoring = handOver() else { return nil }
         let sandbox = await withTaskCancellationHandler {
             await restoring.value
@@ -80,7 +84,8 @@ package actor SpareLab {
     private func handOver() -> Task<Sandbox?, Never>? {
         givingWay.take()?.cancel()
         reading.take()?.cancel()
-        (latest, isReady) = (nil, false)
+        latest = nil
+        isReady = false
         return restoring.take()
     }
 }

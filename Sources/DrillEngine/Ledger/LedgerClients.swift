@@ -62,10 +62,13 @@ package final class LedgerClients: Sendable {
             prefix: sandbox.id, epoch: epoch, authority: stores.authority,
             credentials: stores.builtIn.credentials, burst: "/sandbox/\(WriteBurst.file)",
             stores: stores.builtIn.stores)
-        (plan.clients, plan.first, plan.earlier) = (stores.clients, first, earlier)
+        plan.clients = stores.clients
+        plan.first = first
+        plan.earlier = earlier
         planName = "ledger-plan-\(first).json"
         plan.prompt = "/sandbox/\(planName).prompt"
-        (self.plan, planFile) = (plan, "\(sandbox.shared)/\(planName)")
+        self.plan = plan
+        planFile = "\(sandbox.shared)/\(planName)"
         try SharedPath(planFile).replace(with: plan.encoded())
     }
 
@@ -177,7 +180,8 @@ package final class LedgerClients: Sendable {
     /// What the clients wrote themselves stays, so that the ledger can be judged again with the same result.
     func withholdOutput() throws {
         guard let data = FileManager.default.contents(atPath: journal.path) else { return }
-        var (kept, prefix) = (Data(), "")
+        var kept = Data()
+        var prefix = ""
         for bytes in data.split(separator: UInt8(ascii: "\n")) {
             guard var line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
             prefix = line.prefix ?? prefix

@@ -105,7 +105,8 @@ public final class MutationRun: Sendable {
             guard without.result != .passed || without.warnings != nil else { continue }
             let written = try await asWritten(trial.asWritten)
             if let reason = exemption.need(in: without, asWritten: written) {
-                (result.finding, result.reason) = (.needed, reason)
+                result.finding = .needed
+                result.reason = reason
             } else if without.result != .passed {
                 // This bad night also fails with the entry, so it cannot show whether the entry is needed.
                 if case .mayDiffer = exemption, written.badNight != nil, written.result == .failed {
@@ -130,7 +131,8 @@ public final class MutationRun: Sendable {
 
     private func verdict(of alteration: some Alteration, in one: DrillCase) async throws -> Verdict {
         var plan = try fixture.environment.plan(drill: one.drill, case: one.plain.name)
-        (plan.caseName, plan.variant) = (one.name, one.variant)
+        plan.caseName = one.name
+        plan.variant = one.variant
         alteration.apply(to: &plan)
         let known = earlier.verdict(
             of: alteration, like: plan.naming(Verdict(drill: one.drill, case: one.name)))

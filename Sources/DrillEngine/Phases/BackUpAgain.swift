@@ -9,7 +9,8 @@ struct BackUpAgain: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let backup, record.rules?.areEnforced == true || lab.round == .first else { return }
         lab.say("taking the backup again")
-        let (began, name) = (lab.now, "backup after the recovery")
+        let began = lab.now
+        let name = "backup after the recovery"
         do { try await backup.take() } catch {
             try Task.checkCancellation()
             record.draft.add(.init(name: name, holds: false, seen: record.shown("\(error)")))

@@ -26,7 +26,8 @@ struct Inject: Phase {
             isRelapse ? fault.allowedLoss : allowedLoss(at: moment, record)
         ) { $1 }
         guard !isRelapse else { return }
-        (record.injected, record.injectedAt) = (moment, Date(timeIntervalSinceNow: moment - lab.now))
+        record.injected = moment
+        record.injectedAt = Date(timeIntervalSinceNow: moment - lab.now)
         record.confirmed = nil
         lab.probing.start(in: lab)
     }

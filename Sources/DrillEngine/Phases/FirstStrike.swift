@@ -12,7 +12,8 @@ struct FirstStrike: Phase {
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard lab.round == .second else { return }
-        let (lab, fault) = (try lab.forFirstRound(), scenario.fault)
+        let lab = try lab.forFirstRound()
+        let fault = scenario.fault
         var first = record
         let phases: [any Phase] = [
             Steady(scenario: scenario), Inject(fault: fault, backup: scenario.backup),
@@ -23,7 +24,8 @@ struct FirstStrike: Phase {
         try? await lab.run(phases, filling: &first)
         await lab.probing.stop(in: lab, &first)
         await lab.clients.abandon()
-        (record.survey, record.draft.steps) = (first.survey, first.draft.steps)
+        record.survey = first.survey
+        record.draft.steps = first.draft.steps
         guard let ending = first.ending else { return lab.say("the same fault comes again") }
         try Task.checkCancellation()
         throw ending.led(by: ending.result == .failed ? "after the first fault, " : "")

@@ -10,7 +10,8 @@ struct WatchCrashes: Phase {
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let system = lab.system as? any ProbedSystem, let injected = record.injected else { return }
-        let (restless, isWithheld) = (record.crashes.restless, record.withholdsOutput)
+        let restless = record.crashes.restless
+        let isWithheld = record.withholdsOutput
         let finding = try await CrashWatch(
             services: {
                 try await system.services(since: injected, in: lab.evidence.journal, onlyDeaths: !watchesNew)
@@ -21,7 +22,8 @@ struct WatchCrashes: Phase {
         record.crashes.dying = finding.dying.filter { !restless.contains($0.name) }.map(\.withLastDeath)
         record.crashes.stillDying = finding.dying.filter { restless.contains($0.name) }.map(\.withLastDeath)
         record.crashes.down = finding.down.map(\.withLastDeath)
-        (record.crashes.didWait, record.crashes.mustBeginCalm) = (finding.didWait, system.mustBeginCalm)
+        record.crashes.didWait = finding.didWait
+        record.crashes.mustBeginCalm = system.mustBeginCalm
     }
 }
 
@@ -35,7 +37,8 @@ struct StayHealthy: Phase {
         async let holds = system.isStillHealthy()
         try await lab.run([WatchCrashes()], filling: &record)
         guard await !holds || record.crashes.didWait else { return }
-        let (began, complaint) = (lab.now, "the lab did not stay healthy")
+        let began = lab.now
+        let complaint = "the lab did not stay healthy"
         do {
             // A probe may miss once in a healthy lab, as when a job's pod is just starting.
             _ = try await lab.system.becomesHealthy(within: .seconds(15) * lab.slowdown)

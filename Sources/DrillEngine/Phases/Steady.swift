@@ -18,7 +18,9 @@ struct FirstSurvey: Phase {
         try await provingNothing(cause, unhealthy) { try await scenario.arrange?() }
         guard let rules = scenario.rules, let system = lab.system as? any SurveyedSystem else { return }
         let plainRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
-        let (began, withData, requests) = (lab.now, record.surveysData, plan.section.requests)
+        let began = lab.now
+        let withData = record.surveysData
+        let requests = plan.section.requests
         do {
             let before = try await provingNothing(cause, unhealthy) {
                 if let early = lab.draft.earlyReading, withData, scenario.arrange == nil {
@@ -79,9 +81,8 @@ struct Steady: Phase {
             let seen = if let seen = try checked.get() { seen } else { try await scenario.steady() }
             if let backup = scenario.backup {
                 lab.say("taking a backup while clients write")
-                (record.backedUp, record.ledger.backupInterval) = (
-                    lab.now, backup.productionInterval?.seconds
-                )
+                record.backedUp = lab.now
+                record.ledger.backupInterval = backup.productionInterval?.seconds
                 do { try await backup.take() } catch let error as JobNeverRuns {
                     throw Objection.failed(.backup, "\(error)")
                 }

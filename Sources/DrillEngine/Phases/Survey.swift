@@ -16,7 +16,8 @@ struct Survey: Phase {
             return
         }
         lab.say("comparing the lab with its state before \(record.event)")
-        let (began, length) = (lab.now, lab.draft.age)
+        let began = lab.now
+        let length = lab.draft.age
         // A warning is not worth a long wait, and a person has said that he is done.
         let timeout = min(settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)
         let (after, found): (LabSurvey, SurveyComparison)

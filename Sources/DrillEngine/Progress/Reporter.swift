@@ -47,7 +47,8 @@ package final class Reporter: Sendable {
     /// Shows the cases from now on; commands that print their own account of them do not call this.
     package func showCases(_ level: Level = .normal) {
         state.withLock { state in
-            (state.level, state.showsCases) = (level, true)
+            state.level = level
+            state.showsCases = true
             guard state.ticker == nil else { return }
             // Not a task, so that the time goes on while the cooperative pool is busy.
             let ticker = DispatchSource.makeTimerSource(queue: .global())
@@ -144,7 +145,8 @@ package final class Reporter: Sendable {
         guard let columns = state.screen.size()?.columns, state.level != .quiet, !state.board.isEmpty else {
             return []
         }
-        let (running, screen) = (state.board.running(at: .now), state.screen)
+        let running = state.board.running(at: .now)
+        let screen = state.screen
         let width = min(running.map(\.title.count).max() ?? 0, columns / 2)
         let lines = running.map { title, time, phase in
             let time = String(repeating: " ", count: max(0, 11 - time.count)) + time

@@ -38,9 +38,12 @@ struct RestoredQuietLab: QuietLab {
         async throws
     {
         try await ScratchLab.with(restore(in: place), of: profile) { lab in
-            let (system, first) = (lab.system, try await lab.survey())
+            let system = lab.system
+            let first = try await lab.survey()
             let backup = plan.takesBackup ? try one.map(system.scenario)?.backup : nil
-            var (booted, running, lacksRequest) = (ContinuousClock.now, first, false)
+            var booted = ContinuousClock.now
+            var running = first
+            var lacksRequest = false
             for (turn, stage) in plan.stages.enumerated() {
                 Reporter.shared.quote("quiet run: \(stage.words)", of: title)
                 if stage.restarts, stage.seconds == 0 {
@@ -74,9 +77,9 @@ struct RestoredQuietLab: QuietLab {
     }
 
     func restore(in place: QuietRuns.Place) async throws -> Sandbox {
-        let (builder, checkpoint, purpose) = (
-            fixture.builder, fixture.checkpoint, "a quiet run: the lab without a fault"
-        )
+        let builder = fixture.builder
+        let checkpoint = fixture.checkpoint
+        let purpose = "a quiet run: the lab without a fault"
         return switch place {
         case .queue: try await builder.restore(checkpoint, purpose: purpose)
         case .instead(let sandbox):

@@ -74,7 +74,8 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// One of the variants of its plain case, or that case itself.
     package func with(_ other: NightVariant?) -> DrillCase {
         var one = self
-        (one.name, one.variant) = (other?.name ?? variant?.plainCase ?? name, other)
+        one.name = other?.name ?? variant?.plainCase ?? name
+        one.variant = other
         return one
     }
 

@@ -94,7 +94,8 @@ extension DrillEnvironment {
     public func skipping(_ one: DrillCase) -> SkippedCase? {
         if let variant = one.variant, let obstacle = variant.obstacle {
             var skipped = SkippedCase(drill: one.drill, case: one.name, missingCapabilities: [], command: "")
-            (skipped.badNight, skipped.reason) = (Verdict.BadNight(variant), obstacle)
+            skipped.badNight = Verdict.BadNight(variant)
+            skipped.reason = obstacle
             return skipped
         }
         let missing = one.missing(from: provider)

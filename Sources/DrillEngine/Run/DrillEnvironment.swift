@@ -100,7 +100,8 @@ public struct DrillEnvironment: Sendable {
     public func plan(drill: String, case name: String) throws -> DrillPlan {
         let row = try RecoveryMap(contentsOf: checkout.recoveryMap).row(profile: profile.name, drill: drill)
         var plan = try profile.plan(for: row, case: name, on: provider)
-        (plan.say, plan.recordings) = (say, settings.recordings)
+        plan.say = say
+        plan.recordings = settings.recordings
         return plan
     }
 }

@@ -14,7 +14,8 @@ extension DrillFixture {
     {
         try await showing(plan.label) {
             try await awaitPlainQuietRuns(of: plan)
-            var (plan, search) = (plan, BreakSearch())
+            var plan = plan
+            var search = BreakSearch()
             do {
                 while true {
                     let ended: Ending? = try await run.withLab(for: plan, of: self) { sandbox, draft in

@@ -53,7 +53,8 @@ public struct DrillFixture: Sendable {
             return .notRun(skipped)
         }
         var plan = try await environment.judgedPlan(drill: one.drill, case: one.plain.name)
-        (plan.caseName, plan.variant) = (one.name, one.variant)
+        plan.caseName = one.name
+        plan.variant = one.variant
         adjust(&plan)
         let (verdict, evidence) = try await drill(plan, in: run) {
             try await body($0, $0.system.scenario(of: one.plain))

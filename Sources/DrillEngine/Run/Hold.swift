@@ -15,7 +15,8 @@ enum Hold {
             Reporter.shared.tell("sandbox \(sandbox.id) cannot be entered: \(error)")
         }
         // The program's own path is shown, because `swift run` would wait until the tests have ended.
-        let (id, drillctl) = (sandbox.id, HostFiles.built("drillctl"))
+        let id = sandbox.id
+        let drillctl = HostFiles.built("drillctl")
         for line in [
             "held: \(reason)",
             "  get in:   \(drillctl) shell --sandbox \(id)      (or ssh MACHINE --sandbox \(id))",

@@ -12,7 +12,10 @@ package struct LeftOutTasks: Codable, Sendable {
     private static let fileName = ".left-out.json"
 
     /// Describes what was left out; see the properties.
-    package init(entries: [String], tasks: [String]) { (self.entries, self.tasks) = (entries, tasks) }
+    package init(entries: [String], tasks: [String]) {
+        self.entries = entries
+        self.tasks = tasks
+    }
 
     /// Reads a checkpoint's record; nil if its manifest leaves nothing out.
     init?(of checkpoint: Checkpoint) throws { try self.init(inSafe: checkpoint.safe) }

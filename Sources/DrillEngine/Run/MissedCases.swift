@@ -41,8 +41,11 @@ actor MissedCases {
         guard let (run, blank) = ready else { return }
         while let one = waiting.popLast() {
             var verdict = one.label.naming(blank)
-            (verdict.started, verdict.finished) = (one.moment, one.moment)
-            (verdict.result, verdict.reason, verdict.cause) = (.unproven, one.reason, .start)
+            verdict.started = one.moment
+            verdict.finished = one.moment
+            verdict.result = .unproven
+            verdict.reason = one.reason
+            verdict.cause = .start
             try run.beginCase(verdict, redactor: one.redactor).finish(verdict)
         }
     }

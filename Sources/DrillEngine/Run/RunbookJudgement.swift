@@ -105,7 +105,8 @@ extension DrillEnvironment {
             of: runbook,
             rows: RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: profile.name),
             profile: known, only: cases)
-        let (obstacles, notPlayed) = (judgement.obstacles, judgement.notPlayed)
+        let obstacles = judgement.obstacles
+        let notPlayed = judgement.notPlayed
         guard obstacles.isEmpty else {
             let next =
                 "the drill is not started; `drillctl runbook check --suggest` prints the settings that are missing"

@@ -10,7 +10,8 @@ package struct Selection: Sendable {
         package let gates: [FidelityGate]
 
         package init(cases: [DrillCase] = [], gates: [FidelityGate] = []) {
-            (self.cases, self.gates) = (cases, gates)
+            self.cases = cases
+            self.gates = gates
         }
 
         /// The names of their drills and gates, each once.
@@ -35,7 +36,10 @@ package struct Selection: Sendable {
 
     package init(drills: [String] = [], cases: [String] = [], isStale: Bool = false, isOneEach: Bool = false)
     {
-        (self.drills, self.cases, self.isStale, self.isOneEach) = (drills, cases, isStale, isOneEach)
+        self.drills = drills
+        self.cases = cases
+        self.isStale = isStale
+        self.isOneEach = isOneEach
     }
 
     /// Its cases and gates; there are none only if nothing is stale.
@@ -60,7 +64,8 @@ package struct Selection: Sendable {
         var (all, gates) = try CaseSelection.casesAndGates(
             of: profile, named: drills, matching: isBadNight ? [] : cases)
         if isBadNight {
-            let (runbook, map) = try (profile.runbook(), map())
+            let runbook = try profile.runbook()
+            let map = try map()
             let night = try all.flatMap {
                 try [$0] + $0.variants
                     + $0.singleBreaks(in: runbook, of: map.row(profile: profile.name, drill: $0.drill))

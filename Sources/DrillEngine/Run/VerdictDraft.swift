@@ -34,7 +34,9 @@ public struct VerdictDraft: Sendable {
         _ run: EvidenceRun, of checkout: Checkout,
         secrets: @escaping @Sendable (String) throws -> [String: String]
     ) {
-        (self.run, self.checkout, self.secrets) = (run, checkout, secrets)
+        self.run = run
+        self.checkout = checkout
+        self.secrets = secrets
         let record = run.record
         verdict.commit = record.commit ?? "unknown"
         verdict.dirty = record.dirty ?? true

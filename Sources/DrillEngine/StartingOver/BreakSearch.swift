@@ -51,9 +51,8 @@ struct BreakSearch {
         attempt.say("looking for the step after which starting over fails, in a fresh sandbox")
         try attempt.evidence.setAside()
         // The break right before the failure is the likeliest.
-        (first, untried) = (
-            attempt, ArraySlice((1...last).reversed()) + (1...section.lines.count).dropFirst(last)
-        )
+        first = attempt
+        untried = ArraySlice((1...last).reversed()) + (1...section.lines.count).dropFirst(last)
         return true
     }
 }

@@ -12,10 +12,15 @@ struct StartingOver {
 
     /// Returns what each step printed.
     func follow(in lab: CaseLab, _ record: inout CaseRecord) async throws -> [String] {
-        let (steps, only, began) = (plan.section.steps, plan.onlyBreak ?? plan.variant?.afterStep, lab.now)
-        var (said, done, section) = ([String](), 0, plan.section)
+        let steps = plan.section.steps
+        let only = plan.onlyBreak ?? plan.variant?.afterStep
+        let began = lab.now
+        var said = [String]()
+        var done = 0
+        var section = plan.section
         while done < only ?? steps.count {
-            let (repeated, passBegan) = (done - (steps.count - section.steps.count), lab.now)
+            let repeated = done - (steps.count - section.steps.count)
+            let passBegan = lab.now
             var breaking = player
             breaking.goesOn = { count in
                 if let only { return count < only }
@@ -26,7 +31,8 @@ struct StartingOver {
                 return await lab.stepWatch.seesNoChange()
             }
             let printed = try await breaking.follow(section, filling: &record)
-            (said, done) = (said + printed, done + printed.count - repeated)
+            said = said + printed
+            done = done + printed.count - repeated
             // Otherwise a step that undoes itself could be set right by the last pass, and a second restore would lose
             // new writes only by chance.
             if done == steps.count {

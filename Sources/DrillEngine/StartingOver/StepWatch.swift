@@ -19,7 +19,8 @@ actor StepWatch {
         let second = await read() ?? first
         let added = Set(Self.byName(second).keys).subtracting(Self.byName(first).keys)
         usual = Self.changes(from: first, to: second).union(added)
-        (self.read, unread) = (read, first.unread)
+        self.read = read
+        unread = first.unread
     }
 
     /// Reads the lab before a step, if a break after it would repeat so many seconds of work that it is worth saving.
@@ -42,7 +43,8 @@ actor StepWatch {
 
     /// A new item is named by what contains it, since the clients add other ones each time.
     private static func changes(from before: LabSurvey, to after: LabSurvey) -> Set<String> {
-        let (old, new) = (byName(before), byName(after))
+        let old = byName(before)
+        let new = byName(after)
         let added = new.filter { old[$0.key] == nil }.flatMap(\.value).map {
             "new \($0.kind) in \($0.place): \($0.within)"
         }

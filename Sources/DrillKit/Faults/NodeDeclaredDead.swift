@@ -18,7 +18,8 @@ struct NodeDeclaredDead: Fault {
     /// Cuts the machine's power, and has the leader of the others remove it from Vault's cluster once there is one.
     func inject(into lab: Lab) async throws {
         try await lab.sandbox.machine(target).cutPower()
-        let (vault, target) = (lab.vault, target)
+        let vault = lab.vault
+        let target = target
         try await eventually("Vault has removed the peer \(target)", within: .seconds(90), every: .guestPace)
         {
             let survey = await vault.survey()
@@ -32,7 +33,8 @@ struct NodeDeclaredDead: Fault {
     /// Confirms that no peer reaches the machine, and that both other nodes of Vault list two nodes instead of three.
     func confirm(in lab: Lab) async throws -> String {
         let silent = try await lab.noPeerReaches(target)
-        let (vault, target) = (lab.vault, target)
+        let vault = lab.vault
+        let target = target
         let left = try await eventually(
             "both other nodes list two peers", within: .seconds(90), every: .guestPace
         ) {

@@ -30,9 +30,10 @@ public struct Workshop: Sendable {
                     "run it with DRILL_PROFILE=lab, or write it with `DrillCase`, as the suites in Drills/ are"
             )
         }
-        (checkout, folder, cache, runs) = (
-            environment.checkout, profile.files, environment.cache, environment.runs
-        )
+        checkout = environment.checkout
+        folder = profile.files
+        cache = environment.cache
+        runs = environment.runs
         builder = try profile.builder(
             cache: cache, runs: runs, progress: BringUp(timings: environment.timings, say: say))
     }

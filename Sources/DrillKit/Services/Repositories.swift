@@ -55,7 +55,8 @@ struct Repositories {
     /// - Returns: What was seen, in a line.
     func becomeMirrored(within deadline: Duration) async throws -> String {
         let timeout = max(deadline, .seconds(110))
-        let (own, backups) = try (sandbox.machine(Database.machine), sandbox.machine(Database.backups))
+        let own = try sandbox.machine(Database.machine)
+        let backups = try sandbox.machine(Database.backups)
         return try await eventually("the repositories are mirrored", within: timeout, every: .seconds(1)) {
             let head = try await own.mustRun(
                 ["runuser", "-u", "git", "--", "git", "-C", Self.own, "rev-parse", "main"],

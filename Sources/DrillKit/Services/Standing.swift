@@ -30,8 +30,11 @@ extension Standing {
         async let repairs = lab.database.leftovers().map { "database: \($0)" }
         async let enabled = lab.enabledUnits()
         async let free = Disks(in: lab.sandbox).free()
-        (self.data, self.files, self.settings) = try await (data, files, Set(volume + git + repairs))
-        (self.enabled, self.free) = try await (enabled, free)
+        self.data = try await data
+        self.files = try await files
+        self.settings = try await Set(volume + git + repairs)
+        self.enabled = try await enabled
+        self.free = try await free
         guard !self.files.isEmpty else { throw DrillError("the volume has no file that nobody writes to") }
     }
 

@@ -23,7 +23,8 @@ extension StandingData {
     ///
     /// - Throws: ``DrillError`` with what the server said.
     init(of database: Database, since earlier: StandingData?) async throws {
-        var (digests, catalogs): ([String: String], [String: String]) = ([:], [:])
+        var digests: [String: String] = [:]
+        var catalogs: [String: String] = [:]
         for name in Database.names {
             let parts = Self.rows[name, default: []].map { part in
                 let table = part.prefix { $0 != " " }
@@ -55,7 +56,8 @@ extension StandingData {
             "SELECT string_agg(name || '=' || setting, ' ' ORDER BY name) FROM pg_settings "
                 + "WHERE name IN ('archive_mode', 'archive_command', 'archive_timeout', 'wal_level', "
                 + "'fsync', 'full_page_writes', 'synchronous_commit', 'data_checksums')")
-        (self.digests, self.catalogs) = (digests, catalogs)
+        self.digests = digests
+        self.catalogs = catalogs
     }
 
     /// A query for a digest of which transactions wrote the catalogs that every change of a definition touches.

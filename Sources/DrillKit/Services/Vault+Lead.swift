@@ -30,7 +30,8 @@ extension Vault {
             guard let present = survey.leader else { throw NotYet(survey.description) }
             if present == leader { return asked.withLock(\.self) }
             asked.withLock { $0 += 1 }
-            let (old, new) = (try node(present), try node(leader))
+            let old = try node(present)
+            let new = try node(leader)
             try await holdingStill(nodes.map(\.name).filter { ![present, leader].contains($0) }) {
                 try await old.write(
                     "lab/drill/lead", ["to": leader], token: safe.writerToken, deadline: .seconds(10))

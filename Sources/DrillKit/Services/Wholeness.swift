@@ -22,7 +22,8 @@ struct Wholeness: Sendable {
     /// - Returns: What was seen, by part.
     /// - Throws: ``Unhealthy`` with every part that did not become whole, or the first other error of a check.
     func seen(only names: Set<String>? = nil) async throws -> [String: Part] {
-        var (seen, lacking): ([String: Part], [WaitError]) = ([:], [])
+        var seen: [String: Part] = [:]
+        var lacking: [WaitError] = []
         let began = ContinuousClock.now
         var unasked: (any Error)?
         await withTaskGroup(of: (String, Result<String, any Error>).self) { group in

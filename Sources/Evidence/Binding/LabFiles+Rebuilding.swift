@@ -34,7 +34,8 @@ extension LabFiles {
     ///
     /// - Parameter forDrills: More files and folders to leave out, which only a decoded manifest shows.
     package func rebuilding(besides forDrills: [String] = []) -> Rebuilding {
-        let (keys, file) = (Self.code(of: manifest, withGates: false), beside(ProfileMaterials.manifest))
+        let keys = Self.code(of: manifest, withGates: false)
+        let file = beside(ProfileMaterials.manifest)
         var found = Rebuilding(excluded: forDrills + ofDrills(unlessIn: keys), isUsers: materials.isUsers)
         let all = paths + links.keys
         let words = Self.fileNames(in: code(of: all.filter(found.includes), withGates: false) + [keys])

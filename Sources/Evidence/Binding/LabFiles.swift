@@ -23,9 +23,11 @@ package struct LabFiles {
         of materials: ProfileMaterials, manifest: YAMLNode?, paths: [String], links: [String: String],
         reading read: @escaping (String) -> String?
     ) {
-        (self.materials, self.manifest, self.paths, self.links, self.read) = (
-            materials, manifest, paths, links, read
-        )
+        self.materials = materials
+        self.manifest = manifest
+        self.paths = paths
+        self.links = links
+        self.read = read
     }
 
     /// Takes a profile's files from those of its project, whose paths begin at the project's top folder.
@@ -33,7 +35,8 @@ package struct LabFiles {
         of materials: ProfileMaterials, inProject paths: [String], links: [String: String] = [:],
         reading read: @escaping (String) -> String?
     ) {
-        let (root, file) = (materials.path(""), "\(materials.folder)/\(ProfileMaterials.manifest)")
+        let root = materials.path("")
+        let file = "\(materials.folder)/\(ProfileMaterials.manifest)"
         func own(_ path: String) -> String? {
             path.hasPrefix(root) ? String(path.dropFirst(root.count)) : nil
         }

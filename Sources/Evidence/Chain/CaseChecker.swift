@@ -74,7 +74,8 @@ struct CaseChecker: Sendable {
 extension Statement {
     /// Whether two statements are about the same case of the same run.
     fileprivate func isOfSameCase(as other: Statement) -> Bool {
-        let (one, two) = (predicate.recoveryDrill, other.predicate.recoveryDrill)
+        let one = predicate.recoveryDrill
+        let two = other.predicate.recoveryDrill
         return one.folder == two.folder && one.drill == two.drill && one.case == two.case
             && one.started == two.started && subject == other.subject
             && predicate.configuration == other.predicate.configuration

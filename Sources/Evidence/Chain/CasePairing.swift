@@ -61,6 +61,7 @@ struct CasePairing: Sendable {
             throw ChainEntry.Problem(
                 words: "ends \(folder), but has a different signer than its start entry")
         }
-        (cases[place].ended, cases[place].lastLine) = (entry, line)
+        cases[place].ended = entry
+        cases[place].lastLine = line
     }
 }

@@ -14,7 +14,8 @@ struct CaseReader {
     /// Reads the run's record and, if the case has ended, its verdict.
     mutating func read(hasEnded: Bool) -> (run: RunRecord?, verdict: Verdict?) {
         let entry = statement.predicate.recoveryDrill
-        let (named, own) = (entry.files.map(\.name), Set(CaseFiles.names.map { "\(files.path)/\($0)" }))
+        let named = entry.files.map(\.name)
+        let own = Set(CaseFiles.names.map { "\(files.path)/\($0)" })
         guard files.isPlain, statement.predicate.configuration.map(\.name) == [files.runPath],
             own.isSuperset(of: named), Set(named).count == named.count
         else {

@@ -22,7 +22,9 @@ struct ChainEnd {
             tail = try Self.read(descriptor, count: Int(count), at: start, path: path) + tail
         }
         guard let last = tail.lastIndex(of: UInt8(ascii: "\n")) else {
-            (whole, torn, lastLine) = (0, tail.count, nil)
+            whole = 0
+            torn = tail.count
+            lastLine = nil
             return
         }
         let line = tail[..<last]

@@ -58,7 +58,9 @@ struct ChainReading: Sendable {
                 signers.append(nil)
             }
         }
-        (self.entries, self.signers, self.problems) = (entries, signers, problems)
+        self.entries = entries
+        self.signers = signers
+        self.problems = problems
         hashes = read.map(\.sha256)
         lastSHA256 = hashes.last
         tornBytes = torn

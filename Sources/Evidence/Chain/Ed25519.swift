@@ -31,9 +31,14 @@ enum Ed25519 {
         _ raw: Data, as load: (Int32, OpaquePointer?, UnsafePointer<UInt8>?, Int) -> OpaquePointer?,
         yielding size: Int, _ body: (OpaquePointer, OpaquePointer, inout [UInt8], inout Int) -> Bool
     ) -> Data? {
-        let (key, context) = (load(NID_ED25519, nil, [UInt8](raw), raw.count), EVP_MD_CTX_new())
-        defer { (_, _) = (EVP_MD_CTX_free(context), EVP_PKEY_free(key)) }
-        var (out, count) = ([UInt8](repeating: 0, count: size), size)
+        let key = load(NID_ED25519, nil, [UInt8](raw), raw.count)
+        let context = EVP_MD_CTX_new()
+        defer {
+            EVP_MD_CTX_free(context)
+            EVP_PKEY_free(key)
+        }
+        var out = [UInt8](repeating: 0, count: size)
+        var count = size
         guard let key, let context, body(key, context, &out, &count) else { return nil }
         return Data(out)
     }

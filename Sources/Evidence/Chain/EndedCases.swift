@@ -12,7 +12,8 @@ extension EvidenceStore {
         return try runs.flatMap { try verdicts(run: $0).cases }.map { one in
             guard open.contains(CaseFiles(folder: one.folder, root: root).path) else { return one }
             var verdict = one.verdict
-            (verdict.result, verdict.cause) = (.unproven, .cutOff)
+            verdict.result = .unproven
+            verdict.cause = .cutOff
             verdict.explain("\(Verdict.wasCutOff) before its verdict was entered in the chain")
             verdict.survey?.factsInReason = nil
             return VerdictList.Case(folder: one.folder, verdict: verdict)

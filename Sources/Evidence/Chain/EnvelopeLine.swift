@@ -27,7 +27,9 @@ extension Envelope {
             signatures.append(Signature(keyid: keyid, sig: sig))
         }
         guard rest.skip("]}"), rest.isAtEnd else { return nil }
-        (self.payload, payloadType, self.signatures) = (payload, type, signatures)
+        self.payload = payload
+        payloadType = type
+        self.signatures = signatures
     }
 }
 

@@ -17,7 +17,11 @@ package struct EvidenceSeal: Codable, Sendable {
     package let date: Timestamp
 
     package init(tree: String, parents: [String], heads: [ChainHead], approval: String?) {
-        (self.tree, self.parents, self.heads, self.approval, date) = (tree, parents, heads, approval, .now)
+        self.tree = tree
+        self.parents = parents
+        self.heads = heads
+        self.approval = approval
+        date = .now
     }
 
     /// Reads a signed line; nil if it is none, or if its signature does not match.

@@ -46,7 +46,8 @@ public struct EvidenceTrail: Sendable {
         }
         let pairing = CasePairing(reading)
         let files = CaseChecker(root: root, trusting: keys)
-        var (cases, problems): ([TrailCase], [TrailProblem]) = ([], [])
+        var cases: [TrailCase] = []
+        var problems: [TrailProblem] = []
         for first in stride(from: 0, to: pairing.cases.count, by: 64) {
             let last = min(first + 64, pairing.cases.count)
             for result in Processors.map(

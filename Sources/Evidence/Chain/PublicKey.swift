@@ -7,7 +7,10 @@ public struct PublicKey: Sendable, Hashable, CustomStringConvertible {
 
     private let key: Data
 
-    init(_ key: Data) { (self.key, id) = (key, key.hex) }
+    init(_ key: Data) {
+        self.key = key
+        id = key.hex
+    }
 
     /// The key that 64 hexadecimal digits stand for; nil for any other text.
     public init?(id: String) {

@@ -12,7 +12,8 @@ public struct SigningKey: Sendable {
     /// By default a new key, from the system's source of randomness.
     init(_ key: Data = Data((0..<32).map { _ in .random(in: 0...255) })) {
         guard let other = Ed25519.publicKey(of: key) else { fatalError("OpenSSL has no Ed25519") }
-        (self.key, publicKey) = (key, PublicKey(other))
+        self.key = key
+        publicKey = PublicKey(other)
     }
 
     /// Reads a key from its PEM file.
@@ -58,7 +59,8 @@ public struct SigningKey: Sendable {
     ///
     /// Existing files are never overwritten. Missing folders are created, accessible to their owner only.
     public static func create(at path: String) throws -> PublicKey {
-        let (file, publicFile) = (URL(filePath: path), URL(filePath: path + ".pub"))
+        let file = URL(filePath: path)
+        let publicFile = URL(filePath: path + ".pub")
         try FileManager.default.createDirectory(
             at: file.deletingLastPathComponent(), withIntermediateDirectories: true,
             attributes: [.posixPermissions: 0o700])

@@ -13,7 +13,10 @@ package struct ProbeFailure: Sendable, Equatable {
 
     /// Describes a failure; see the properties.
     package init(probe: String, from: Double, to: Double, seen: String) {
-        (self.probe, self.from, self.to, self.seen) = (probe, from, max(from, to), seen)
+        self.probe = probe
+        self.from = from
+        self.to = max(from, to)
+        self.seen = seen
     }
 
     /// Reads a journal's entry; nil if that is about something else.

@@ -17,9 +17,11 @@ struct SecretPattern: Sendable {
         var found: Set<UInt32> = []
         func extend(_ begun: UInt32, of length: Int, from index: Int) {
             for way in spellings[index] {
-                var (value, taken) = (begun, 0)
+                var value = begun
+                var taken = 0
                 while taken < way.count, length + taken < 4 {
-                    (value, taken) = (value << 8 | UInt32(way[taken]), taken + 1)
+                    value = value << 8 | UInt32(way[taken])
+                    taken = taken + 1
                 }
                 if length + taken < 4, index + 1 < spellings.count {
                     extend(value, of: length + taken, from: index + 1)

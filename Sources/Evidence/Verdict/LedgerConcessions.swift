@@ -19,7 +19,8 @@ extension Verdict.Ledger {
     /// The counts of these accounts, with the same allowed loss.
     package func counting(_ accounts: [LedgerAccount]) -> Self {
         var counts = Self(lost: 0)
-        (counts.concededSeconds, counts.concededUntil) = (concededSeconds, concededUntil)
+        counts.concededSeconds = concededSeconds
+        counts.concededUntil = concededUntil
         for account in accounts { counts.take(account) }
         return counts
     }

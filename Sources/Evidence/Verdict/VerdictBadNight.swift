@@ -9,7 +9,9 @@ extension Verdict {
         package var afterStep: Int?
 
         package init(of: String, variant: String, afterStep: Int? = nil) {
-            (self.of, self.variant, self.afterStep) = (of, variant, afterStep)
+            self.of = of
+            self.variant = variant
+            self.afterStep = afterStep
         }
     }
 }

@@ -31,7 +31,9 @@ public struct VerdictList: Sendable, Equatable {
 
     /// A list of one verdict that is in no folder.
     package init(run: String, with verdict: Verdict) {
-        (self.run, cases, skipped) = (run, [Case(folder: URL(filePath: run), verdict: verdict)], [])
+        self.run = run
+        cases = [Case(folder: URL(filePath: run), verdict: verdict)]
+        skipped = []
     }
 
     /// The verdict of one case; one that cannot be read still counts, as unproven.

@@ -15,7 +15,9 @@ extension Verdict {
             package let detail: String
 
             package init(what: String, state: State, detail: String) {
-                (self.what, self.state, self.detail) = (what, state, detail)
+                self.what = what
+                self.state = state
+                self.detail = detail
             }
         }
 
@@ -57,13 +59,18 @@ extension Verdict {
             onlyCounted: [String], notRead: [String], seconds: Double
         ) {
             let cut = Self.cut
-            (self.compared, self.differences, self.declared) = (compared, cut(differences), cut(declared))
-            (self.changesByItself, self.onlyCounted) = (cut(changesByItself), cut(onlyCounted))
-            (self.notRead, self.seconds) = (cut(notRead), (seconds * 100).rounded() / 100)
+            self.compared = compared
+            self.differences = cut(differences)
+            self.declared = cut(declared)
+            self.changesByItself = cut(changesByItself)
+            self.onlyCounted = cut(onlyCounted)
+            self.notRead = cut(notRead)
+            self.seconds = (seconds * 100).rounded() / 100
         }
 
         package mutating func account(for hit: [Hit], notSeen: [String]) {
-            (self.hit, self.notSeen) = (hit, Self.cut(notSeen))
+            self.hit = hit
+            self.notSeen = Self.cut(notSeen)
         }
 
         private static func cut(_ list: [String]) -> [String] {

@@ -20,7 +20,8 @@ struct Approval {
         clone: ChangedClone?
     ) throws {
         guard !files.isEmpty else { return nil }
-        let (repository, paths) = (changed.repository, Set(files).sorted())
+        let repository = changed.repository
+        let paths = Set(files).sorted()
         let own = paths.map { clone?.ownPath(of: $0) ?? $0 }
         self.files = paths
         let contents = try repository.digest(of: own, at: changed.head)

@@ -14,7 +14,8 @@ extension EvidenceBranch {
         screen: ([URL]) throws -> Void
     ) throws -> Bool {
         if let problem = store.backupOutputProblem { throw GateError(problem) }
-        var (paths, heads) = ([String](), [ChainHead]())
+        var paths = [String]()
+        var heads = [ChainHead]()
         let parts = [(store: store, folder: ""), (store: store.mutations, folder: "mutations/")].filter(
             \.store.hasChain)
         let before = parts.map(\.store.entryHashes)

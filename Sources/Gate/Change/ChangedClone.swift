@@ -14,7 +14,8 @@ struct ChangedClone: Sendable {
     ///
     /// - Throws: ``GateError`` if it is none of them.
     init(in lab: LabRepositories, among clones: [String: [String: LabRepositories.Member]]) throws {
-        let (changed, project) = (lab.changed, lab.project)
+        let changed = lab.changed
+        let project = lab.project
         let names = clones.compactMapValues {
             $0.first { $1.repository.path == changed.repository.path }?.key
         }
@@ -36,7 +37,8 @@ struct ChangedClone: Sendable {
                 }
             }
         }
-        (self.place, profiles) = (place, Set(names.keys))
+        self.place = place
+        profiles = Set(names.keys)
     }
 
     /// A file's path in the clone itself.

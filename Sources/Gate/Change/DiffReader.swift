@@ -30,19 +30,25 @@ struct DiffReader {
     private mutating func file() throws(GateError) -> ChangedFile {
         guard let head = take("diff --git ") else { throw notUnderstood("expected a file header") }
         var file = ChangedFile(path: "")
-        var (before, after): (String?, String?) = (nil, nil)
+        var before: String?
+        var after: String?
         while let line, !line.hasPrefix("diff --git "), !line.hasPrefix("@@") {
             if let mode = take("old mode ") {
                 file.oldMode = String(mode)
             } else if let mode = take("new mode ") {
                 file.newMode = String(mode)
             } else if let mode = take("deleted file mode ") {
-                (file.oldMode, file.isDeleted) = (String(mode), true)
+                file.oldMode = String(mode)
+                file.isDeleted = true
             } else if let mode = take("new file mode ") {
-                (file.newMode, file.isNew) = (String(mode), true)
+                file.newMode = String(mode)
+                file.isNew = true
             } else if let index = take("index ") {
                 let words = index.split(separator: " ")
-                if words.count == 2 { (file.oldMode, file.newMode) = (String(words[1]), String(words[1])) }
+                if words.count == 2 {
+                    file.oldMode = String(words[1])
+                    file.newMode = String(words[1])
+                }
             } else if let name = take("--- ") {
                 before = try side(name, "a/")
             } else if let name = take("+++ ") {
@@ -121,12 +127,14 @@ struct DiffReader {
             guard 1...2 ~= parts.count, let first = UInt32(parts[0]),
                 let count = parts.count == 1 ? 1 : UInt32(parts[1])
             else { return nil }
-            (next, left) = (Int(first), Int(count))
+            next = Int(first)
+            left = Int(count)
         }
 
         /// Moves past a line, and returns its number.
         mutating func pass() -> Int {
-            (next, left) = (next + 1, left - 1)
+            next = next + 1
+            left = left - 1
             return next - 1
         }
     }

@@ -48,7 +48,8 @@ extension GateCommand {
 
     /// Has the next `git push` carry the evidence branch, and tells the user what was changed for that.
     package func preparePush(isAccepted: Bool) throws {
-        let (repository, decision) = (try Repository(around: repository), isAccepted ? "accepted" : "refused")
+        let repository = try Repository(around: repository)
+        let decision = isAccepted ? "accepted" : "refused"
         try EvidenceBranch(of: repository).catchUp()
         // In a Mac's VM this repository is a copy, so the wrapper runs the script in the real one.
         guard Settings.current.variables["DRILL_VM_PROJECT", default: ""].isEmpty else {

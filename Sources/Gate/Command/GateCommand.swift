@@ -61,7 +61,8 @@ package struct GateCommand: ParsableCommand {
         let told: DecisionJSON
         do {
             let promotion = try promotion(isForRun: false)
-            let (changed, supply) = (promotion.lab.changed, promotion.supply())
+            let changed = promotion.lab.changed
+            let supply = promotion.supply()
             told = DecisionJSON(
                 promotion.decision, base: changed.base, head: try changed.repository.commit("HEAD"),
                 supply: supply)

@@ -33,11 +33,14 @@ struct Promotion {
         repository place: String, base revision: String?, evidence: String?, trustedHead: String?,
         requiresSignature: Bool, decided: String?, asked: Set<ChangeClass>, isForRun: Bool = false
     ) throws {
-        let (lab, now) = (try LabRepositories(around: place, base: revision), Date())
-        let (changed, project) = (lab.changed, lab.project.repository)
+        let lab = try LabRepositories(around: place, base: revision)
+        let now = Date()
+        let changed = lab.changed
+        let project = lab.project.repository
         let branch = try EvidenceBranch(of: changed.repository)
         if isForRun { try branch.requireWholeClone() }
-        let (base, head) = (lab.project.base, lab.project.head)
+        let base = lab.project.base
+        let head = lab.project.head
         // The change's own configuration is read even if it is not applied: if an unreadable one were promoted, no later change
         // could be.
         var configurationOfHead = try Self.configuration(in: project, at: head)
@@ -67,9 +70,8 @@ struct Promotion {
         }
         let isDecided = isApproved(approval)
         let (configuration, deciding) = isDecided ? (configurationOfHead, head) : (configurationOfBase, base)
-        let (keys, clones) = (
-            try Self.keys(in: project, at: deciding), try lab.clones(of: configuration, at: deciding)
-        )
+        let keys = try Self.keys(in: project, at: deciding)
+        let clones = try lab.clones(of: configuration, at: deciding)
 
         let requiresSignature = requiresSignature || (isForRun && !keys.isEmpty)
         let source = try EvidenceSource(
@@ -110,12 +112,15 @@ struct Promotion {
             gate.badNight = try NightJudge(
                 of: configuration.map.rows, checks: configurationOfHead.profiles.compactMapValues(\.checks))
         }
-        (self.lab, self.configuration, self.clones, self.keys, self.keysOfBase) = (
-            lab, configuration, clones, keys, keysOfBase
-        )
-        (folders, verdicts, self.approval, self.isDecided) = (
-            source.folders, gate.verdicts, approval, isDecided
-        )
+        self.lab = lab
+        self.configuration = configuration
+        self.clones = clones
+        self.keys = keys
+        self.keysOfBase = keysOfBase
+        folders = source.folders
+        verdicts = gate.verdicts
+        self.approval = approval
+        self.isDecided = isDecided
         let unapproved = try gate.decide(change)
         let outcome = unapproved.drills.flatMap(\.toApprove)
         // An edit of the manual changes nothing about a loss.
@@ -197,14 +202,16 @@ struct Promotion {
         by configuration: GateConfiguration
     ) -> @Sendable (ProvenVerdict) -> [String] {
         func since(in member: LabRepositories.Member) -> @Sendable (String) -> [String] {
-            let (git, head) = (Git(in: member.repository.path), member.head)
+            let git = Git(in: member.repository.path)
+            let head = member.head
             return {
                 (try? git.entries([
                     "diff-tree", "-r", "-z", "--name-only", "--end-of-options", $0, head, "--",
                 ])) ?? []
             }
         }
-        let (inProject, inClones) = (since(in: lab.project), clones.mapValues { $0.mapValues(since) })
+        let inProject = since(in: lab.project)
+        let inClones = clones.mapValues { $0.mapValues(since) }
         return { verdict in
             var paths = inProject(verdict.commit).filter {
                 configuration.profiles[verdict.profile]?.isBound(to: $0) == true

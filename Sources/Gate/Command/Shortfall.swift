@@ -103,7 +103,8 @@ package struct Shortfall {
 
     /// Says which working trees are not as the gate will want them; a drill takes them as they are.
     private static func misplaced(in promotion: Promotion) throws -> [String] {
-        let (changed, project) = (promotion.lab.changed, promotion.lab.project)
+        let changed = promotion.lab.changed
+        let project = promotion.lab.project
         var found: [String] = []
         if !changed.repository.isAncestor(changed.base, of: "HEAD") {
             found.append(

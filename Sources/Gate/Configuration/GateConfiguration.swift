@@ -73,7 +73,8 @@ package struct GateConfiguration: Sendable {
                 "\(GateConfiguration.policyFile) has checks for profile \(name), which \(GateConfiguration.mapFile) does not list"
             )
         }
-        (self.standIns, self.profiles) = (standIns, profiles)
+        self.standIns = standIns
+        self.profiles = profiles
     }
 
     /// One line for each of a user's profiles whose policy lets changes of some of these classes pass without `Apply`.

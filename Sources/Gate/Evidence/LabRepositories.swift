@@ -70,8 +70,10 @@ struct LabRepositories {
     }
 
     private func clones(of profile: String, at commit: String) throws -> [String: Member] {
-        let (repository, materials) = (project.repository, project.repository.profile(profile, at: commit))
-        let (root, file) = (materials.path(""), "\(materials.folder)/\(ProfileManifest.fileName)")
+        let repository = project.repository
+        let materials = project.repository.profile(profile, at: commit)
+        let root = materials.path("")
+        let file = "\(materials.folder)/\(ProfileManifest.fileName)"
         // No drill runs with a manifest that cannot be read, so no verdict could count for it.
         guard
             let manifest = try? repository.text(file, at: commit).map({

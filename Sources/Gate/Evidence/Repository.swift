@@ -70,7 +70,8 @@ struct Repository {
         if id.allSatisfy(\.isHexDigit), let files = cache.files[id] { return files }
         do throws(Git.Failure) {
             let files = try Git(in: path).files(at: id)
-            (cache.files[id], cache.ids[id]) = (files, Dictionary(files.map { ($0.path, $0.id) }) { $1 })
+            cache.files[id] = files
+            cache.ids[id] = Dictionary(files.map { ($0.path, $0.id) }) { $1 }
             return files
         } catch {
             throw GateError("git ls-tree failed in \(path): \(error.said)")

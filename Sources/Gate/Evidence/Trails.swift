@@ -14,7 +14,8 @@ struct Trails {
         {
             do {
                 let trail = try EvidenceTrail(verifying: store.root, against: head, trusting: keys)
-                (cases, problems) = (trail.cases, trail.problems.map(\.description))
+                cases = trail.cases
+                problems = trail.problems.map(\.description)
             } catch let error as EvidenceError where error.code == .noTrail {
                 if head != nil { problems = [Trails.noEvidence] }
             } catch {
@@ -34,7 +35,8 @@ struct Trails {
     /// Checks the trails, of which one must continue `head`.
     init(in source: EvidenceSource, trusting keys: Set<PublicKey>, against head: ChainHead?) throws(GateError)
     {
-        (self.source, self.keys) = (source, keys)
+        self.source = source
+        self.keys = keys
         let stores = source.folders + source.copies
         let compared = head.flatMap { head in
             stores.first { $0.entryHashes.contains(head.hash) } ?? stores.first
@@ -55,7 +57,9 @@ struct Trails {
     /// A trail's newest run has noted the head of its controls, so none from before it can be removed unnoticed. The
     /// branch cannot be repaired, so after such a loss there, only later controls count.
     func controls() throws(GateError) -> (cases: [TrailCase], problems: [String]) {
-        var (chains, problems, losses) = ([[TrailCase]](), [String](), [Timestamp]())
+        var chains = [[TrailCase]]()
+        var problems = [String]()
+        var losses = [Timestamp]()
         for (store, cases) in trails {
             let run = cases.last { keys.isEmpty || $0.isTrusted }?.run
             let trail = try Trail(store.mutations, trusting: keys, against: run?.mutationsHead)

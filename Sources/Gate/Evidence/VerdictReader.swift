@@ -13,7 +13,8 @@ struct VerdictReader {
     private var bases: [String: String?] = [:]
 
     init(in lab: LabRepositories, storedSections: [String: String]) {
-        (self.lab, self.storedSections) = (lab, storedSections)
+        self.lab = lab
+        self.storedSections = storedSections
     }
 
     mutating func read(_ one: TrailCase) -> ProvenVerdict {
@@ -63,7 +64,8 @@ struct VerdictReader {
         proven.changeCase = ChangeCase(of: verdict)
         proven.warnings = verdict.warnings ?? []
         proven.result = verdict.result
-        (proven.reason, proven.cause) = (verdict.reason, verdict.cause)
+        proven.reason = verdict.reason
+        proven.cause = verdict.cause
         proven.faultKind = verdict.fault?.kind
         proven.declared = verdict.change == nil ? verdict.survey?.declaredShare : nil
         proven.change = verdict.change

@@ -36,7 +36,8 @@ struct AllowedLoss {
         }
         let groups = Dictionary(grouping: lost, by: whyNot).sorted { $0.value[0].number < $1.value[0].number }
         let facts = groups.map { why, writes in
-            let (first, last) = (moment(writes[0].ended), moment(writes[writes.count - 1].ended))
+            let first = moment(writes[0].ended)
+            let last = moment(writes[writes.count - 1].ended)
             let numbers = LedgerAccount.ranges(writes.map(\.number))
             return writes.count == 1
                 ? "\(store): 1 write is lost (number \(numbers), from \(first) the fault): it is \(why)"

@@ -3,7 +3,8 @@ import Evidence
 /// Decides whether what keeps dying after a recovery is the section's fault.
 enum CrashCheck {
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
-        let (crashes, complaint) = (record.crashes, "the lab did not stay healthy")
+        let crashes = record.crashes
+        let complaint = "the lab did not stay healthy"
         guard crashes.dying.isEmpty else {
             let names = crashes.dying.joined(separator: ", ")
             return [

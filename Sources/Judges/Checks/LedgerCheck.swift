@@ -31,7 +31,9 @@ package struct LedgerCheck {
     }
 
     private init(_ reading: LedgerRecord.Reading, of record: CaseRecord, after earlier: LedgerCheck?) {
-        (self.reading, self.record, ledger) = (reading, record, earlier?.ledger ?? record.draft.ledger)
+        self.reading = reading
+        self.record = record
+        ledger = earlier?.ledger ?? record.draft.ledger
         // What a restart loses later is never allowed.
         if earlier == nil {
             let ends = reading.journal.accounts().reduce(into: [String: Double]()) { ends, one in

@@ -18,7 +18,8 @@ enum ListCheck {
             guard isHarmed || (accounts.count == record.ledger.stores.count && complaints.isEmpty) else {
                 return [.unproven(.check, "it is not known whether writes were lost: \(complaints)")]
             }
-            let (outage, count) = (outage(in: accounts, of: record), verdict.ledger.acknowledged)
+            let outage = outage(in: accounts, of: record)
+            let count = verdict.ledger.acknowledged
             verdict.add(outage)
             verdict.add(
                 .init(

@@ -129,7 +129,8 @@ struct SurveyCheck {
         {
             let destruction = Destruction(
                 in: survey.before, history: survey.history, own: own, others: others, comparison: all)
-            (part.destroyed, part.partlyDestroyed) = (destruction.whole, destruction.partial)
+            part.destroyed = destruction.whole
+            part.partlyDestroyed = destruction.partial
             words.neverDestroyed = destruction.neverDestroyed
         }
         verdict.survey = part

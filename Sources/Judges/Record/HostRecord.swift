@@ -10,7 +10,10 @@ package struct HostRecord: Codable, Sendable {
         let span: ClosedRange<Double>
         package let share: Double
 
-        package init(span: ClosedRange<Double>, share: Double) { (self.span, self.share) = (span, share) }
+        package init(span: ClosedRange<Double>, share: Double) {
+            self.span = span
+            self.share = share
+        }
     }
 
     /// Whether the machines are emulated, and so slower than production's.
@@ -47,7 +50,8 @@ package struct HostRecord: Codable, Sendable {
 
     /// Says how the host has taken the time that a wait has lacked; nil if it has not.
     func excuse(for wait: Objection.Wait) -> String? {
-        var (paused, starved) = (0.0, 0.0)
+        var paused = 0.0
+        var starved = 0.0
         for delay in delays {
             let part = delay.span.clamped(to: wait.span)
             let lost = (part.upperBound - part.lowerBound) * (1 - delay.share)

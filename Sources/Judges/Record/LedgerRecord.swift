@@ -18,7 +18,8 @@ package struct LedgerRecord: Codable, Sendable {
         private let lines: Lines
 
         package init(_ occasion: Occasion, at moment: Double, of journal: Data) throws {
-            (self.occasion, self.moment) = (occasion, moment)
+            self.occasion = occasion
+            self.moment = moment
             lines = try Lines(String(decoding: journal, as: UTF8.self))
         }
 
@@ -30,7 +31,8 @@ package struct LedgerRecord: Codable, Sendable {
         let text: String, parsed: LedgerJournal
 
         init(_ text: String) throws {
-            (self.text, parsed) = (text, try LedgerJournal(parsing: Data(text.utf8)))
+            self.text = text
+            parsed = try LedgerJournal(parsing: Data(text.utf8))
         }
         init(from decoder: any Decoder) throws { try self.init(String(from: decoder)) }
         func encode(to encoder: any Encoder) throws { try text.encode(to: encoder) }

@@ -58,7 +58,9 @@ package struct QuietRun: Codable, Sendable {
     package var id = ""
 
     package init(_ plan: Plan, churn: Churn, doubt: String? = nil) {
-        (self.plan, self.churn, self.doubt) = (plan, churn, doubt)
+        self.plan = plan
+        self.churn = churn
+        self.doubt = doubt
     }
 
     /// One that has shown nothing.

@@ -17,7 +17,9 @@ package struct SurveyRecord: Codable, Sendable {
         private enum CodingKeys: CodingKey { case after, length, wait, quietRuns }
 
         package init(_ after: LabSurvey, length: Double, wait: Objection.Wait) {
-            (self.after, self.length, self.wait) = (after, length, wait)
+            self.after = after
+            self.length = length
+            self.wait = wait
         }
     }
 
@@ -46,7 +48,8 @@ package struct SurveyRecord: Codable, Sendable {
     package var reasonToRestart: String? = "the machines' files were not read"
 
     package init(before: LabSurvey, plainRuns: [QuietRun]) {
-        (self.before, self.plainRuns) = (before, plainRuns)
+        self.before = before
+        self.plainRuns = plainRuns
     }
 
     /// The quiet runs that count for a survey, which is or will be the reading of this number.
@@ -130,7 +133,8 @@ package struct SurveyRecord: Codable, Sendable {
             return SurveyComparison(of: kept, churn: churn, allowing: rules.mayDiffer)
         }
         var history = history
-        (history.destroyed, history.isBackedUpAgain) = (rules.destroyed, index > 0)
+        history.destroyed = rules.destroyed
+        history.isBackedUpAgain = index > 0
         return SurveyComparison(
             from: before, to: after,
             churn: churn,

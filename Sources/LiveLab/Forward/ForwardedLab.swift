@@ -11,7 +11,10 @@ package struct ForwardedLab: Sendable {
     /// How long a restore may leave no sandbox at all, between the end of one and the start of the next.
     private static let gap = Duration.seconds(5)
 
-    package init(_ entry: SandboxRoll.Entry, in runs: RunFolders) { (first, self.runs) = (entry, runs) }
+    package init(_ entry: SandboxRoll.Entry, in runs: RunFolders) {
+        first = entry
+        self.runs = runs
+    }
 
     /// Its sandbox now, which may still be coming up; nil if there is none.
     package var current: SandboxRoll.Entry? {

@@ -20,7 +20,9 @@ package struct Relay {
     let port: UInt16
 
     package init(way: WayIn, address: String, port: UInt16) {
-        (self.way, self.address, self.port) = (way, address, port)
+        self.way = way
+        self.address = address
+        self.port = port
     }
 
     /// Each direction has its own process, so that a client which has finished sending still gets all of the answer.

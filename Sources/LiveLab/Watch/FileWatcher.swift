@@ -24,7 +24,9 @@ struct FileWatcher {
             #else
                 let time = status.st_mtimespec
             #endif
-            (inode, mode, size) = (status.st_ino, status.st_mode, status.st_size)
+            inode = status.st_ino
+            mode = status.st_mode
+            size = status.st_size
             modified = [time.tv_sec, time.tv_nsec]
         }
     }
@@ -49,7 +51,8 @@ struct FileWatcher {
 
     /// The same for files of several folders; `locate` gives the host's path for a relative one.
     init(locate: @escaping (String) -> String, list: @escaping () throws -> [String]) throws {
-        (self.locate, self.list) = (locate, list)
+        self.locate = locate
+        self.list = list
         seen = stamps(of: try list())
         reported = seen
     }
@@ -72,7 +75,8 @@ struct FileWatcher {
             now = stamps(of: listed)
         }
         guard now == seen else {
-            (seen, changed) = (now, .now)
+            seen = now
+            changed = .now
             return nil
         }
         let saved = Set(now.keys).union(reported.keys).filter { now[$0] != reported[$0] }

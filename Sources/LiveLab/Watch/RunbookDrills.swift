@@ -19,7 +19,9 @@ actor RunbookDrills {
     private var labWasBusy = ContinuousClock.now
 
     init(settled: Runbook?, fixture: DrillFixture, report: @escaping @Sendable (WatchEvent) -> Void) {
-        (self.settled, self.fixture, self.report) = (settled, fixture, report)
+        self.settled = settled
+        self.fixture = fixture
+        self.report = report
     }
 
     /// Takes a save, and returns at once; a drill of an earlier text is given up.

@@ -43,14 +43,16 @@ actor SaveQueue {
 
     /// Makes a queue that calls a lab unhealthy if it is not healthy within `grace` of the last step.
     init(grace: Duration, report: @escaping @Sendable (WatchEvent) -> Void) {
-        (self.grace, self.report) = (grace, report)
+        self.grace = grace
+        self.report = report
     }
 
     /// Takes a save, and returns at once.
     func take(_ save: FileWatcher.Save, to target: any ChangeTarget) {
         var save = save
         save.files.formUnion(waiting?.save.files ?? [])
-        (waiting, isBusy) = ((save, target), true)
+        waiting = (save, target)
+        isBusy = true
         judging?.cancel()
         if applying == nil { applying = Task { await applyWaiting() } }
     }
@@ -60,7 +62,10 @@ actor SaveQueue {
         for task in [applying, judging] { task?.cancel() }
         await applying?.value
         await judging?.value
-        (waiting, unapplied, unjudged, isBusy) = (nil, [], [], false)
+        waiting = nil
+        unapplied = []
+        unjudged = []
+        isBusy = false
     }
 
     private func applyWaiting() async {

@@ -53,7 +53,9 @@ package struct WatchEvent: Sendable {
     private static let longestLine = 400
 
     init(_ subject: String, _ outcome: Outcome, since time: ContinuousClock.Instant = .now) {
-        (self.subject, self.outcome, elapsed) = (subject, outcome, time.duration(to: .now))
+        self.subject = subject
+        self.outcome = outcome
+        elapsed = time.duration(to: .now)
     }
 
     init(_ files: Set<String>, _ outcome: Outcome, since time: ContinuousClock.Instant) {

@@ -35,7 +35,10 @@ package final class WatchSession {
         report: @escaping @Sendable (WatchEvent) -> Void
     ) async throws {
         let profile = try environment.profileForChanges()
-        (first, self.profile, self.purpose, self.report) = (profile, profile, purpose, report)
+        first = profile
+        self.profile = profile
+        self.purpose = purpose
+        self.report = report
         // Before the lab is built, so that what is saved during those minutes is applied afterwards.
         let watcher = try FileWatcher(locate: profile.profileFiles.hostPath, list: profile.watchedFiles)
         self.watcher = watcher
@@ -129,7 +132,8 @@ package final class WatchSession {
     }
 
     private func restore(for request: RestoreRequest) async throws {
-        let (old, asked) = (request.question, ContinuousClock.now)
+        let old = request.question
+        let asked = ContinuousClock.now
         await queue.stop()
         await sandbox.close()
         let began = ContinuousClock.now

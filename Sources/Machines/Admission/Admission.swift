@@ -104,7 +104,8 @@ struct Admission: Sendable {
             if let never = rule.impossibility(of: request.entry.demand, on: capacity) {
                 throw Hopeless(never)
             }
-            let (running, waiting) = (earlier.filter(\.admitted), earlier.filter { !$0.admitted })
+            let running = earlier.filter(\.admitted)
+            let waiting = earlier.filter { !$0.admitted }
             capacity.availableMB -= running.filter(\.isFresh).reduce(0) { $0 + $1.demand.memoryMB }
             let why =
                 waiting.isEmpty

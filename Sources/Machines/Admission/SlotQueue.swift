@@ -26,7 +26,8 @@ struct SlotQueue: Sendable {
 
         func admit() throws {
             var entry = entry
-            (entry.admitted, entry.since) = (true, Date())
+            entry.admitted = true
+            entry.since = Date()
             try lock.write(JSONEncoder().encode(entry))
         }
     }

@@ -22,7 +22,8 @@ package enum FileDigest {
     private static func sha256(of descriptor: Int32, at path: String) throws -> String {
         let context = EVP_MD_CTX_new()
         defer { EVP_MD_CTX_free(context) }
-        var (chunk, digest) = ([UInt8](repeating: 0, count: 1 << 17), [UInt8](repeating: 0, count: 32))
+        var chunk = [UInt8](repeating: 0, count: 1 << 17)
+        var digest = [UInt8](repeating: 0, count: 32)
         var isSound = EVP_DigestInit(context, EVP_sha256()) == 1
         while isSound {
             let count = read(descriptor, &chunk, chunk.count)

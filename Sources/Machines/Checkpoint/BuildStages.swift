@@ -43,7 +43,8 @@ extension CheckpointBuilder {
         func run(_ number: Int, into folder: String) async throws {
             var source = BootSource.image
             if number > 0 {
-                let (earlier, wanted) = (number - 1, try key(of: number - 1))
+                let earlier = number - 1
+                let wanted = try key(of: number - 1)
                 let entry = try await cache.entry(
                     kind: "step", key: wanted, progress: progress.note, timings: progress.timings
                 ) { staging in

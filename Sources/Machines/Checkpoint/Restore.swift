@@ -93,7 +93,8 @@ extension CheckpointBuilder {
         var request = request(runtime, source, purpose: purpose)
         request.freezeInto = freezeInto
         // The wait for a slot is no part of the time that a boot takes.
-        let (count, claim) = (plan.machines.count, try await claim(for: request, use: .drill))
+        let count = plan.machines.count
+        let claim = try await claim(for: request, use: .drill)
         return try await progress.step(count == 1 ? "boot the machine" : "boot \(count) machines") {
             [request] in
             try await start(request, claim: claim)

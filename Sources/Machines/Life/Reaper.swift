@@ -59,7 +59,8 @@ public struct Reaper: Sendable {
     /// Usually there are none, since they end by themselves when their owner dies.
     private func endProcesses(of id: String) async throws -> Int {
         let ended = "the processes of \(id) have ended"
-        let (runs, id) = (runs, id)
+        let runs = runs
+        let id = id
         // An `nsenter` that stopped together with its frozen program reaps that program only once it is continued.
         let stopped = SandboxProcesses.living(in: runs, id: id).map(\.pid)
         for process in stopped + stopped.flatMap(HostProcesses.entrances) {

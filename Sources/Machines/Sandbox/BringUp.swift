@@ -11,7 +11,10 @@ public final class BringUp: Sendable {
 
     /// Reports each line to `say`; the durations of earlier bring-ups are read from and kept in `timings`.
     public init(timings: Timings, say: @escaping @Sendable (String) -> Void) {
-        (self.timings, pause, self.say, log) = (timings, .seconds(12), say, say)
+        self.timings = timings
+        pause = .seconds(12)
+        self.say = say
+        log = say
     }
 
     /// Reports to `say` only which step runs or has failed, and the rest to `log`.
@@ -19,7 +22,10 @@ public final class BringUp: Sendable {
         timings: Timings, every pause: Duration = .seconds(60), log: @escaping @Sendable (String) -> Void,
         say: @escaping @Sendable (String) -> Void
     ) {
-        (self.timings, self.pause, self.say, self.log) = (timings, pause, say, log)
+        self.timings = timings
+        self.pause = pause
+        self.say = say
+        self.log = log
     }
 
     /// Reports one line as it is.

@@ -15,7 +15,9 @@ package final class DiskWatch: Sendable {
 
     /// Describes a watch; `boundMB` is what each machine without a disk of its own may write.
     init(of machines: [any Machine], boundMB: Int?, freeMB: @escaping @Sendable () -> Int?) {
-        (self.machines, self.boundMB, self.freeMB) = (machines, boundMB, freeMB)
+        self.machines = machines
+        self.boundMB = boundMB
+        self.freeMB = freeMB
     }
 
     /// Why a machine was stopped, and what to do next; nil if none was.
@@ -51,7 +53,8 @@ package final class DiskWatch: Sendable {
     private func keepBound(from first: Int) async {
         let measurable = machines.compactMap { $0 as? any DisklessMachine }
         guard let boundMB, !measurable.isEmpty else { return }
-        var (last, taken) = (first, 0)
+        var last = first
+        var taken = 0
         while let free = await nextReading() {
             // What others free meanwhile is not set off against it.
             taken += max(0, last - free)

@@ -5,7 +5,8 @@ extension Sandbox {
     /// Tells whether at least half of the threads that want a processor of this host are this sandbox's; it blocks.
     package var isOwnLoad: @Sendable () -> Bool {
         { [id, mounted = MountedPath(of: folder)] in
-            var (own, all) = (0, 0)
+            var own = 0
+            var all = 0
             for process in HostProcesses.all where process != getpid() {
                 let threads =
                     (try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/task")) ?? []

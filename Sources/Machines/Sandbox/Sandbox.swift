@@ -49,7 +49,8 @@ public final class Sandbox: Sendable {
         let watch = DiskWatch(of: machines, boundMB: site.plan.isBounded ? site.plan.diskMB : nil) {
             Disk.freeMB(at: site.folder)
         }
-        (diskWatch, watching) = (watch, Task { await watch.run() })
+        diskWatch = watch
+        watching = Task { await watch.run() }
         OpenSandboxes.noteOpen(id) { await self.close() }
     }
 

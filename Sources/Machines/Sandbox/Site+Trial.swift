@@ -20,7 +20,8 @@ extension Site {
         var plan = LabPlan(
             profile: spec.name, folder: empty, architecture: .host, machines: [spec], diskMB: 64, forwards: []
         )
-        (plan.production, plan.hasStockServers) = ([], true)
+        plan.production = []
+        plan.hasStockServers = true
         let site = try await open(
             SiteRequest(plan: plan, purpose: purpose, runtime: runtime, source: .image, tools: empty),
             claim: claim)

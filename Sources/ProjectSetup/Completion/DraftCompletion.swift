@@ -45,7 +45,9 @@ struct DraftCompletion {
         guard let profile = try? Self.profile(name, of: project), let lab = try RunningLab(of: profile) else {
             return nil
         }
-        (self.profile, self.project, self.lab) = (profile, project, lab)
+        self.profile = profile
+        self.project = project
+        self.lab = lab
         edit = try ProjectEdit(
             ofProfile: name, manifestFile: "\(profile.folder)/\(ProfileManifest.fileName)",
             mapFile: project.recoveryMap)
@@ -103,7 +105,8 @@ struct DraftCompletion {
     private func table(from coverage: DataCoverage?, in environment: DrillEnvironment) async throws
         -> DataTable?
     {
-        let (store, profile) = (environment.evidence, try Self.profile(profile.name, of: project))
+        let store = environment.evidence
+        let profile = try Self.profile(profile.name, of: project)
         let all = ((try? store.endedCases(of: store.runs())) ?? []).map(\.verdict).filter {
             $0.sandbox.profile == profile.name && $0.mutation == nil
         }

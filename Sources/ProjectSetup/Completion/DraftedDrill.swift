@@ -65,7 +65,8 @@ extension DraftedDrill {
     ) {
         let own = settings.filter { $0.machine == service?.machine && $0.path.has(service?.stem ?? "") }
         let chosen = own.isEmpty ? [settings[0]] : own
-        let (machine, files) = (chosen[0].machine, chosen.map(\.path.asShellWord).joined(separator: " "))
+        let machine = chosen[0].machine
+        let files = chosen.map(\.path.asShellWord).joined(separator: " ")
         let stop = service.flatMap { $0.machine == machine ? "; \($0.stop.script)" : nil } ?? ""
         let junk = #""} a bad edit""#
         self.init(

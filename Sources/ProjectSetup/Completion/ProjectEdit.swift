@@ -18,7 +18,9 @@ struct ProjectEdit {
     private var stored: [String: String]
 
     init(ofProfile profile: String, manifestFile: String, mapFile: String) throws {
-        (self.profile, self.manifestFile, self.mapFile) = (profile, manifestFile, mapFile)
+        self.profile = profile
+        self.manifestFile = manifestFile
+        self.mapFile = mapFile
         manifest = try String(contentsOfFile: manifestFile, encoding: .utf8)
         map = try String(contentsOfFile: mapFile, encoding: .utf8)
         stored = [manifestFile: manifest, mapFile: map]
@@ -114,11 +116,13 @@ struct ProjectEdit {
     /// If the map has a row for its section already, the drill gets the names in that row.
     mutating func add(_ drafted: DraftedDrill) throws -> String {
         var drill = drafted
-        let (rows, drills) = (try rows, try names(under: "drills") ?? [])
+        let rows = try rows
+        let drills = try names(under: "drills") ?? []
         if let row = rows.first(where: {
             $0.section == drill.section && $0.cases.count == 1 && !drills.contains($0.drill)
         }) {
-            (drill.name, drill.caseName) = (row.drill, row.cases[0])
+            drill.name = row.drill
+            drill.caseName = row.cases[0]
         } else {
             let taken = drills + rows.map(\.drill)
             for number in 2...taken.count + 2 where taken.contains(drill.name) {

@@ -16,7 +16,10 @@ struct RebuildDraft {
         guard section.runsPlays,
             let most = counts.max(by: { ($0.value.count, $0.key) < ($1.value.count, $1.key) })
         else { return nil }
-        (machine, self.section, self.seen, self.jobs) = (most.key, section, seen, jobs)
+        machine = most.key
+        self.section = section
+        self.seen = seen
+        self.jobs = jobs
     }
 
     private var parts: [LabData.Part] {

@@ -23,7 +23,8 @@ struct RunningLab: Sendable {
         }
         guard let entry = labs.first(where: { $0.record?.profile == profile.name }), let way = entry.wayIn
         else { return nil }
-        (id, machines) = (entry.id, profile.manifest.machines.map(\.name))
+        id = entry.id
+        machines = profile.manifest.machines.map(\.name)
         execute = { words, machine, input in
             let command =
                 machine.map { ["ssh", $0, "sudo", "timeout", "120"] + words.map(\.asShellWord) } ?? words
@@ -42,7 +43,8 @@ struct RunningLab: Sendable {
     /// A sandbox of this process.
     init(_ testbed: Testbed, of profile: ManifestProfile) {
         self.testbed = testbed
-        (id, machines) = ("\(testbed.sandbox.id)", profile.manifest.machines.map(\.name))
+        id = "\(testbed.sandbox.id)"
+        machines = profile.manifest.machines.map(\.name)
         execute = { words, machine, input in
             let output: Testbed.Output
             do {
@@ -179,7 +181,10 @@ struct LabCommand: Sendable {
     /// Nil for the operator's side.
     let machine: String?
 
-    init(_ script: String, on machine: String? = nil) { (self.script, self.machine) = (script, machine) }
+    init(_ script: String, on machine: String? = nil) {
+        self.script = script
+        self.machine = machine
+    }
 
     var negated: LabCommand { LabCommand("! \(script)", on: machine) }
     var yaml: String { "{\(keys)}" }

@@ -35,7 +35,9 @@ struct SectionTrials {
     private static let again = "and run `drillctl init` again"
 
     init(of profile: ManifestProfile, _ contents: LabContents, playsTime: Duration) {
-        (self.profile, self.contents, self.playsTime) = (profile, contents, playsTime)
+        self.profile = profile
+        self.contents = contents
+        self.playsTime = playsTime
     }
 
     /// One lab serves for as long as the sections leave it healthy and with all its data.
@@ -153,7 +155,8 @@ struct SectionTrials {
                         emptyingReplicaAt: seen.restoration.paths,
                         stopping: seen.started.map(contents.service), following: section.title)))
         }
-        let (draft, rebuild) = (draft(seen, in: jobs.data), RebuildDraft(of: section, seen, jobs: jobs))
+        let draft = draft(seen, in: jobs.data)
+        let rebuild = RebuildDraft(of: section, seen, jobs: jobs)
         if seen.failure == nil, !seen.backups.isEmpty {
             if let rebuild, rebuild.restoresSeveralServices {
                 return .outcome(.drill(rebuild.drill(stores: stores, playsTime: playsTime)))
@@ -226,7 +229,8 @@ struct SectionTrials {
     /// A service may write a few of its files again whenever it starts.
     private func hasRestoredFiles(_ seen: Observation, in data: LabData) -> Bool {
         guard !seen.restoration.mayBeARestart else { return false }
-        let (started, putBack) = (seen.started.map(\.service), data.files.filter(seen.targets.has))
+        let started = seen.started.map(\.service)
+        let putBack = data.files.filter(seen.targets.has)
         let isOwn = { (file: LabFile) in !file.services.isDisjoint(with: started) }
         return !putBack.allSatisfy(isOwn) || 2 * putBack.count > data.files.count(where: isOwn)
     }

@@ -25,7 +25,8 @@ struct ServiceLoss {
     }
 
     init(of seen: Observation, in data: LabData, stores all: [FoundData], others: Others) {
-        let (own, elsewhere) = (seen.targets, others.restored)
+        let own = seen.targets
+        let elsewhere = others.restored
         let putBack = data.files.filter(own.has)
         services = Self.services(meantBy: seen, putBack: putBack, in: data)
         let isForeign = { [services] (file: LabFile) in
@@ -118,9 +119,8 @@ extension [Restoration.Path] {
     /// A folder itself stays, since it may be a mount point.
     func deletions(stopping services: [FoundService]) -> [LabCommand] {
         machines.map { machine in
-            let (folders, files) = (
-                filter(\.isFolder).words(on: machine), filter { !$0.isFolder }.words(on: machine)
-            )
+            let folders = filter(\.isFolder).words(on: machine)
+            let files = filter { !$0.isFolder }.words(on: machine)
             let commands =
                 services.filter { $0.machine == machine }.map(\.stop.script)
                 + (files.isEmpty ? [] : ["rm -f \(files)"])

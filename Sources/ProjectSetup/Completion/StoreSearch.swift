@@ -26,7 +26,8 @@ struct StoreSearch {
             "\($0.label) has no store"
         }
         for var found in candidates {
-            let (store, path) = (found.store, found.store.settings["path", default: ""])
+            let store = found.store
+            let path = found.store.settings["path", default: ""]
             guard !path.hasPrefix("/proc/") else {
                 contents.gaps.append(
                     "\(found.name) on \(store.whereabouts) is in a container, and on no volume")
@@ -138,7 +139,8 @@ struct StoreSearch {
 
     /// A dump restores a database, and no file that a store would put beside it.
     private func hasOnlyDatabases(_ folder: LabSurvey.Item) -> Bool {
-        let (root, name) = (folder.about["path", default: ""], "\(folder.kind.rawValue) \(folder.name)")
+        let root = folder.about["path", default: ""]
+        let name = "\(folder.kind.rawValue) \(folder.name)"
         return databases.contains { $0.place == folder.place && $0.about["path"]?.isAt(root) == true }
             && folder.about["summed"] == nil
             && !survey.items(.file).contains { $0.place == folder.place && $0.within == name && !$0.isExtra }

@@ -35,8 +35,11 @@ struct TrialLab {
         async throws
     {
         let testbed = try profile.testbed(in: scratch.system.sandbox)
-        (self.scratch, lab, self.playsTime) = (scratch, RunningLab(testbed, of: profile), playsTime)
-        (stores, services) = (contents.data, contents.services.filter { !$0.isStock })
+        self.scratch = scratch
+        lab = RunningLab(testbed, of: profile)
+        self.playsTime = playsTime
+        stores = contents.data
+        services = contents.services.filter { !$0.isStock }
         timeout = profile.manifest.settle * testbed.slowdown
         badCommits = profile.gitOps == nil ? nil : try await BadCommitDraft(in: lab)
         backups = try await BackupJobs(in: scratch, of: profile, stores: stores, byHand: byHand)
@@ -54,14 +57,16 @@ struct TrialLab {
         let written = await lab.write(record, to: stores)
         isSpoiled = true
         try await cause(loss)
-        let (watch, began) = (try await FileReads(of: backups.files, in: lab), ContinuousClock.now)
+        let watch = try await FileReads(of: backups.files, in: lab)
+        let began = ContinuousClock.now
         let failure = try await follow(section)
         let duration = began.duration(to: .now)
         let neededDrop =
             failure != nil && loss == nil && !section.runsPlays ? try await retryWithoutData(section) : nil
         let reads = try await backups.sources(of: watch.end())
         let harm = failure == nil ? try await unhealthyProbes() : nil
-        var (rolledBack, origins) = ([FoundData](), [Int: String]())
+        var rolledBack = [FoundData]()
+        var origins = [Int: String]()
         for one in written {
             let last = await lab.lastRecord(of: one.store)
             guard last != record, last != nil || failure == nil else { continue }
@@ -123,7 +128,8 @@ struct TrialLab {
         }
         // It may fail at a check that needs one of the others.
         _ = try await follow(section)
-        var (started, putBack) = ([FoundService](), [(String, String)]())
+        var started = [FoundService]()
+        var putBack = [(String, String)]()
         for (machine, _) in settings {
             putBack += ((try? await lab.lines(of: LabCommand(Self.unmark, on: machine))) ?? []).map {
                 (machine, $0)

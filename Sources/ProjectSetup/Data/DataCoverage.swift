@@ -70,7 +70,8 @@ struct DataCoverage {
     /// - Parameter verdicts: The newest of each case.
     func table(of profile: ManifestProfile, verdicts: [Verdict]) -> DataTable {
         let cases = profile.caseOutlines
-        var (rows, unused) = ([DataTable.Row](), [String]())
+        var rows = [DataTable.Row]()
+        var unused = [String]()
         for part in data.parts where !part.isAmong(profile.foldersOfTheBase) {
             if part.server?.place == "vault", profile.gitOps?.usesVault == false { continue }
             if part.server?.isReplica == true, savers(of: part).jobs.isEmpty { continue }

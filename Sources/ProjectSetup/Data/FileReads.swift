@@ -19,7 +19,8 @@ struct FileReads {
 
     /// Begins to watch some files, by their machines, and ends an earlier watch there.
     init(of files: [String: Set<String>], in lab: RunningLab) async throws {
-        (self.lab, machines) = (lab, files.filter { !$1.isEmpty }.map(\.key))
+        self.lab = lab
+        machines = files.filter { !$1.isEmpty }.map(\.key)
         let program = String(decoding: PackageResources.watch_reads_py, as: UTF8.self)
         let script = """
             systemctl stop drill-reads || true

@@ -15,7 +15,8 @@ struct ClusterDrills {
     private var unsealing: Runbook.Procedure?
 
     init(following procedures: [Runbook.Procedure], besides existing: [String]) {
-        (open, self.existing) = (procedures, existing)
+        open = procedures
+        self.existing = existing
         for one in procedures { sequences[one.title] = one.sections.map(\.title) }
     }
 

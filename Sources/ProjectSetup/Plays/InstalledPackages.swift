@@ -23,7 +23,8 @@ struct InstalledPackages {
 
     init(by all: [PlayTask]) {
         let tasks = all.filter(\.runs)
-        var (names, unresolved) = (Set<String>(), [String]())
+        var names = Set<String>()
+        var unresolved = [String]()
         for task in tasks {
             for written in Self.written(in: task) {
                 if let name = written.wholeMatch(of: /([a-z0-9][a-z0-9+.-]+)(?:(?:[<>]?=|[:\/]).*)?/)?.1 {

@@ -26,7 +26,8 @@ package struct PlayCheck {
     /// Checks them, with what is in the cache of the manifest's Ansible, and else with the host's.
     package init(of profile: ManifestProfile, cache: Cache) async throws {
         manifest = profile.manifest
-        let (ansible, collections) = (try profile.ansible(from: cache), OwnCollection.all(of: manifest))
+        let ansible = try profile.ansible(from: cache)
+        let collections = OwnCollection.all(of: manifest)
         let hasRequirements =
             manifest.ansible.requirements != nil || collections.contains { !$0.dependencies.isEmpty }
         lacks = ansible.isComplete ? (false, false) : (!manifest.ansible.packages.isEmpty, hasRequirements)
@@ -64,7 +65,9 @@ package struct PlayCheck {
                 && !playbooks.flatMap(\.obstacles).contains(where: \.hidesTasks)
             try checkTasks(of: playbooks, areAll: areAll, onVMs: profile.plan.playsNeedVMs)
         }
-        (problems, unread, notes) = (problems.distinct, unread.distinct, notes.distinct)
+        problems = problems.distinct
+        unread = unread.distinct
+        notes = notes.distinct
     }
 
     /// Checks one playbook, which is the last of its arguments, and lists its tasks.
@@ -76,7 +79,8 @@ package struct PlayCheck {
         let wrongValues = values.compactMap { texts.mistake(inValues: String($0.1)) }
         problems += wrongValues
         guard wrongValues.isEmpty else { return [] }
-        var (refusal, isReadToItsEnd): (DrillError?, Bool) = (nil, false)
+        var refusal: DrillError?
+        var isReadToItsEnd = false
         do {
             _ = try await ansible.output(
                 of: ["ansible-playbook", "--syntax-check"] + arguments, or: "Ansible cannot read \(path)")
@@ -89,7 +93,8 @@ package struct PlayCheck {
                 refusal = error
             }
         }
-        var (playbooks, failure): ([PlayReading.Playbook], DrillError?) = ([], nil)
+        var playbooks: [PlayReading.Playbook] = []
+        var failure: DrillError?
         do {
             playbooks = try await ansible.plays(arguments, on: manifest.image.debian).playbooks
         } catch let error as DrillError {
@@ -163,7 +168,8 @@ package struct PlayCheck {
     }
 
     private mutating func note(_ obstacle: PlayReading.Obstacle) {
-        let (place, name) = (obstacle.place, obstacle.name)
+        let place = obstacle.place
+        let name = obstacle.name
         if obstacle.kind == .broken {
             problems.append(
                 texts.mistakes(in: [obstacle.file]).first ?? "\(place): this is not valid YAML: \(name)")
@@ -191,7 +197,8 @@ package struct PlayCheck {
 
     /// Names a `parity.yml` that expects another Debian than the machines have, so that every case would be unproven.
     private mutating func checkRelease() {
-        let (file, release) = ("\(manifest.folder)/parity.yml", manifest.image.debian)
+        let file = "\(manifest.folder)/parity.yml"
+        let release = manifest.image.debian
         for here in (try? ParityManifest(contentsOf: file))?.components.compactMap(\.here) ?? []
         where here.observe == ProjectDraft.printsRelease && here.version != release {
             problems.append(

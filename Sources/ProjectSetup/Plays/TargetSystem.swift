@@ -47,9 +47,13 @@ struct TargetSystem {
                 .map { (system, $0.place) }
         }
         let byUser = Self.derivatives.filter { users.contains($0.user) }.map { ($0, "the user \($0.user)") }
-        if let first = (byTask + byPackage + byUser).first { (derivative, sign) = (first.0, first.1) }
+        if let first = (byTask + byPackage + byUser).first {
+            derivative = first.0
+            sign = first.1
+        }
         // Ubuntu 24.04, noble, was made from what became trixie. A list of releases asks for none of them.
-        let (newer, older) = (/\b(trixie|noble)\b|major_version[^=<]*[>=]= *['"]?13\b/, /bookworm|jammy/)
+        let newer = /\b(trixie|noble)\b|major_version[^=<]*[>=]= *['"]?13\b/
+        let older = /bookworm|jammy/
         if texts.contains(where: { $0.text.contains(newer) && !$0.text.contains(older) }) {
             release = "trixie"
         }

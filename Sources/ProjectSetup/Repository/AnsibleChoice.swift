@@ -23,7 +23,8 @@ struct AnsibleChoice {
         var release = Self.newest.last { $0.python <= python } ?? Self.newest[0]
         reason = "the newest that Python 3.\(release.python) runs"
         if tasks.contains(where: { $0.shortModule == "include" }), python <= 11 {
-            (release, reason) = (Self.newest[0], "the last one with `include`, which the plays use")
+            release = Self.newest[0]
+            reason = "the last one with `include`, which the plays use"
         }
         version = release.core
         // Plays that do not name their collections were written for the package `ansible`, which has the common ones.

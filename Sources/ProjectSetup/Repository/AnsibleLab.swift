@@ -41,7 +41,10 @@ struct AnsibleLab {
     {
         let contents = try RepositoryContents(of: tree, from: place)
         let taken = try await InventoryChoice(named: named, among: contents, in: tree)
-        (inventory, isSample, choices, notes) = (taken.inventory, taken.isSample, taken.choices, taken.notes)
+        inventory = taken.inventory
+        isSample = taken.isSample
+        choices = taken.choices
+        notes = taken.notes
         project = contents.project(of: inventory.path)
         runbooks = contents.runbooks(of: project)
         configuration = project.configuration.flatMap { tree.paths.contains($0) ? $0 : nil }
@@ -52,7 +55,8 @@ struct AnsibleLab {
         }
 
         var logins = inventory.production.users
-        let (texts, pages) = (AnsibleFiles(of: tree), given.isEmpty ? project.playbooks : given)
+        let texts = AnsibleFiles(of: tree)
+        let pages = given.isEmpty ? project.playbooks : given
         let mistakes = texts.mistakes(
             in: pages + pages.flatMap(texts.variables) + project.requirements.prefix(1))
         notes += mistakes

@@ -44,7 +44,8 @@ struct InventoryCandidate: Comparable {
     }
 
     private init(_ path: String, namedBy: String?, isDynamic: Bool = false, from place: String) {
-        (self.path, self.namedBy) = (path, namedBy)
+        self.path = path
+        self.namedBy = namedBy
         let isSample = path.relative(to: place).lowercased().contains(/sample|example|template|\.dist$/)
         kind = isSample ? .sample : isDynamic ? .dynamic : .written
         distance = place.upwards.prefix { !(namedBy ?? path).isInside($0) }.count

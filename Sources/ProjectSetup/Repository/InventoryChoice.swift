@@ -30,7 +30,8 @@ struct InventoryChoice {
         inventory = taken
         notes = failures.map { "\($0.error.what); \($0.path) was skipped" }
         guard named == nil, let own = candidates.first(where: { $0.path == taken.path }) else {
-            (isSample, choices) = (false, ["inventory: \(taken.path) (--inventory)"])
+            isSample = false
+            choices = ["inventory: \(taken.path) (--inventory)"]
             return
         }
         isSample = own.kind == .sample

@@ -10,7 +10,10 @@ struct PlaybookChoice {
     private(set) var others: [String] = []
 
     /// The choice of somebody who knows.
-    init(named: [String]) { (chosen, reason) = (named, "--playbook") }
+    init(named: [String]) {
+        chosen = named
+        reason = "--playbook"
+    }
 
     /// No choice, among playbooks whose tasks are not known.
     init(unread: [String]) { others = unread }
@@ -27,12 +30,15 @@ struct PlaybookChoice {
         let best = mains.filter { main in mains.allSatisfy { main.rank <= $0.rank } }
 
         if best.count == 1, best[0].path.depth <= row.first?.depth ?? .max {
-            (chosen, reason) = ([best[0].path], "by its name")
+            chosen = [best[0].path]
+            reason = "by its name"
         } else if row.count > 1, row.contains(where: candidates.contains) {
-            (chosen, reason) = (row, "by their numbers")
+            chosen = row
+            reason = "by their numbers"
         }
         if candidates.count == 1, chosen.count <= 1 {
-            (chosen, reason) = (candidates, "the only one that sets up the hosts")
+            chosen = candidates
+            reason = "the only one that sets up the hosts"
         }
         others = candidates.filter { !chosen.contains($0) }
         others += whole.filter { !chosen.contains($0.path) }.compactMap { playbook in

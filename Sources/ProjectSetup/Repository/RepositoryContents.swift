@@ -41,7 +41,9 @@ struct RepositoryContents {
                     && !tree.ofSubmodules.contains(path)
             }.map { ($0.depth, $0) }.sorted(by: <).map(\.1)
         }
-        (self.tree, self.place, paths) = (tree, place, relevant(tree.paths))
+        self.tree = tree
+        self.place = place
+        paths = relevant(tree.paths)
         let all = paths + relevant(try tree.ignored(matching: ["*ansible.cfg", "*hosts*", "*inventor*"]))
         configurations = relevant(all.filter { "/\($0)".hasSuffix("/ansible.cfg") })
         playbooks = try paths.filter {

@@ -60,7 +60,8 @@ struct RunbookChoice {
             ?? (Self.isAboutRecovery(path) ? nil : nested.map(runbook.procedure(with:)))
         let afterSetup = withSteps.first { !"\($0.title.lowercased()) ".has(anyOf: Self.setup) }
         guard let first = recovering ?? afterSetup ?? withSteps.first else { return nil }
-        (self.path, isTitledSo) = (path, recovering != nil)
+        self.path = path
+        isTitledSo = recovering != nil
         var seen: Set<String> = []
         procedures = ([first] + withSteps + all).filter { seen.insert($0.title).inserted }
         for one in withSteps where Self.isAboutRecovery(one.title) || one.title == first.title {

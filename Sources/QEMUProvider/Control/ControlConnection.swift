@@ -20,7 +20,8 @@ final class ControlConnection: Sendable {
     private let session = String(UInt32.random(in: .min ... .max), radix: 36)
 
     private init(peer: String, socket: LineSocket) {
-        (self.peer, self.socket) = (peer, socket)
+        self.peer = peer
+        self.socket = socket
         socket.receive { [switchboard] line in
             let line = line.lastIndex(of: Self.delimiter).map { line[($0 + 1)...] } ?? line
             guard line.contains(where: { $0 > 0x20 }) else { return }

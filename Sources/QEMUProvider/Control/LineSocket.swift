@@ -101,7 +101,8 @@ final class LineSocket: Sendable {
             let end = next + count
             while let newline = memchr(next, 0x0A, end - next) {
                 deliver(line + Data(bytes: next, count: newline - next))
-                (line, next) = (Data(), newline + 1)
+                line = Data()
+                next = newline + 1
             }
             line.append(Data(bytes: next, count: end - next))
         }

@@ -20,7 +20,9 @@ struct RecipeDisks: DiskSource {
     }
 
     func blank() async throws -> (CacheEntry, parts: [CacheEntry]) {
-        let (key, script, progress) = (try imageKey(), "\(recipe)/build.sh", builder.progress)
+        let key = try imageKey()
+        let script = "\(recipe)/build.sh"
+        let progress = builder.progress
         let architecture = builder.plan.architecture.rawValue
         // mmdebstrap mounts this host's /dev/shm, among others, into the machine's tree. In a mount namespace of their own
         // these mounts end with the build, however it ends; outside one, removing the tree would empty what they show.

@@ -45,7 +45,8 @@ struct ScatteredWrites {
     private static func differences(
         of old: SharedPath, from new: SharedPath, in extents: [Extent]
     ) throws -> [(offset: UInt64, bytes: Data)] {
-        let (old, new) = (try old.handle(.readOnly), try new.handle(.readOnly))
+        let old = try old.handle(.readOnly)
+        let new = try new.handle(.readOnly)
         defer {
             try? old.close()
             try? new.close()

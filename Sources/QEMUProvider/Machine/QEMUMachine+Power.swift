@@ -72,7 +72,8 @@ extension QEMUMachine {
 
     func replace(deadline: Duration) async throws {
         try await wreck()
-        (clockLag, isPluggedIn) = (nil, true)
+        clockLag = nil
+        isPluggedIn = true
         try await makeDisk(on: QEMURuntime.blankDisk)
         try await powerOn(deadline: deadline)
     }
@@ -88,7 +89,8 @@ extension QEMUMachine {
                 next: "replace it with a new machine")
         }
         await forgetDead()
-        (marks, scattered) = (nil, nil)
+        marks = nil
+        scattered = nil
         try await start(memory: .fresh)
         // A new QEMU starts with the cable plugged in, so a cable that was out is pulled again.
         if !isPluggedIn { try await setLink(up: false) }

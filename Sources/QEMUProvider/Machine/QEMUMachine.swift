@@ -83,7 +83,8 @@ actor QEMUMachine: Machine {
 
     /// Connects to a QEMU that is starting; if it ends instead, the error quotes its last words.
     private func connect(to process: NamespaceProcess) async throws -> QMPClient {
-        let (name, socket) = (spec.name, "\(folder)/qmp.sock")
+        let name = spec.name
+        let socket = "\(folder)/qmp.sock"
         do {
             return try await withThrowingTaskGroup(of: QMPClient.self) { group in
                 group.addTask {
@@ -161,7 +162,10 @@ actor QEMUMachine: Machine {
     func forget() {
         control?.close()
         agent?.close()
-        (process, disk, control, agent) = (nil, nil, nil, nil)
+        process = nil
+        disk = nil
+        control = nil
+        agent = nil
         isDiskBusy = false
     }
 }

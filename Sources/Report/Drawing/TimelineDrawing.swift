@@ -65,10 +65,12 @@ struct TimelineDrawing {
             "healthy again": "reading back",
         ]
         var spans: [(name: String, from: Double, to: Double)] = []
-        var (name, start) = ("steady state", 0.0)
+        var name = "steady state"
+        var start = 0.0
         for moment in timeline.moments where moment.name != "steady" {
             spans.append((name, start, moment.at))
-            (name, start) = (names[moment.name] ?? moment.name, moment.at)
+            name = names[moment.name] ?? moment.name
+            start = moment.at
         }
         return (spans + [(name, start, timeline.end)]).filter { $0.to > $0.from }
     }

@@ -55,7 +55,8 @@ package struct CaseHistory: Sendable, Encodable, Equatable {
     ///
     /// A case that never passed with this text is broken rather than flaky.
     var flakes: (seen: Int, of: Int, atMost: Double) {
-        let (seen, ended) = (misses.count, comparable.count)
+        let seen = misses.count
+        let ended = comparable.count
         return (seen, ended, ProportionBound.upper(seen, of: ended))
     }
 

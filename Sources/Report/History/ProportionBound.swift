@@ -9,7 +9,8 @@ enum ProportionBound {
     /// or if the event was seen in all of them.
     static func upper(_ seen: Int, of tries: Int) -> Double {
         guard tries > 0, seen < tries else { return 1 }
-        var (low, high) = (Double(seen) / Double(tries), 1.0)
+        var low = Double(seen) / Double(tries)
+        var high = 1.0
         for _ in 0..<60 {
             let middle = (low + high) / 2
             if chance(ofAtMost: seen, of: tries, at: middle) > 0.05 {

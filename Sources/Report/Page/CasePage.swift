@@ -95,9 +95,9 @@ struct CasePage {
         self.verdict = verdict.result.rawValue
         self.isRepeated = isRepeated
         let diagnosis = Diagnosis(verdict)
-        (reason, details, next) = (
-            diagnosis?.headline ?? verdict.reason, diagnosis?.details ?? [], diagnosis?.next
-        )
+        reason = diagnosis?.headline ?? verdict.reason
+        details = diagnosis?.details ?? []
+        next = diagnosis?.next
         notes = (verdict.notes ?? []).filter { $0 != diagnosis?.next }
         failing = point?.words
         failingTarget = point?.step.map { "case-\(number)-step-\($0 + 1)" } ?? "case-\(number)"

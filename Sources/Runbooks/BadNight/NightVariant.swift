@@ -19,7 +19,10 @@ package struct NightVariant: Sendable, Hashable {
     package var obstacle: String?
 
     package init(_ kind: Kind, of plainCase: String, afterStep: Int? = nil, obstacle: String? = nil) {
-        (self.kind, self.plainCase, self.afterStep, self.obstacle) = (kind, plainCase, afterStep, obstacle)
+        self.kind = kind
+        self.plainCase = plainCase
+        self.afterStep = afterStep
+        self.obstacle = obstacle
     }
 
     /// What is different, such as `started over after step 2`.

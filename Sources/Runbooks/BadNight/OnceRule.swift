@@ -25,7 +25,8 @@ extension OnceRule {
             let item = outline.prose.on(step.line...step.line, by: \.line).first
             return max(item?.lines.upperBound ?? step.line, step.block?.lastLine ?? 0)
         }
-        let (start, headings) = (min(subject.lines.lowerBound, entry.step.line), outline.headings.map(\.line))
+        let start = min(subject.lines.lowerBound, entry.step.line)
+        let headings = outline.headings.map(\.line)
         let afterPrevious = entries.last { $0.step.position < start }.map { end(of: $0.step) + 1 } ?? 0
         let first = min(start, max(afterPrevious, headings.last { $0 <= start } ?? 0))
         let nextHeading = headings.first { $0 > entry.line } ?? .max

@@ -86,7 +86,8 @@ private struct Checker {
 
     /// What the map plays, and its rows that have no section.
     func plays() -> (plays: [Play], missing: [SectionFinding]) {
-        var (plays, missing): ([Play], [SectionFinding]) = ([], [])
+        var plays: [Play] = []
+        var missing: [SectionFinding] = []
         for row in map ?? [] where chosen == nil || chosen?[row.drill] != nil {
             guard row.section != Runbook.noSection else { continue }
             let found = candidates(for: row)

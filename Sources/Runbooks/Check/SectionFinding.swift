@@ -66,7 +66,8 @@ public struct SectionFinding: Sendable, Hashable {
     package var isPartial: Bool {
         let steps = steps
         guard let first = steps.first, let last = steps.last else { return false }
-        let (start, end) = (rank(first.position), rank(last.block?.lastLine ?? last.position))
+        let start = rank(first.position)
+        let end = rank(last.block?.lastLine ?? last.position)
         return findings.contains { $0.isLeftOut && start < rank($0.line) && rank($0.line) < end }
     }
 

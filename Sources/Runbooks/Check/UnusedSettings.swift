@@ -8,7 +8,8 @@ struct UnusedSettings {
     private let code: String
 
     init(in outline: Outline, rules: RuleBook) {
-        (self.outline, self.rules) = (outline, rules)
+        self.outline = outline
+        self.rules = rules
         code = (outline.blocks.flatMap(\.lines) + outline.prose.flatMap(\.code)).joined(separator: "\n")
     }
 

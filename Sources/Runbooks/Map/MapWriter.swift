@@ -60,7 +60,8 @@ extension RecoveryMap {
 
     /// Whether two lines are the same row of this map, before and after `drillctl map update`.
     public func differOnlyInWrittenColumns(_ before: String, _ after: String) -> Bool {
-        let (one, other) = (TableLine(before).cells, TableLine(after).cells)
+        let one = TableLine(before).cells
+        let other = TableLine(after).cells
         guard let places = rows.first?.writtenPlaces, rows.allSatisfy({ $0.writtenPlaces == places }),
             one.count == other.count, places.allSatisfy(one.indices.contains),
             // Rules out the header: only there does the digest's column contain words.

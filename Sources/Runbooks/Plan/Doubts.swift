@@ -60,11 +60,14 @@ struct Doubts {
                 remark.position == .leadIn || remark.quotes.isEmpty || script.has(anyOf: remark.quotes)
             let (kind, weight): (Finding.Kind, Finding.Weight)
             if remark.warns(against: entry.step), isAboutIt {
-                (kind, weight) = (.doNotRun, usualWeight(isCertain: remark.isCertain(.warning)))
+                kind = .doNotRun
+                weight = usualWeight(isCertain: remark.isCertain(.warning))
             } else if remark.cues.has(.alternative) || labels.contains(.variant) {
-                (kind, weight) = (.alternative, usualWeight(isCertain: remark.isCertain(.alternative)))
+                kind = .alternative
+                weight = usualWeight(isCertain: remark.isCertain(.alternative))
             } else if labels.contains(.option) {
-                (kind, weight) = (.alternative, .warning)
+                kind = .alternative
+                weight = .warning
             } else {
                 continue
             }

@@ -129,7 +129,8 @@ struct LoginTracker {
         _ statements: ArraySlice<ShellScript.Statement>, of script: ShellScript, block: Block,
         entry: StepPlan.Entry
     ) -> [Part] {
-        let (scriptLines, writtenLines) = (block.script.lines, block.written?.lines)
+        let scriptLines = block.script.lines
+        let writtenLines = block.written?.lines
         var parts: [Part] = []
         var isCut = true
         for statement in statements {
@@ -160,14 +161,17 @@ struct LoginTracker {
 
     private mutating func add(_ step: Step, block: Block, logins: [Login]) {
         var step = step
-        (step.block, step.logins) = (block, logins)
+        step.block = block
+        step.logins = logins
         steps.append(step)
     }
 
     /// Starts where an `on` says, unless the block before had the same.
     private mutating func move(to new: String?, for block: Block) {
         guard new != place else { return }
-        (place, logins, promptHost) = (new, [], nil)
+        place = new
+        logins = []
+        promptHost = nil
         if let new, new != HostAlias.operatorSide {
             logins = way(to: new, line: block.firstLine, like: block)
         }
@@ -185,7 +189,8 @@ struct LoginTracker {
                         "the prompt's `\(host)` is treated as the operator's side; if that is wrong, name it under `hosts`"
                     findings.append(Finding(.note, .login, line: line, message))
                 }
-                (logins, current) = ([], [])
+                logins = []
+                current = []
             } else if logins.isEmpty || host != promptHost ?? host {
                 let destination = [prompt.isRoot ? nil : prompt.user, host].compactMap(\.self).joined(
                     separator: "@")
@@ -227,7 +232,8 @@ struct LoginTracker {
         guard let first = entered.first else { return false }
         if first.block != nil {
             // Few machines have keys for each other; a second login is made from a second window.
-            (logins, base) = (entered, 0)
+            logins = entered
+            base = 0
         } else if logins.isEmpty, wasOnImplied,
             let login = implied.first(where: { $0.key.withoutUser == promptHost })?.value.first
         {
@@ -243,7 +249,8 @@ struct LoginTracker {
         } else {
             logins += entered
         }
-        (promptHost, wasDisconnected) = (nil, false)
+        promptHost = nil
+        wasDisconnected = false
         return true
     }
 

@@ -39,7 +39,8 @@ struct ParallelWays {
                 })
         }
         // A few words with a colon label a block, as a bold line does.
-        let (headings, titles) = (outline.headings, Set(outline.labels.map(\.line)))
+        let headings = outline.headings
+        let titles = Set(outline.labels.map(\.line))
         let leadIns = outline.prose.filter {
             $0.text.hasSuffix(":") && $0.text.count < 50 && !$0.isNumbered && !$0.isMarked
                 && !titles.contains($0.line)

@@ -13,7 +13,8 @@ struct PlaceDoubts {
     /// A login or an `exit` does what the words before it say.
     mutating func shellChanged(at line: Int, in entry: StepPlan.Entry) {
         settled.formUnion(entry.remarks(aboutPlaceOf: line).map(\.line))
-        (isFresh, asked) = (true, [:])
+        isFresh = true
+        asked = [:]
     }
 
     /// Takes the commands of the statement that is typed next.

@@ -22,7 +22,10 @@ struct ProgramSession {
 
     /// - Parameter opening: The lines of the command that opens the program.
     init(_ program: Program, opening: Block, as step: Step, index: Int, isStrict: Bool) {
-        (self.step, self.opening, self.index, self.isStrict) = (step, opening, index, isStrict)
+        self.step = step
+        self.opening = opening
+        self.index = index
+        self.isStrict = isStrict
         lastLine = opening.lastLine
         input = Step.Input(program: program.name)
         enter(program, at: opening.firstLine)

@@ -62,7 +62,8 @@ extension Remark {
     static func comments(in block: Block, wording: Wording) -> [Remark] {
         let script = ShellScript(block.script)
         return script.comments.compactMap { comment in
-            let (text, offset) = (script.text(comment), script.line(at: comment.lowerBound))
+            let text = script.text(comment)
+            let offset = script.line(at: comment.lowerBound)
             let cues = wording.cues(in: text)
             var index = script.statements.partitionPoint { $0.lines.upperBound >= offset }
             let isBelow = cues.has(.above) && !cues.has(.alternative) || index == script.statements.count
@@ -96,17 +97,21 @@ extension Remark {
         let looksBack =
             cues.has(.above) && !cues.has(.alternative) && (own.isEmpty || !prose.text.hasSuffix(":"))
         if let before, looksBack || below.isEmpty && cues.has(.warning) {
-            (position, subject) = (.apart, before.line...before.lastLine)
+            position = .apart
+            subject = before.line...before.lastLine
             reach = subject
         } else if let first = own.first, let last = own.last {
-            (position, subject) = (title == nil ? .leadIn : .apart, first.line...last.lastLine)
+            position = title == nil ? .leadIn : .apart
+            subject = first.line...last.lastLine
             reach = cues.has(.everything) ? whole : subject
         } else {
             position = .apart
             subject = below.first.map { $0.line...$0.lastLine } ?? prose.line...prose.line
             reach = cues.has(.everything) ? whole : prose.line...end
         }
-        (line, text, self.cues) = (prose.line, prose.text, cues)
+        line = prose.line
+        text = prose.text
+        self.cues = cues
         quotes = prose.code.filter { $0.has(" ") && Vocabulary.isCommand($0) }
         quotesLogin = quotes.contains { quote in
             let script = ShellScript(quote)

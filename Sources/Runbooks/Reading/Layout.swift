@@ -133,7 +133,8 @@ struct Layout {
                     lines: container.line...max(container.line, last),
                     isLaterTab: container.followsTab))
         }
-        (lastWasTab, fence) = (open[index].isTab, nil)
+        lastWasTab = open[index].isTab
+        fence = nil
         open.removeSubrange(index...)
     }
 

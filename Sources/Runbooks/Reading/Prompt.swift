@@ -28,7 +28,8 @@ struct Prompt: Sendable {
                     /(?:\([\w.-]+\) )?(?:\[?([\w.-]+)@([\w.-]+)(?:[: ] ?[^\s$#%\]]*)?\]? ?|~[^\s$#%]* ?)?([$#%])(?: +|$)/
             )
         else { return nil }
-        (user, host) = (match.1.map(String.init), match.2.map(String.init))
+        user = match.1.map(String.init)
+        host = match.2.map(String.init)
         isRoot = match.3 == "#" || user == "root"
         typed = String(text.dropFirst(match.0.count))
     }

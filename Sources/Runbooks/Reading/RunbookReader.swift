@@ -176,7 +176,8 @@ struct RunbookReader {
         }
         let list = beginsItem ? parent.parent : nil
         if list == index - 2 {
-            let (heading, above) = (headings.last, prose.last)
+            let heading = headings.last
+            let above = prose.last
             let line = max(heading?.line ?? 0, above?.line ?? 0)
             if line > blocks.last?.line ?? 0 {
                 introductions[index - 2] = line == heading?.line ? heading?.title : above?.text

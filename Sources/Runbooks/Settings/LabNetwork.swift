@@ -11,7 +11,8 @@ struct LabNetwork: Sendable, Hashable {
         guard parts.count == 2, let base = Self.number(parts[0]), let length = Int(parts[1]),
             (1...32).contains(length)
         else { throw node.error("`\(text)` is not an IPv4 network, such as 10.43.0.0/16") }
-        (self.base, hostBits) = (base, 32 - length)
+        self.base = base
+        hostBits = 32 - length
     }
 
     func contains(_ host: String) -> Bool {

@@ -31,7 +31,8 @@ package struct AdaptedScript: Sendable {
             wantsTerminal = wantsTerminal || calls.contains(where: \.wantsTerminal)
             startsJobs = startsJobs || command.backgroundEnd != nil
             if let forward = calls.first(where: \.forwardsPort) {
-                (startsJobs, forwardsPort) = (true, true)
+                startsJobs = true
+                forwardsPort = true
                 let wait = forward.forwardedPort.flatMap {
                     forward.place == .here ? " __drill_listening \($0);" : nil
                 }

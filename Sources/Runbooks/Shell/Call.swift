@@ -54,13 +54,16 @@ struct Call {
             let words = rest.afterOptions(taking: valued).drop { $0.text.has("=") && !$0.text.has(" ") }
             inner = call.name == "watch" ? parse(words) : run(words.dropFirst(call.name == "timeout" ? 1 : 0))
         } else if call.name == "ssh" {
-            (inner, place) = (parse(SSHCommand(words).remote), .host)
+            inner = parse(SSHCommand(words).remote)
+            place = .host
         } else if shells.contains(call.name), let flag = rest.firstIndex(where: { $0.text.isFlag("c") }) {
             inner = parse(rest[(flag + 1)...].prefix(1))
         } else if call.name == "chroot" {
-            (inner, place) = (run(rest.afterOptions(taking: "").dropFirst()), .container)
+            inner = run(rest.afterOptions(taking: "").dropFirst())
+            place = .container
         } else if let words = call.containerCommand(rest) {
-            (inner, place) = (run(words), .container)
+            inner = run(words)
+            place = .container
         }
         call.isWrapper = !inner.isEmpty && !writesFile && (place != .container || !call.has("run", "debug"))
         return [call]

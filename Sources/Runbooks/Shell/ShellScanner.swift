@@ -106,7 +106,8 @@ struct ShellScanner {
         }
         if next(is: ")") {
             if list.parentheses > 0 {
-                (list.parentheses, list.depth) = (list.parentheses - 1, list.depth - 1)
+                list.parentheses -= 1
+                list.depth -= 1
             }
             return skip(1)
         }
@@ -124,7 +125,8 @@ struct ShellScanner {
         skip(while: \.isBlank)
         if next(is: ")") {
             functions.formUnion(list.command.words.map(\.text))
-            (list.command, list.start) = (ShellScript.Command(), nil)
+            list.command = ShellScript.Command()
+            list.start = nil
             return skip(1)
         }
         endCommand(&list)
@@ -135,7 +137,9 @@ struct ShellScanner {
 
     private mutating func scanRedirection(_ list: inout List, closer: UInt8?) {
         let isHereDocument = next(is: "<<") && !next(is: "<<<")
-        let (isInput, isCopy, isText) = (next(is: "<"), next(is: ">&"), next(is: "<<"))
+        let isInput = next(is: "<")
+        let isCopy = next(is: ">&")
+        let isText = next(is: "<<")
         if isInput { list.command.hasInput = true }
         skip(1)
         skip { $0.isOne(of: "<>&|") }
@@ -151,11 +155,17 @@ struct ShellScanner {
     private mutating func take(_ word: ShellScript.Word, _ list: inout List) {
         list.goesOn = false
         if let last = list.skipsTo {
-            if word.text == last { (list.skipsTo, list.isInPattern) = (nil, last == "in") }
+            if word.text == last {
+                list.skipsTo = nil
+                list.isInPattern = last == "in"
+            }
             return
         }
         if list.isInPattern {
-            if word.text == "esac" { (list.isInPattern, list.depth) = (false, max(0, list.depth - 1)) }
+            if word.text == "esac" {
+                list.isInPattern = false
+                list.depth = max(0, list.depth - 1)
+            }
             return
         }
         // The `2` of `2>&1`
@@ -188,9 +198,13 @@ struct ShellScanner {
             list.loops += 1
             list.isHeader = word == "for" || word == "select"
             list.command.isLoopCondition = word == "while"
-        case "case": (list.depth, list.skipsTo) = (list.depth + 1, "in")
+        case "case":
+            list.depth += 1
+            list.skipsTo = "in"
         case "[[": list.skipsTo = "]]"
-        case "done": (list.depth, list.loops) = (max(0, list.depth - 1), max(0, list.loops - 1))
+        case "done":
+            list.depth = max(0, list.depth - 1)
+            list.loops = max(0, list.loops - 1)
         case "fi", "esac", "}": list.depth = max(0, list.depth - 1)
         case "function":
             skip(while: \.isBlank)
@@ -210,7 +224,9 @@ struct ShellScanner {
                 list.command.hasInput || list.loops > 0 && list.command.words.first?.text == "read"
             commands.append(list.command)
         }
-        (list.command, list.start, list.isHeader) = (ShellScript.Command(), nil, false)
+        list.command = ShellScript.Command()
+        list.start = nil
+        list.isHeader = false
     }
 
     private mutating func endLine(_ list: inout List) {
@@ -237,7 +253,8 @@ struct ShellScanner {
         let own = (statements.last?.commands.upperBound ?? 0)..<commands.count
         if let last = own.last, !statementIsCompound { commands[last].isAlone = true }
         statements.append((start..<index, own))
-        (statementStart, statementIsCompound) = (nil, false)
+        statementStart = nil
+        statementIsCompound = false
     }
 
     // MARK: Words

@@ -111,7 +111,8 @@ struct ShellScript {
 extension Array {
     /// The index of the first element that passes a test which all after it pass too; `count` if none does.
     func partitionPoint(_ passes: (Element) -> Bool) -> Int {
-        var (low, high) = (0, count)
+        var low = 0
+        var high = count
         while low < high {
             let middle = (low + high) / 2
             if passes(self[middle]) { high = middle } else { low = middle + 1 }

@@ -61,7 +61,8 @@ package struct Replacement: Sendable {
         let after = bytes[range.upperBound...].first ?? 0
         switch kind {
         case .placeholder:
-            let (opens, closes) = (bytes[range.lowerBound].isWord, bytes[range.upperBound - 1].isWord)
+            let opens = bytes[range.lowerBound].isWord
+            let closes = bytes[range.upperBound - 1].isWord
             return !(opens && (before.isLetter || before.isDigit))
                 && !(closes && (after.isLetter || after.isDigit))
                 && !(opens && closes && Self.isVariable(name(around: range, in: bytes), in: bytes))

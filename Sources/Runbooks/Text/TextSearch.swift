@@ -37,7 +37,8 @@ extension [UInt8] {
     func places(of byte: UInt8) -> [Int] {
         withUnsafeBytes { bytes in
             guard let start = bytes.baseAddress else { return [] }
-            var (found, next) = ([Int](), 0)
+            var found = [Int]()
+            var next = 0
             while let place = memchr(start + next, Int32(byte), count - next) {
                 next = start.distance(to: place) + 1
                 found.append(next - 1)

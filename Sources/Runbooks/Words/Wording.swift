@@ -51,7 +51,8 @@ struct Wording: Sendable {
 
     /// The built-in languages, and those of the settings.
     init(adding more: [Language] = [], lab: KnownLab = KnownLab()) {
-        (languages, machines) = (Language.builtIn + more, lab.machines)
+        languages = Language.builtIn + more
+        machines = lab.machines
         asHosts = (
             Replacement(lab.machines.keys.map { ($0, "host1") }, of: .host),
             Replacement(lab.groups.map { ($0, "host1") }, of: .host)
@@ -80,7 +81,8 @@ struct Wording: Sendable {
         ]
         where spelt != text {
             for cue in kinds.filter(cuesOfPhrases(in: spelt).has) {
-                (cues.found[cue], cues.needsLabName) = (false, true)
+                cues.found[cue] = false
+                cues.needsLabName = true
             }
         }
         return cues
@@ -124,7 +126,8 @@ struct Wording: Sendable {
     }
 
     private static func phrases(of language: Language, in sentence: [Token]) -> [Language.Phrase] {
-        var (found, next) = ([Language.Phrase](), 0)
+        var found = [Language.Phrase]()
+        var next = 0
         for token in sentence {
             next += 1
             guard let begun = language.phrases[token.text] else { continue }
@@ -138,7 +141,8 @@ struct Wording: Sendable {
     ) -> Bool {
         guard index < parts.count else { return true }
         guard start < tokens.count else { return false }
-        let (part, token) = (parts[index], tokens[start])
+        let part = parts[index]
+        let token = tokens[start]
         if part.contains("?") || part.contains("*") {
             let end = min(tokens.count, start + (part.contains("?") ? 1 : widestGap))
             var next = start
@@ -166,7 +170,8 @@ struct Wording: Sendable {
 
     private static func sentences(of text: String) -> [[Token]] {
         var sentences: [[Token]] = []
-        var (sentence, word): ([Token], String) = ([], "")
+        var sentence: [Token] = []
+        var word = ""
         let characters = Array(text.prefix(longest)) + [".", " "]
         for (character, next) in zip(characters, characters.dropFirst()) {
             let isInName = character == "." && !word.isEmpty && (next.isLetter || next.isNumber)

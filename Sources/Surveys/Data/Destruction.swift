@@ -19,7 +19,8 @@ package struct Destruction: Sendable {
         let data = LabData(
             in: before, newBackups: Dictionary(grouping: made, by: \.place).mapValues { Set($0.map(\.path)) })
         let declared = Set(comparison.declared.flatMap { [$0.item.id, $0.item.parentID, $0.item.server] })
-        var (services, left) = (Set<String>(), [(part: LabData.Part, files: [LabFile])]())
+        var services = Set<String>()
+        var left = [(part: LabData.Part, files: [LabFile])]()
         for part in data.parts {
             let lost = own.names(part) ? part.files : part.files.filter { gone.contains($0.item.id) }
             services.formUnion(lost.flatMap(\.services))

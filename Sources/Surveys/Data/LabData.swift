@@ -38,7 +38,8 @@ package struct LabData: Sendable {
             file.isData && backups[file.machine]?.contains(where: file.path.isAt) != true
                 && !wholes.contains { $0.machine == file.machine && file.path.hasPrefix($0.path + "/") }
         }
-        (everything, self.backups) = (all, backups)
+        everything = all
+        self.backups = backups
         let servers = survey.items(.server)
         for server in servers {
             parts += Self.parts(of: server, files.filter { $0.server == server.label }, in: survey)

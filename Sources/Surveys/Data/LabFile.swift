@@ -8,7 +8,9 @@ package struct LabFile: Sendable {
     package fileprivate(set) var services: Set<String> = []
 
     init(_ item: LabSurvey.Item, in root: LabSurvey.Item) {
-        (self.item, self.root, machine) = (item, root, root.about["machine"] ?? root.place)
+        self.item = item
+        self.root = root
+        machine = root.about["machine"] ?? root.place
         path = item.path.hasPrefix("/") ? item.path : "\(root.path)/\(item.path)"
     }
 
@@ -77,7 +79,8 @@ private struct Owners {
             survey.items(kind).flatMap { item in item.list(key).map { (item.place, $0, item.service) } }
         }
         workloads = Dictionary(survey.items(.claim).map { ($0.name, $0.list("workloads")) }) { $1 }
-        (mounts, users) = (signs("mounts", of: .container), signs("users", of: .unit))
+        mounts = signs("mounts", of: .container)
+        users = signs("users", of: .unit)
         writtenFolders = signs("writes in", of: .unit)
     }
 

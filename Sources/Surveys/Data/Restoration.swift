@@ -131,7 +131,8 @@ extension LabSurvey.Item {
 extension LabSurvey {
     /// Whether some servers had data, and a later survey shows some of it.
     package func hasData(of servers: [Item], in later: LabSurvey) -> Bool {
-        let (labels, now) = (servers.map(\.label), later.itemsByID)
+        let labels = servers.map(\.label)
+        let now = later.itemsByID
         let data = items.filter { $0.server.map(labels.contains) == true && $0.count ?? 0 > 0 }
         return !data.isEmpty && data.allSatisfy { now[$0.id]?.count ?? 0 > 0 }
     }

@@ -51,7 +51,8 @@ struct Bench: AsyncParsableCommand {
     func run() async throws {
         let environment = try choice.environment()
         if let gitOps = environment.manifestProfile?.gitOps, drills.isEmpty, against == nil {
-            let (bench, runs) = (GitOpsBench(environment: environment, gitOps: gitOps), runs ?? 5)
+            let bench = GitOpsBench(environment: environment, gitOps: gitOps)
+            let runs = runs ?? 5
             return print(try await Interrupt.guarding("the bench") { try await bench.report(runs: runs) })
         }
         let ofChanges = ChangeBench(environment)
@@ -95,7 +96,8 @@ struct Bench: AsyncParsableCommand {
     }
 
     private func measureLab(_ profile: String) async throws {
-        let (runs, boots) = (runs ?? 20, boots)
+        let runs = runs ?? 20
+        let boots = boots
         let report = try await Interrupt.guarding("the bench") {
             let workshop = try Workshop(profile: profile) { _ in }
             let checkpoint = try await Workshop(profile: profile, say: tell).builder.checkpoint()

@@ -42,7 +42,8 @@ struct BenchRun {
     mutating func pairs(_ count: Int) async throws {
         for number in 0..<count {
             tell("two restores at once, \(number + 1) of \(count) …")
-            let (workshop, checkpoint) = (workshop, checkpoint)
+            let workshop = workshop
+            let checkpoint = checkpoint
             let both = try await withThrowingTaskGroup(of: (Duration, Duration).self) { group in
                 for _ in 0..<2 {
                     group.addTask { try await Self.take(workshop, checkpoint, as: nil) }

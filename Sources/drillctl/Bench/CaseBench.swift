@@ -68,7 +68,8 @@ struct CaseBench {
     }
 
     private func restores(_ count: Int) async throws -> (Samples, [Stages.Stage: Samples]) {
-        var (restored, stages) = (Samples(), [Stages.Stage: Samples]())
+        var restored = Samples()
+        var stages = [Stages.Stage: Samples]()
         for number in 1...count {
             let began = ContinuousClock.now
             let (sandbox, noted) = try await Stages.collecting { try await restore() }

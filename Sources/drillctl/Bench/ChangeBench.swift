@@ -101,7 +101,8 @@ private struct Edit {
     private let added: Data
 
     init(_ example: ProfileManifest.ChangeEntry.Example, in folder: String) throws {
-        (file, place) = (example.file, URL(filePath: "\(folder)/\(example.file)"))
+        file = example.file
+        place = URL(filePath: "\(folder)/\(example.file)")
         original = try Data(contentsOf: place)
         added = Data("\n\(example.append)\n".utf8)
     }

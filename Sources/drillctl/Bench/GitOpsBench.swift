@@ -14,7 +14,9 @@ struct GitOpsBench {
     func report(runs: Int) async throws -> String {
         let fixture = try await environment.prepare()
         let base = try await fixture.builder.checkpoint()
-        var (deployments, restores, idle) = (Samples(), Samples(), "")
+        var deployments = Samples()
+        var restores = Samples()
+        var idle = ""
         for number in 1...runs {
             tell("restore \(number) of \(runs) …")
             var began = ContinuousClock.now

@@ -92,7 +92,8 @@ private struct Broken: Sendable {
         draft.keepsLab = false
         let system = try environment.profile.system(in: sandbox)
         try WayIn.leave(to: system)
-        let (scenario, isBlind) = (try system.scenario(of: one), isBlind)
+        let scenario = try system.scenario(of: one)
+        let isBlind = isBlind
         return try await CaseRun.run(plan, on: system, draft: draft) { drill in
             try await drill.steadyState(of: scenario)
             try await drill.inject(scenario.fault)

@@ -29,7 +29,8 @@ struct Doctor: AsyncParsableCommand {
     func run() async throws {
         // Outside a checkout there is no profile to ask, and the host is checked for lab.
         let environment = (try? Checkout()) == nil && choice.profile == nil ? nil : try choice.environment()
-        let (cache, runs) = (try Cache.standard(), try RunFolders.open())
+        let cache = try Cache.standard()
+        let runs = try RunFolders.open()
         let found = try await Interrupt.guarding("the namespace that was tried") {
             guard let environment else { return await HostReport.look(cache: cache, runs: runs) }
             return await HostReport.check(for: environment)

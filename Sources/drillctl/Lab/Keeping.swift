@@ -24,7 +24,8 @@ struct Keeping {
 
     /// Opens the machines to visitors, and shows them as held.
     init(_ lab: UnfinishedLab, of environment: DrillEnvironment) throws {
-        (self.lab, self.environment) = (lab, environment)
+        self.lab = lab
+        self.environment = environment
         try WayIn.leave(to: environment.profile.system(in: sandbox))
         try KeptLab(of: environment.profile).leave(in: sandbox)
         try HostFiles.write("", to: holdFile)

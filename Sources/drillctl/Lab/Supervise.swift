@@ -15,7 +15,9 @@ struct Supervise: AsyncParsableCommand {
     @Flag(help: "Build the checkpoint, and keep its sandbox only if that fails.") var onlyBuild = false
 
     func run() async throws {
-        let (profile, provider, onlyBuild) = (choice.profile, choice.provider, onlyBuild)
+        let profile = choice.profile
+        let provider = choice.provider
+        let onlyBuild = onlyBuild
         do {
             try await Interrupt.guarding("the lab") {
                 try await Self.own(profile, on: provider, onlyBuild: onlyBuild)

@@ -40,7 +40,9 @@ struct LabUp: Codable, Sendable {
 
     /// A sandbox that is healthy now.
     init(_ sandbox: Sandbox, profile: String, since start: ContinuousClock.Instant) {
-        (id, self.profile, seconds) = (sandbox.id, profile, (.now - start) / .seconds(1))
+        id = sandbox.id
+        self.profile = profile
+        seconds = (.now - start) / .seconds(1)
         machines = Dictionary(uniqueKeysWithValues: sandbox.plan.machines.map { ($0.name, $0.address) })
     }
 }

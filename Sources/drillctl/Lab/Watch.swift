@@ -39,7 +39,8 @@ struct Watch: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let (environment, grace) = (try choice.environment(), Duration.seconds(grace))
+        let environment = try choice.environment()
+        let grace = Duration.seconds(grace)
         try await Interrupt.guarding("the watch") {
             var session: WatchSession?
             try await Supervisor.alone(in: environment.runs) {

@@ -38,7 +38,8 @@ struct Validate: AsyncParsableCommand {
         }
         if let profile { _ = try checkout.folder(ofProfile: profile) }
         let names = profile.map { [$0] } ?? checkout.profileNames
-        var (problems, gaps): ([String], [String]) = ([], [])
+        var problems: [String] = []
+        var gaps: [String] = []
         var unread = 0
         async let ofMap = MapCommand.check().problems().map(\.description)
         for name in names {
@@ -74,7 +75,8 @@ struct Validate: AsyncParsableCommand {
     private static func check(_ name: String, in checkout: Checkout) async throws -> (
         problems: [String], gaps: [String], unread: Int
     ) {
-        var (problems, gaps): ([String], [String]) = ([], [])
+        var problems: [String] = []
+        var gaps: [String] = []
         func attempt(_ check: () async throws -> Void) async throws {
             do { try await check() } catch {
                 try Task.checkCancellation()
@@ -88,7 +90,8 @@ struct Validate: AsyncParsableCommand {
         }
         guard let profile = loaded else { return (problems, gaps, 0) }
         try await attempt { try profile.checkParityManifest() }
-        var (found, unread) = ([String](), 0)
+        var found = [String]()
+        var unread = 0
         try await attempt {
             guard let described else {
                 return try Inventory.check(

@@ -14,7 +14,8 @@ struct MapCommand: ParsableCommand {
     static func check(map path: String? = nil) throws -> MapCheck {
         let checkout = try Checkout()
         // CLUSTER_RECOVERY stands in for the runbook of the profile that is being drilled, not for all of them.
-        let (variables, chosen) = (Settings.current.variables, checkout.chosenProfile())
+        let variables = Settings.current.variables
+        let chosen = checkout.chosenProfile()
         let profiles = try checkout.profileNames.map {
             try checkout.profile(named: $0, environment: $0 == chosen ? variables : [:])
         }
