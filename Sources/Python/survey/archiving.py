@@ -22,8 +22,8 @@ SECONDS = 20
 def describe(place: Place, state: Json, ask: Callable[[str], str]) -> dict[str, str]:
     """For a server's `about`. The first survey only looks; a later one has a new segment archived."""
     if place.is_first:
-        return {"archives": "yes"} if state["works"] and not obstacle(state) else {}
-    if not any("archives" in item["about"] for item in place.earlier.values()):
+        return first_look(state)
+    if not any({"archives", "may archive"} & item["about"].keys() for item in place.earlier.values()):
         return {}
     if why := obstacle(state):
         return {"archiving is off": why}
@@ -37,6 +37,18 @@ def describe(place: Place, state: Json, ask: Callable[[str], str]) -> dict[str, 
             return {"archiving fails": "its archive_command fails"}
         time.sleep(0.2)
     return {"archiving fails": f"a new segment was not archived within {SECONDS} s"}
+
+
+def first_look(state: Json) -> dict[str, str]:
+    """It must not switch the segment, since that would save writes that the case could otherwise lose."""
+    if obstacle(state):
+        return {}
+    if state["works"]:
+        return {"archives": "yes"}
+    if state["failures"]:
+        return {"archiving fails": "its archive_command fails"}
+    # No segment has been filled yet, or an unclean stop has cleared pg_stat_archiver.
+    return {"may archive": "yes"}
 
 
 def obstacle(state: Json) -> str | None:

@@ -4,6 +4,7 @@ import itertools
 import json
 import os
 import re
+import time
 from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 
@@ -38,6 +39,8 @@ SERVER = f"""SELECT json_build_object(
     'follows', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')
         AND CASE WHEN pg_is_in_recovery() THEN NOT pg_is_wal_replay_paused() END,
     'archiver', {archiving.STATE},
+    'subscribers', ARRAY(SELECT datname FROM pg_database d
+        WHERE datallowconn AND EXISTS (SELECT FROM pg_subscription WHERE subdbid = d.oid)),
     'logins', (SELECT left(md5(string_agg(rolpassword, '' ORDER BY rolname)), 4) FROM pg_authid WHERE {LASTING}),
     'leases', ARRAY(SELECT rolname FROM pg_roles WHERE NOT {LASTING}),
     'defaults', ARRAY(SELECT unnest(setconfig) FROM pg_db_role_setting WHERE setrole = 0 AND setdatabase = 0),
@@ -52,6 +55,20 @@ SERVER = f"""SELECT json_build_object(
         SELECT json_build_object('name', datname, {access("datacl", "'d'", "datdba")}, 'isOpen', datallowconn,
             'isTemplate', datistemplate, 'limit', datconnlimit::text, 'encoding', pg_encoding_to_char(encoding))
         FROM pg_database WHERE datname NOT IN ('template0', 'template1') ORDER BY datname))"""
+
+# The logical subscriptions of one database. A worker that cannot apply a change ends at once and is started again, so
+# only one that has lasted counts. A subscription from a dump has no tables until its publication is refreshed.
+SUBSCRIPTIONS = """SELECT to_json(ARRAY(
+    SELECT json_build_object('name', subname, 'isEnabled', subenabled,
+        'runs', EXISTS (SELECT FROM pg_stat_subscription w JOIN pg_stat_activity USING (pid)
+            WHERE subid = s.oid AND w.relid IS NULL AND received_lsn IS NOT NULL
+                AND backend_start < now() - interval '1 second'),
+        'tables', (SELECT count(*) FROM pg_subscription_rel WHERE srsubid = s.oid),
+        'copied', (SELECT count(*) FROM pg_subscription_rel WHERE srsubid = s.oid AND srsubstate IN ('s', 'r')))
+    FROM pg_subscription s JOIN pg_database d ON d.oid = subdbid
+    WHERE datname = current_database() ORDER BY subname))"""
+# By default, a worker that has not reached its publisher is started again after 5 s.
+SECONDS_TO_SUBSCRIBE = 8
 
 # Prints a line of JSON for each relation, and after it a table's count and rows, or a sequence's position. Left out:
 # - the rows of an unlogged table, which any crash empties, and of a materialized view, which a restore computes again;
@@ -330,6 +347,45 @@ class Server:
         schema.read(definitions)
 
 
+def name_unchecked(place: Place, what: str, reason: str) -> None:
+    """Reports a protection that does not work in the first survey, so that no later one can miss it."""
+    if place.is_first:
+        place.survey["unread"].append({"place": place.name, "what": what, "kinds": [], "reason": reason})
+
+
+def hindrance(subscription: Json) -> str | None:
+    """Why a subscription does not bring in all that its publisher writes."""
+    if not subscription["isEnabled"]:
+        return "is disabled"
+    if not subscription["runs"]:
+        return "does not reach its publisher, or cannot apply a change"
+    if not subscription["tables"]:
+        return "has no tables"
+    if subscription["copied"] < subscription["tables"]:
+        return "has not finished copying its tables"
+    return None
+
+
+def read_subscriptions(place: Place, server: Server, item: Json, databases: list[str]) -> None:
+    """Notes for each database how many tables follow a publisher, and why others do not."""
+    # The engine repeats a later survey while it shows a lapse, but it takes the first one as it is.
+    end = time.monotonic() + (SECONDS_TO_SUBSCRIBE if place.is_first else 0)
+    for database in databases:
+        while True:
+            subscriptions = json.loads(server.text(database, SUBSCRIPTIONS))
+            stuck = [one for one in subscriptions if one["isEnabled"] and hindrance(one)]
+            if not stuck or time.monotonic() >= end:
+                break
+            time.sleep(0.2)
+        following = sum(one["copied"] for one in subscriptions if one["isEnabled"] and one["runs"])
+        item["about"][f"subscribed tables in {database}"] = str(following)
+        if reasons := [f"subscription {one['name']} {why}" for one in subscriptions if (why := hindrance(one))]:
+            item["about"][f"stopped subscriptions in {database}"] = ", and ".join(reasons)
+        for one in stuck:
+            what = f"the replication by subscription {one['name']} of {item['name']}"
+            name_unchecked(place, what, f"it {hindrance(one)}")
+
+
 def read_server(place: Place, process: Process) -> None:
     lock = process.read("cwd/postmaster.pid").split("\n")
     port, socket = lock[3:5]
@@ -350,6 +406,9 @@ def read_server(place: Place, process: Process) -> None:
             item["about"] |= archiving.describe(
                 place, found["archiver"], lambda sql: server.text(found["entrance"], sql)
             )
+            if why := item["about"].get("archiving fails"):
+                name_unchecked(place, f"the WAL archive of {item['name']}", why)
+            read_subscriptions(place, server, item, found["subscribers"])
         if found["isConnecting"]:
             place.survey["starting"].append(f"the standby on {place.name} does not follow its primary")
         names = [one["name"] for one in found["databases"] if one["isOpen"]]

@@ -7,6 +7,16 @@ extension LabSurvey.Item {
     /// Whether it receives and applies what its primary writes.
     var follows: Bool { about["follows"] != nil }
 
+    /// For each database of a PostgreSQL server, how many tables follow a publisher by a logical subscription.
+    var subscribedTables: [String: Int] {
+        let prefix = "subscribed tables in "
+        var counts: [String: Int] = [:]
+        for (key, count) in about where key.hasPrefix(prefix) {
+            counts[String(key.dropFirst(prefix.count))] = Int(count)
+        }
+        return counts
+    }
+
     /// What it has in common with its primary and its replicas: PostgreSQL's system identifier, or else the program.
     var replicationGroup: String? { about["standbyOf"] ?? about["primaryOf"] }
 }

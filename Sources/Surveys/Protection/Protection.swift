@@ -1,4 +1,4 @@
-/// What has protected a lab's data before, and must still do so: replicas, the archive of WAL, and certificates.
+/// What has protected a lab's data before, and must still do so: replicas, subscriptions, the archive of WAL, and certificates.
 ///
 /// Roles may move, so servers are compared as the group that they form.
 package struct Protection {
@@ -59,18 +59,45 @@ package struct Protection {
                         words: "\(words) (replicas that follow: \(had) before, \(has) now)", mayPass: true)
                 ))
         }
-        for primary in primaries where old.contains(where: { $0.about["archives"] != nil }) {
-            let failure = primary.about["archiving fails"]
-            guard let why = failure ?? primary.about["archiving is off"] else { continue }
-            found.append(
-                (
-                    primary,
-                    Lapse(
-                        aspect: "archiving", words: "no longer archives its WAL, since \(why)",
-                        mayPass: failure != nil)
-                ))
-        }
+        found += lapsesOfArchives(from: old, to: primaries)
+        found += lapsesOfSubscriptions(from: old, to: primaries)
         return found
+    }
+
+    private func lapsesOfArchives(from old: [LabSurvey.Item], to primaries: [LabSurvey.Item])
+        -> [(LabSurvey.Item, Lapse)]
+    {
+        let hasArchived = old.contains { $0.about["archives"] != nil }
+        // Such a server was set up to archive, and its statistics showed neither a success nor a failure.
+        let mayHaveArchived = old.contains { $0.about["may archive"] != nil }
+        guard hasArchived || mayHaveArchived else { return [] }
+        return primaries.compactMap { primary in
+            let failure = primary.about["archiving fails"]
+            guard let why = failure ?? primary.about["archiving is off"] else { return nil }
+            let words =
+                hasArchived
+                ? "no longer archives its WAL, since \(why)"
+                : "does not archive its WAL, since \(why) (archiving was on before, with no attempt on record)"
+            return (primary, Lapse(aspect: "archiving", words: words, mayPass: failure != nil))
+        }
+    }
+
+    /// Tables are counted, since a subscription that is made again may have another name.
+    private func lapsesOfSubscriptions(from old: [LabSurvey.Item], to primaries: [LabSurvey.Item])
+        -> [(LabSurvey.Item, Lapse)]
+    {
+        guard let primary = primaries.first else { return [] }
+        let tablesBefore = old.flatMap(\.subscribedTables).sorted { $0.key < $1.key }
+        return tablesBefore.compactMap { database, had in
+            let has = primaries.compactMap { $0.subscribedTables[database] }.max() ?? 0
+            guard has < had else { return nil }
+            let reason = primary.about["stopped subscriptions in \(database)"]
+            let since = reason.map { ", since \($0)" } ?? ""
+            let words =
+                "does not follow its publisher in database \(database)\(since) "
+                + "(tables that follow: \(had) before, \(has) now)"
+            return (primary, Lapse(aspect: "replication", words: words, mayPass: true))
+        }
     }
 
     private var certificates: [(LabSurvey.Item, Lapse)] {
