@@ -16,7 +16,7 @@ WEAKENING = ("ignore_errors", "ignore_unreachable", "any_errors_fatal", "max_fai
 
 def wrong_with_guard(tasks):
     """What is wrong with tasks/guard.yml itself."""
-    alone = isinstance(tasks, list) and len(tasks) == 1 and set(tasks[0]) | {"name"} == {"name", "refuse_prod"}
+    alone = isinstance(tasks, list) and len(tasks) == 1 and set(tasks[0]) - {"name"} in ({"refuse_prod"}, {COLLECTION})
     if not alone:
         yield "must be one task: a name and refuse_prod, with nothing that skips or forgives it"
 

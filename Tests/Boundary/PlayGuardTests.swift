@@ -39,6 +39,7 @@ import Testing
                 toFile: "\(safe)/shares.json", atomically: true, encoding: .utf8)
             let mounts = [
                 Mount(source: Playing.lab, target: "/profile"), Mount(source: safe, target: "/safe"),
+                Playing.collections,
             ]
             let result = try await withNamespace(mounts: mounts) { namespace, _ in
                 try await namespace.run(

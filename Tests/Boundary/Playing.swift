@@ -10,11 +10,15 @@ enum PlayPlace: String, CaseIterable, Sendable {
     case `operator`
 }
 
-/// Runs `ansible-playbook` for real, in a folder with the lab's own guard.
+/// Runs `ansible-playbook` for real, in a folder with the lab's task for the guard.
 struct Playing {
     /// The folder of the checkout with the lab's plays.
     static let lab = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent().appending(path: "Fixtures/lab").path
+
+    /// The guard's collection, where a sandbox has it.
+    static let collections = Mount(
+        source: URL(filePath: lab).appending(path: "../../Ansible").standardized.path, target: "/collections")
 
     /// A name that resolves to an address of prod, which the guard must notice.
     private static let names = ["shop": "192.168.1.202"]
@@ -36,13 +40,14 @@ struct Playing {
             switch place {
             case .sandbox:
                 result = try await withNamespace(
-                    hosts: Self.names, mounts: [Mount(source: folder, target: "/play")], prod: Self.nobodys
+                    hosts: Self.names, mounts: [Mount(source: folder, target: "/play"), Self.collections],
+                    prod: Self.nobodys
                 ) { inner, _ in
                     try await inner.run(
                         command(in: "/play"), environment: environment, deadline: Self.timeout)
                 }
             case .operator:
-                let root = OperatorRoot(home: folder, environment: environment)
+                let root = OperatorRoot(home: folder, mounts: [Self.collections], environment: environment)
                 result = try await HostCommand.run(
                     namespace.operatorCommand(root, command(in: "/home/operator")), deadline: Self.timeout)
             }
@@ -51,7 +56,10 @@ struct Playing {
     }
 
     private var environment: [String: String] {
-        ["ANSIBLE_LOCAL_TEMP": "/tmp/ansible", "ANSIBLE_NOCOLOR": "1"]
+        [
+            "ANSIBLE_LOCAL_TEMP": "/tmp/ansible", "ANSIBLE_NOCOLOR": "1",
+            "ANSIBLE_COLLECTIONS_PATH": "/collections",
+        ]
     }
 
     private func command(in folder: String) -> [String] {
@@ -61,7 +69,7 @@ struct Playing {
     private func write(into folder: String) throws {
         let manager = FileManager.default
         try manager.createDirectory(atPath: folder, withIntermediateDirectories: true)
-        for part in ["tasks", "action_plugins", "prod-networks.txt"] {
+        for part in ["tasks", "prod-networks.txt"] {
             try manager.copyItem(atPath: "\(Self.lab)/plays/\(part)", toPath: "\(folder)/\(part)")
         }
         let play = """

@@ -35,6 +35,9 @@ struct OperatorDesk: Sendable {
                 "VAULT_CACERT": Self.authority, "HOME": "/home/operator",
                 "USER": "operator",
             ])
+        if let collections = sandbox.plan.collections {
+            root.mounts.append(Mount(source: collections, target: "/collections"))
+        }
         if isDrilled, HostFiles.isFolder("\(sandbox.plan.folder)/mine") {
             let empty = "\(sandbox.folder)/mine"
             try SharedPath(empty).makeFolder()

@@ -23,16 +23,20 @@ public struct ServicesProfile: LabProfile {
             forwards: Self.machines.map { Forward(machine: $0.name, port: 8200) }
                 + [Forward(machine: CanaryApp.name, port: CanaryApp.port)])
         plan.names = [CanaryApp.name: CanaryApp.address]
+        // A project that was copied with a guard of its own may have no such folder.
+        let collections = URL(filePath: folder.path).appending(path: "../../Ansible").standardized.path
+        plan.collections = HostFiles.isFolder(collections) ? collections : nil
     }
 
     /// The files and folders that determine how the machines are configured; if one changes, a new checkpoint is built.
     ///
-    /// These are the plays, the inventory, Ansible's settings, the app, and the code in `Profiles`.
+    /// These are the plays, the inventory, Ansible's settings, the app, the guard, and the code in `Profiles`.
     public var provisioningInputs: [String: String] {
         let code = URL(filePath: plan.folder).appending(path: "../../Sources/DrillKit").standardized.path
-        return SourceDigest.provisioning.reduce(
-            into: isInstalled ? [:] : ["code": "\(code)/Profiles"]
-        ) { $0[$1] = "\(plan.folder)/\($1)" }
+        var inputs = isInstalled ? [:] : ["code": "\(code)/Profiles"]
+        inputs["guard"] = plan.collections
+        for name in SourceDigest.provisioning { inputs[name] = "\(plan.folder)/\(name)" }
+        return inputs
     }
 
     /// An installation has no sources, so there the version stands for the code.

@@ -8,6 +8,8 @@ public struct LabPlan: Sendable {
     public var folder: String
     /// The cache entry that ``folder`` is in, if it is a copy.
     package var folderEntry: CacheEntry?
+    /// The host's folder with Ansible collections, if plays run in the sandbox's own root; it has them in `/collections`.
+    package var collections: String?
     /// The processor that the guests are built for.
     public var architecture: Architecture
     /// The machines.

@@ -47,6 +47,9 @@ package struct Site: Sendable {
             Mount(source: plan.folder, target: "/profile", writable: false),
             Mount(source: request.tools, target: "/tools", writable: false),
         ]
+        if let collections = plan.collections {
+            mounts.append(Mount(source: collections, target: "/collections", writable: false))
+        }
         for (target, source) in request.programs {
             mounts.append(Mount(source: source, target: target, writable: false))
         }
