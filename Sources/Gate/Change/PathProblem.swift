@@ -1,8 +1,8 @@
 import Foundation
 
-/// Finds paths that are not what they seem.
+/// Finds paths that could mislead a reader or a rule, such as a path with `..` or an invisible character.
 enum PathProblem {
-    /// Why a path cannot be judged, worded to follow the path; nil for a plain one.
+    /// Returns the reason why a path cannot be judged, as text to print after the path; nil for a normal path.
     static func of(_ path: String) -> String? {
         let parts = path.split(separator: "/", omittingEmptySubsequences: false)
         if parts.contains(where: { ["", ".", ".."].contains($0) }) {
@@ -23,7 +23,7 @@ enum PathProblem {
         switch scalar.properties.generalCategory {
         case .control, .format, .lineSeparator, .paragraphSeparator, .privateUse, .unassigned, .surrogate:
             true
-        // Swift puts this in place of bytes that are not UTF-8.
+        // Swift replaces bytes that are not UTF-8 with this character.
         default: scalar == "\u{FFFD}"
         }
     }
