@@ -42,7 +42,7 @@ struct ChecksTests {
         ) { Facts.materials($0, touching: [path], sections: "") }
         gate.profiles = ["lab": ProfileDigests(head: Self.files, base: "base")]
         return try gate.decide(
-            Change(
+            ChangeDiff(
                 diff:
                     "diff --git a/\(path) b/\(path)\nindex 1111111..2222222 100644\n--- a/\(path)\n+++ b/\(path)\n"
                     + "@@ -0,0 +1 @@\n+# more\n"))
@@ -53,7 +53,7 @@ struct ChecksTests {
         let refused = try decide(Self.play, by: configuration, checks: [])
         #expect(refused.drills.filter { !$0.missing.isEmpty }.map(\.drill) == ["Apply", "Canary"])
         #expect(
-            Supply.lines(for: refused, under: configuration, digest: nil, base: "c0ffee") == [
+            NextSteps.lines(for: refused, under: configuration, digest: nil, base: "c0ffee") == [
                 "commit everything, then: drillctl apply --base c0ffee --profile lab",
                 "commit everything, then: make drill FILTER='Canary'",
                 "or add --run to `drillctl gate`, which does all of that",
@@ -141,7 +141,7 @@ struct ChecksTests {
         }
         let refused = try decide(touching, policy: policy)
         #expect(
-            try Supply.lines(for: refused, under: Self.configuration("{}"), digest: nil).first
+            try NextSteps.lines(for: refused, under: Self.configuration("{}"), digest: nil).first
                 == "commit everything, then: drillctl apply --base BASE --profile lab --after RealBackup")
         #expect(try decide(touching, Self.passed("Apply", as: Self.onRealData), policy: policy).isAccepted)
         #expect(try decide(Self.passed("Apply"), policy: policy).isAccepted)
@@ -190,8 +190,8 @@ struct ChecksTests {
         let warning = "The backup no longer leaves its machine."
         let decision = try decide(Self.passed("Apply") { $0.warnings = [warning] })
         #expect(decision.isAccepted)
-        #expect(DecisionText.text(of: decision, supply: []).contains("warning: \(warning)"))
-        #expect(JUnit.text(of: DecisionJSON(decision, base: "", head: "", supply: [])).contains(warning))
+        #expect(DecisionText.text(of: decision, nextSteps: []).contains("warning: \(warning)"))
+        #expect(JUnit.text(of: DecisionJSON(decision, base: "", head: "", nextSteps: [])).contains(warning))
     }
 
     @Test func `a fidelity gate stands for a class without a drill`() throws {
@@ -232,7 +232,7 @@ struct ChecksTests {
         let decision = try decide(
             Self.play, by: configuration, checks: [Self.passed("Apply") { $0.change = change }])
         #expect(decision.drills.map(\.drill) == usual + [other])
-        let text = DecisionText.text(of: decision, supply: [])
+        let text = DecisionText.text(of: decision, nextSteps: [])
         #expect(
             text.contains("since the change touches db: database shop:")
                 && text.contains("+ db: column users.email"))
@@ -247,7 +247,7 @@ struct ChecksTests {
             Self.play, by: Self.configuration("{lab: {vault: [\(check)]}}"),
             checks: [Self.passed(check) { $0.change = change }])
         #expect(
-            decision.drills.flatMap(\.missing).flatMap(\.obstacles).map(\.words) == [
+            decision.drills.flatMap(\.missing).flatMap(\.obstacles).map(\.message) == [
                 "a person has to approve this: `db: table old` may be lost or changed"
             ])
     }

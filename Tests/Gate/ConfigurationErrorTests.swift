@@ -87,6 +87,6 @@ import Testing
         }
         #expect(configuration.rules.rules.map(\.paths) == [["a", "b"], ["a", "b"], ["a", "b"]])
         #expect(configuration.rules.rules.map(\.classes) == [[.dns], [.pki], []])
-        #expect(configuration.rules.rules.map(\.needsDecision) == [true, true, false])
+        #expect(configuration.rules.rules.map(\.needsApproval) == [true, true, false])
     }
 }

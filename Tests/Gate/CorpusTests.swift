@@ -18,7 +18,7 @@ import Testing
         let expected = try #require(entry.said["decision"])
         let because = entry.said["because"]
         do {
-            let change = try Change(diff: entry.diff)
+            let change = try ChangeDiff(diff: entry.diff)
             let decision = try decide(change, entry)
             #expect((decision.isAccepted ? "accept" : "refuse") == expected, "\(decision.allReasons)")
             let classes = try #require(entry.said["classes"])
@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    private func decide(_ change: Change, _ entry: CorpusEntry) throws -> Decision {
+    private func decide(_ change: ChangeDiff, _ entry: CorpusEntry) throws -> Decision {
         let configuration = try Facts.shared.get()
         let paths = change.files.map(\.path)
         let sections = entry.said["sections"] ?? ""
@@ -46,7 +46,7 @@ import Testing
             configuration: configuration,
             verdicts: try Facts(configuration: configuration).verdicts(
                 evidence, touching: paths, sections: sections),
-            requiresSignature: true, isDecided: evidence.contains("decided"), now: Facts.now
+            requiresSignature: true, areFilesApproved: evidence.contains("decided"), now: Facts.now
         ) { Facts.materials($0, touching: paths, sections: sections) }
         return try gate.decide(change)
     }
@@ -75,7 +75,7 @@ import Testing
             return map.replacing(row, with: "\(row)\n\(row.replacing("| lab |", with: "| cluster |"))")
         }
         func decide(_ diff: String) throws -> Decision {
-            let change = try Change(diff: diff)
+            let change = try ChangeDiff(diff: diff)
             let paths = change.files.map(\.path)
             let verdicts = try Facts(configuration: configuration).verdicts(
                 "after", touching: paths, sections: "")
@@ -104,7 +104,7 @@ import Testing
             (cells[2], cells[4]) = (" Vault hangs ", " its process stands still ")
             return map.replacingOccurrences(of: row, with: "\(row)\n\(cells.joined(separator: "|"))")
         }
-        let change = try Change(
+        let change = try ChangeDiff(
             diff: try #require(CorpusEntry.all.first { $0.name == "vault-configuration" }).diff)
         let gate = PromotionGate(
             configuration: configuration, verdicts: verdicts, requiresSignature: true, now: Facts.now
@@ -122,7 +122,7 @@ extension Decision {
         reasons
             + drills.flatMap { drill in
                 drill.missing.flatMap { one in
-                    one.obstacles.map { "\(drill.drill)/\(one.name): \($0.words)" }
+                    one.obstacles.map { "\(drill.drill)/\(one.name): \($0.message)" }
                 }
             }
     }

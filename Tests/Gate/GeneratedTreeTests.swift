@@ -30,7 +30,7 @@ import Testing
         _ = try git.data(["init"])
         _ = try git.data(["-c", "core.autocrlf=false", "add", "--all", "--force"])
         let repository = try Repository(around: top.path)
-        return try repository.addCommit(of: repository.line("write-tree"), parents: [], message: "m")
+        return try repository.addCommit(of: repository.output("write-tree"), parents: [], message: "m")
     }
 
     @Test(arguments: 1...25 as ClosedRange<UInt64>)

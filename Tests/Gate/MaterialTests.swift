@@ -25,7 +25,7 @@ import Testing
             .filter { !$0.hasPrefix(".") }
         #expect(Set(rooms).subtracting(Self.counting) == Set(ProfileMaterials.bystanders))
         for room in rooms {
-            let counts = Material.harness.holds("Sources/\(room)/A.swift", profile: Self.lab)
+            let counts = Material.harness.includes("Sources/\(room)/A.swift", profile: Self.lab)
             #expect(counts == Self.counting.contains(room), "\(room)")
         }
     }
@@ -47,11 +47,13 @@ import Testing
 
     @Test("A path that only begins alike is no part of it")
     func paths() {
-        #expect(Material.plays.holds("Fixtures/lab/plays/vault.yml", profile: Self.lab))
-        #expect(!Material.plays.holds("Fixtures/lab/plays-old/vault.yml", profile: Self.lab))
-        #expect(!Material.plays.holds("Fixtures/cluster/plays/vault.yml", profile: Self.lab))
-        #expect(Material.drill.holds("Sources/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab))
+        #expect(Material.plays.includes("Fixtures/lab/plays/vault.yml", profile: Self.lab))
+        #expect(!Material.plays.includes("Fixtures/lab/plays-old/vault.yml", profile: Self.lab))
+        #expect(!Material.plays.includes("Fixtures/cluster/plays/vault.yml", profile: Self.lab))
         #expect(
-            !Material.harness.holds("Sources/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab))
+            Material.drill.includes("Sources/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab))
+        #expect(
+            !Material.harness.includes("Sources/DrillKit/Experiments/VaultSealCases.swift", profile: Self.lab)
+        )
     }
 }

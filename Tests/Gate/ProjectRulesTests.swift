@@ -29,7 +29,7 @@ import Testing
             .map { String(decoding: $0, as: UTF8.self) }
         try #require(paths.contains("Package.swift"))
         let byPath = configuration.rules.rules.filter { $0.content == nil }
-        let unknown = paths.filter { path in !byPath.contains { $0.isAbout(path) } }
+        let unknown = paths.filter { path in !byPath.contains { $0.matches(path: path) } }
         #expect(unknown == [], "give each a rule in .gate/rules.yml")
     }
 
@@ -115,7 +115,7 @@ import Testing
             +\(line)
 
             """
-        let classification = Classification(of: try Change(diff: diff), by: configuration)
+        let classification = Classification(of: try ChangeDiff(diff: diff), by: configuration)
         #expect(classification.problems == [])
         #expect(classification.classes == classes)
     }

@@ -33,7 +33,7 @@ struct ReachableHostsTests {
             Facts.materials($0, touching: [Self.play], sections: "")
         }
         let decision = try gate.decide(
-            Change(
+            ChangeDiff(
                 diff: "diff --git a/\(Self.play) b/\(Self.play)\nindex 1111111..2222222 100644\n"
                     + "--- a/\(Self.play)\n+++ b/\(Self.play)\n@@ -0,0 +1 @@\n+# more\n"))
         #expect(decision.isAccepted == (refusal == nil), "\(decision.allReasons)")

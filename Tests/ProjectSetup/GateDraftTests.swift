@@ -37,15 +37,15 @@ struct GateDraftTests {
         try repository.write("on: push\n", to: ".github/workflows/gate.yml")
         try repository.commit()
         let decision = try decision(in: repository)
-        #expect(decision.toDecide == [".github/workflows/gate.yml"] && decision.reasons.count == 1)
+        #expect(decision.pathsToApprove == [".github/workflows/gate.yml"] && decision.reasons.count == 1)
         #expect(decision.drills.flatMap(\.cases).flatMap(\.obstacles).map(\.remedy) == [.drill, .control])
     }
 
     private func decision(in repository: UsersRepository) throws -> Decision {
-        try Promotion(
+        let request = Promotion.Request(
             repository: repository.path, base: "HEAD~", evidence: "\(repository.path)/evidence",
             trustedHead: nil,
-            requiresSignature: false, decided: nil, asked: []
-        ).decision
+            requiresSignature: false, decided: nil, asked: [])
+        return try Promotion.decide(request).decision
     }
 }

@@ -3,35 +3,37 @@ import Foundation
 
 /// The changed files that a person must approve.
 struct Approval {
-    /// Their paths, as the rules know them.
+    /// The paths of the files, in the form that the rules match.
     let files: [String]
-    /// The digest of their contents, which the person names.
+    /// The digest of the files' contents, which the person passes to `--approve` or `--decided`.
     let digest: String
-    /// What a key signs: these contents and modes, after the commits that have changed the files so far.
+    /// The digest that a key signs, which covers the files' contents, their modes and their history in the base.
     ///
-    /// So an approval is used up once the change is merged, and outlives the base's other commits.
+    /// Merging the change extends that history, so the approval cannot be used twice. Commits that change other
+    /// files leave the approval valid.
     let subject: String
 
-    /// Describes some changed files; nil if there are none.
+    /// Computes the approval for some changed files; nil if `files` is empty.
     ///
-    /// - Parameter outcome: What is approved together with them, such as a declared loss.
-    init?(
-        of files: [String], with outcome: [String] = [], in changed: LabRepositories.Member,
-        clone: ChangedClone?
-    ) throws {
+    /// - Parameter outcome: The results of `Apply` that are approved with the files, such as a declared loss.
+    static func describing(
+        _ files: [String], with outcome: [String], in changed: LabRepositories.Member, clone: ChangedClone?
+    ) throws -> Approval? {
         guard !files.isEmpty else { return nil }
         let repository = changed.repository
         let paths = Set(files).sorted()
-        let own = paths.map { clone?.ownPath(of: $0) ?? $0 }
-        self.files = paths
-        let contents = try repository.digest(of: own, at: changed.head)
-        digest =
-            outcome.isEmpty
-            ? contents : SourceDigest.of(content: Data(([contents] + outcome).joined(separator: "\n").utf8))
-        let modes = try repository.line(["ls-tree", "--full-tree", changed.head, "--"] + own)
-        let history = try repository.line(
-            ["--literal-pathspecs", "rev-list", "--full-history", "--no-merges", changed.base, "--"] + own)
-        let lines = paths + [digest, modes] + history.split(separator: "\n").map(String.init).sorted()
-        subject = SourceDigest.of(content: Data(lines.joined(separator: "\n").utf8))
+        let gitPaths = paths.map { clone?.pathInClone(of: $0) ?? $0 }
+        let contentDigest = try repository.digest(of: gitPaths, at: changed.head)
+        let digest = outcome.isEmpty ? contentDigest : digestOfLines([contentDigest] + outcome)
+        let modes = try repository.output(["ls-tree", "--full-tree", changed.head, "--"] + gitPaths)
+        let history = try repository.outputLines(
+            ["--literal-pathspecs", "rev-list", "--full-history", "--no-merges", changed.base, "--"]
+                + gitPaths)
+        let subject = digestOfLines(paths + [digest, modes] + history.sorted())
+        return Approval(files: paths, digest: digest, subject: subject)
+    }
+
+    private static func digestOfLines(_ lines: [String]) -> String {
+        SourceDigest.of(content: Data(lines.joined(separator: "\n").utf8))
     }
 }

@@ -4,84 +4,109 @@ import Foundation
 
 /// Adds commits to the local branch; the user's index and working tree stay as they are.
 extension EvidenceBranch {
-    /// Commits all that the chains of an evidence folder vouch for, unless the branch has that already.
+    /// Commits the files that the chains of an evidence folder list, unless the branch already has them.
     ///
-    /// - Parameter screen: Gets the files that are new to the branch, and throws if they must not be on it.
-    /// - Returns: Whether there was something to commit.
-    /// - Throws: ``GateError`` if the evidence does not verify or may quote a real backup, or if a drill is adding to it.
+    /// - Parameter screen: Receives the files that are new to the branch, and throws if they must not be committed.
+    /// - Returns: Whether a commit was made.
+    /// - Throws: ``GateError`` if the evidence does not verify or may quote a real backup, or if a drill is writing to it.
     func publish(
         _ store: EvidenceStore, signedBy key: SigningKey, trusting keys: Set<PublicKey>,
         screen: ([URL]) throws -> Void
     ) throws -> Bool {
         if let problem = store.backupOutputProblem { throw GateError(problem) }
-        var paths = [String]()
-        var heads = [ChainHead]()
-        let parts = [(store: store, folder: ""), (store: store.mutations, folder: "mutations/")].filter(
-            \.store.hasChain)
-        let before = parts.map(\.store.entryHashes)
-        for (part, folder) in parts {
-            let trail = try EvidenceTrail(verifying: part.root)
-            if let problem = trail.problems.first {
-                throw GateError("\(store.root.path) does not verify, so it is not committed: \(problem)")
-            }
-            paths += trail.files.map { folder + $0 }
-            heads += [trail.head].compactMap(\.self)
-        }
-        let earlier = seals(by: keys).filter { $0.heads.first?.trail == heads.first?.trail }
-        guard !heads.isEmpty, !earlier.contains(where: { $0.heads == heads }) else { return false }
-        let known = Set(try earlier.first.map { try repository.files(at: $0.tree).map(\.path) } ?? [])
-        try screen(paths.filter { !known.contains($0) }.map { store.root.appending(path: $0) })
-        let tree = try tree(of: paths, in: store.root)
-        // A chain that names files which the commit lacks would not verify, and it could never be taken back.
-        guard parts.map(\.store.entryHashes) == before else {
+        let possibleChains: [Chain] = [(store, ""), (store.mutations, "mutations/")]
+        let chains = possibleChains.filter(\.store.hasChain)
+        let entriesBefore = chains.map(\.store.entryHashes)
+        let (paths, heads) = try Self.verify(chains, of: store)
+
+        let earlierSeals = seals(by: keys).filter { $0.heads.first?.trail == heads.first?.trail }
+        let isPublished = earlierSeals.contains { $0.heads == heads }
+        guard !heads.isEmpty, !isPublished else { return false }
+        let newPaths = try pathsNotCommitted(paths, by: earlierSeals.first)
+        try screen(newPaths.map { store.root.appending(path: $0) })
+
+        let tree = try writeTree(of: paths, in: store.root)
+        // If a chain has grown meanwhile, it lists files that the tree lacks. Such a commit would never verify,
+        // and nobody could remove it from the branch.
+        guard chains.map(\.store.entryHashes) == entriesBefore else {
             throw GateError(
                 "a drill is writing to \(store.root.path), so it is not committed; run this again")
         }
-        try commit(
-            "Evidence: \(heads.map(\.count).reduce(0, +)) entries", tree: tree, heads: heads, approval: nil,
-            signedBy: key)
+        let entryCount = heads.map(\.count).reduce(0, +)
+        try commit("Evidence: \(entryCount) entries", tree: tree, heads: heads, approval: nil, signedBy: key)
         return true
     }
 
-    /// Commits an approval, with the evidence that a trusted key has signed last.
+    /// Commits an approval; the commit keeps the files of the newest commit that a trusted key has sealed.
     func approve(
         _ digest: String, of files: [String], signedBy key: SigningKey, trusting keys: Set<PublicKey>
-    )
-        throws
-    {
-        let last = seals(by: keys).first
+    ) throws {
+        let newest = seals(by: keys).first
+        // Without input, `git mktree` writes an empty tree.
+        let tree = try newest?.tree ?? repository.output("mktree")
         try commit(
-            "Approve \(files.joined(separator: ", "))", tree: last?.tree ?? repository.line("mktree"),
-            heads: last?.heads ?? [], approval: digest, signedBy: key)
+            "Approve \(files.joined(separator: ", "))", tree: tree, heads: newest?.heads ?? [],
+            approval: digest, signedBy: key)
     }
 
-    /// Moves the local branch to the remote's if that is ahead, so that a push which names the branch succeeds.
+    /// Fast-forwards the local branch to the remote branch, so that git does not reject the next push.
     func catchUp() throws {
         if tips.count == 1 { try move(to: tips[0]) }
     }
 
-    private func tree(of paths: [String], in folder: URL) throws -> String {
-        let list = paths.map { "\(folder.path)/\($0)\n" }.joined()
-        let ids = try repository.line("hash-object", "-w", "--no-filters", "--stdin-paths", input: list)
+    /// A store that has a chain, with its path inside the evidence folder.
+    private typealias Chain = (store: EvidenceStore, folder: String)
+
+    /// Verifies the chains of an evidence folder, and returns their heads and the paths of the files that they list.
+    private static func verify(_ chains: [Chain], of store: EvidenceStore) throws
+        -> (paths: [String], heads: [ChainHead])
+    {
+        var paths: [String] = []
+        var heads: [ChainHead] = []
+        for chain in chains {
+            let trail = try EvidenceTrail(verifying: chain.store.root)
+            if let problem = trail.problems.first {
+                throw GateError("\(store.root.path) does not verify, so it is not committed: \(problem)")
+            }
+            paths += trail.files.map { chain.folder + $0 }
+            if let head = trail.head { heads.append(head) }
+        }
+        return (paths, heads)
+    }
+
+    /// Returns the paths that a sealed commit does not contain.
+    private func pathsNotCommitted(_ paths: [String], by seal: EvidenceSeal?) throws -> [String] {
+        guard let seal else { return paths }
+        let committed = Set(try repository.files(at: seal.tree).map(\.path))
+        return paths.filter { !committed.contains($0) }
+    }
+
+    /// Stores files as a git tree and returns its id, using a temporary index.
+    private func writeTree(of paths: [String], in folder: URL) throws -> String {
+        let fullPaths = paths.map { "\(folder.path)/\($0)\n" }.joined()
+        let ids = try repository.output(
+            "hash-object", "-w", "--no-filters", "--stdin-paths", input: fullPaths)
         let index = FileManager.default.temporaryDirectory.appending(path: "drill-index-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(at: index) }
         let variables = ["GIT_INDEX_FILE": index.path]
-        let entries = zip(ids.split(separator: "\n"), paths).map { "100644 \($0)\t\($1)\n" }.joined()
-        _ = try repository.line("update-index", "--index-info", input: entries, variables: variables)
-        return try repository.line("write-tree", variables: variables)
+        let entries = zip(ids.split(separator: "\n"), paths).map { id, path in "100644 \(id)\t\(path)\n" }
+        _ = try repository.output(
+            "update-index", "--index-info", input: entries.joined(), variables: variables)
+        return try repository.output("write-tree", variables: variables)
     }
 
+    /// Adds a sealed commit to the local branch.
     private func commit(
         _ subject: String, tree: String, heads: [ChainHead], approval: String?, signedBy key: SigningKey
     ) throws {
         let seal = EvidenceSeal(tree: tree, parents: tips, heads: heads, approval: approval)
-        try move(
-            to: repository.addCommit(
-                of: tree, parents: tips, message: "\(subject.withoutControls)\n\n\(seal.line(signedBy: key))")
-        )
+        let message = try "\(subject.withoutControls)\n\n\(seal.line(signedBy: key))"
+        try move(to: repository.addCommit(of: tree, parents: tips, message: message))
     }
 
+    /// Moves the local branch to a commit, and fails if another process has moved the branch since it was read.
     private func move(to commit: String) throws {
-        _ = try repository.git("update-ref", Self.reference, commit, branches.commits[Self.reference] ?? "")
+        let expectedTip = branches.commits[Self.reference] ?? ""
+        _ = try repository.git("update-ref", Self.reference, commit, expectedTip)
     }
 }

@@ -2,88 +2,114 @@ import DrillManifest
 import Evidence
 import Foundation
 
-/// The branch on which signed evidence and approvals travel to CI (docs/evidence.md).
+/// The git branch that carries signed evidence and approvals to CI (docs/evidence.md).
 ///
-/// A commit has the files of one evidence folder, and an ``EvidenceSeal`` as the last line of its message. Every sealed
-/// commit of the history counts, and no other. So a commit can only add evidence, and a merge needs no key.
+/// Each commit contains the files of one evidence folder. The last line of its message is an ``EvidenceSeal``. The
+/// gate reads every sealed commit in the history and ignores all other commits. So a new commit cannot remove
+/// evidence, and a merge commit needs no signature.
 struct EvidenceBranch {
+    /// A seal, with the key that signed it.
+    private typealias SignedSeal = (seal: EvidenceSeal, signer: PublicKey)
+
     static let name = "drill-evidence"
     static let reference = "refs/heads/\(name)"
 
     let repository: Repository
     let branches: Branches
-    /// The newest commits of the local branch and the remote's, without one that the other contains.
+    /// The newest commits of the local and the remote branch; only one commit if one branch contains the other.
     let tips: [String]
-    /// The seals that belong to their commits, the newest first.
-    private let sealed: [(seal: EvidenceSeal, signer: PublicKey)]
+    /// The valid seals in the history, the newest first.
+    private let signedSeals: [SignedSeal]
 
-    /// Reads the local branch and the remote's.
+    /// Reads the local and the remote branch.
     ///
-    /// - Throws: ``GateError`` if a shallow clone lacks some of their commits.
-    init(of repository: Repository) throws {
-        self.repository = repository
-        branches = try Branches(in: repository.path)
-        let both = [branches.commits[Self.reference], branches.fetched(Self.name)].compactMap(\.self)
-        tips =
-            try both.count < 2
-            ? both
-            : repository.line(["merge-base", "--independent"] + both).split(separator: "\n").map(String.init)
-        guard !tips.isEmpty else {
-            sealed = []
-            return
+    /// - Throws: ``GateError`` if the repository is a shallow clone that lacks some of their commits.
+    static func read(from repository: Repository) throws -> EvidenceBranch {
+        let branches = try Branches(in: repository.path)
+        var tips = [branches.commits[reference], branches.fetched(name)].compactMap(\.self)
+        if tips.count > 1 { tips = try repository.outputLines(["merge-base", "--independent"] + tips) }
+        var seals: [SignedSeal] = []
+        if !tips.isEmpty {
+            try requireCompleteHistory(of: tips, in: repository)
+            seals = try readSeals(from: tips, in: repository)
         }
-        for root in try repository.line(["rev-list", "--max-parents=0"] + tips + ["--"]).split(
-            separator: "\n")
-        {
-            let header = try repository.line("cat-file", "commit", String(root)).split(separator: "\n")
-            if header.dropFirst().first?.hasPrefix("parent ") == true { throw Self.shallow(repository) }
-        }
-        let log = try repository.line(["rev-list", "--topo-order", "--format=%T %P%n%B%x00"] + tips + ["--"])
-        sealed = log.utf8.split(separator: 0).compactMap { record in
-            // commit ID, TREE PARENT..., and the message
-            let lines = String(decoding: record, as: UTF8.self).split(separator: "\n")
-            guard lines.count > 2, let (seal, signer) = EvidenceSeal.read(String(lines[lines.count - 1])),
-                lines[1].split(separator: " ").map(String.init) == [seal.tree] + seal.parents
-            else { return nil }
-            return (seal, signer)
+        return EvidenceBranch(repository: repository, branches: branches, tips: tips, signedSeals: seals)
+    }
+
+    /// Throws if a shallow clone has cut off the history of some commits.
+    private static func requireCompleteHistory(of tips: [String], in repository: Repository) throws {
+        for root in try repository.outputLines(["rev-list", "--max-parents=0"] + tips + ["--"]) {
+            // Where the history is cut off, git lists a commit as a root although its header names a parent.
+            let header = try repository.outputLines(["cat-file", "commit", root])
+            let hasParent = header.dropFirst().first?.hasPrefix("parent ") == true
+            if hasParent { throw shallowCloneError(repository) }
         }
     }
 
-    /// The seals that one of some keys has signed, the newest first.
+    private static func readSeals(from tips: [String], in repository: Repository) throws -> [SignedSeal] {
+        let log = try repository.output(
+            ["rev-list", "--topo-order", "--format=%T %P%n%B%x00"] + tips + ["--"])
+        return log.utf8.split(separator: 0).compactMap { record in
+            signedSeal(inLogRecord: String(decoding: record, as: UTF8.self))
+        }
+    }
+
+    /// Reads the seal of one commit; nil if there is no seal, or if the seal was made for another commit.
+    ///
+    /// - Parameter record: A line `commit ID`, a line `TREE PARENT...`, and then the commit message.
+    private static func signedSeal(inLogRecord record: String) -> SignedSeal? {
+        let lines = record.split(separator: "\n")
+        guard lines.count > 2, let (seal, signer) = EvidenceSeal.read(String(lines[lines.count - 1])) else {
+            return nil
+        }
+        let treeAndParents = lines[1].split(separator: " ").map(String.init)
+        guard treeAndParents == [seal.tree] + seal.parents else { return nil }
+        return (seal, signer)
+    }
+
+    /// Returns the seals that any of these keys has signed, the newest first.
     func seals(by keys: Set<PublicKey>) -> [EvidenceSeal] {
-        sealed.filter { keys.contains($0.signer) }.map(\.seal)
+        signedSeals.filter { keys.contains($0.signer) }.map(\.seal)
     }
 
-    /// Throws unless this clone sees what CI does: all history, which an approval signs, and the remote's evidence.
-    func requireWholeClone() throws {
+    /// Throws unless this clone has the full history and fetches the evidence branch, as CI does.
+    ///
+    /// The history is needed because an approval signs the history of the approved files.
+    func requireCompleteClone() throws {
         let remote = branches.remote ?? "origin"
-        let rules = ((try? repository.line("config", "--get-all", "remote.\(remote).fetch")) ?? "").split(
-            separator: "\n")
-        let isShallow = try repository.line("rev-parse", "--is-shallow-repository") == "true"
-        let sources = ["refs/*:", "refs/heads/*:", "\(Self.reference):"]
-        guard
-            rules.isEmpty
-                || rules.contains(where: { sources.contains(where: $0.trimmingPrefix("+").hasPrefix) })
-        else {
+        let isShallow = try repository.output("rev-parse", "--is-shallow-repository") == "true"
+        guard isFetched(from: remote) else {
             throw GateError(
                 "\(repository.path) does not fetch the branch \(Self.name); to fix that, run there: "
                     + "git remote set-branches \(remote) '*' && git fetch\(isShallow ? " --unshallow" : "")")
         }
-        if isShallow { throw Self.shallow(repository) }
+        if isShallow { throw Self.shallowCloneError(repository) }
     }
 
-    private static func shallow(_ repository: Repository) -> GateError {
-        GateError("\(repository.path) is a shallow clone; to fix that, run there: git fetch --unshallow")
-    }
-
-    /// Whether one of some keys has approved a digest within the last days.
-    func approves(_ digest: String, by keys: Set<PublicKey>, withinDays days: Int, of now: Date) -> Bool {
-        seals(by: keys).contains {
-            $0.approval == digest && abs(now.timeIntervalSince($0.date.date)) <= Double(days) * 86_400
+    /// Whether `git fetch` gets the evidence branch from a remote; also true if the remote has no refspecs.
+    private func isFetched(from remote: String) -> Bool {
+        let refspecs = (try? repository.outputLines(["config", "--get-all", "remote.\(remote).fetch"])) ?? []
+        guard !refspecs.isEmpty else { return true }
+        let sources = ["refs/*:", "refs/heads/*:", "\(Self.reference):"]
+        return refspecs.contains { refspec in
+            sources.contains { source in refspec.trimmingPrefix("+").hasPrefix(source) }
         }
     }
 
-    /// Writes the files of a seal into a folder.
+    private static func shallowCloneError(_ repository: Repository) -> GateError {
+        GateError("\(repository.path) is a shallow clone; to fix that, run there: git fetch --unshallow")
+    }
+
+    /// Whether any of these keys has approved a digest within the given number of days.
+    func approves(_ digest: String, by keys: Set<PublicKey>, withinDays days: Int, of now: Date) -> Bool {
+        let maxAge = Double(days) * 86_400
+        return seals(by: keys).contains { seal in
+            let age = abs(now.timeIntervalSince(seal.date.date))
+            return seal.approval == digest && age <= maxAge
+        }
+    }
+
+    /// Writes the files of a sealed commit into a folder.
     func unpack(_ seal: EvidenceSeal, into folder: URL) throws {
         let files = try repository.regularFiles(at: seal.tree).filter { PathProblem.of($0.path) == nil }
         for (file, content) in zip(files, try repository.blobs(files.map(\.id))) {

@@ -1,50 +1,60 @@
 import DrillManifest
 import Evidence
 
-/// The seeded clone that a change is in, as the project's rules see it.
+/// The repository that contains the change, if that is a clone which the project seeds into its lab.
 struct ChangedClone: Sendable {
-    /// The folder, with its slash, under which the rules know its files.
-    let place: String
-    /// The profiles that seed it.
+    /// The folder that is put before the clone's paths when rules are matched, with a final slash.
+    let pathPrefix: String
+    /// The profiles that seed the clone.
     let profiles: Set<String>
-    /// Those profiles with the clone's files among their own, before and after the change.
-    private let outlines: [ProfileOutline]
+    /// The outlines of these profiles with the clone's files included, both before and after the change.
+    let outlines: [ProfileOutline]
 
     /// Finds the changed repository among the clones of a project's profiles.
     ///
-    /// - Throws: ``GateError`` if it is none of them.
-    init(in lab: LabRepositories, among clones: [String: [String: LabRepositories.Member]]) throws {
+    /// - Throws: ``GateError`` if no profile seeds the changed repository.
+    static func find(in lab: LabRepositories, among clones: LabRepositories.ClonesByProfile) throws
+        -> ChangedClone
+    {
         let changed = lab.changed
         let project = lab.project
-        let names = clones.compactMapValues {
-            $0.first { $1.repository.path == changed.repository.path }?.key
+        let namesByProfile = clones.compactMapValues { clonesOfProfile in
+            clonesOfProfile.first { _, clone in clone.repository.path == changed.repository.path }?.key
         }
-        guard let name = names.values.min() else {
+        guard let name = namesByProfile.values.min() else {
             throw GateError(
                 "no profile in \(project.baseName) of \(project.repository.path) seeds \(changed.repository.path); "
                     + "name it in a `git` step of `provision`, with `schema: 2`")
         }
-        let place = SeededClone.place(of: name) + "/"
-        let own = try project.repository.regularFiles(at: project.base).map(\.path)
-        outlines = try names.keys.flatMap { profile in
-            let folder = project.repository.profile(profile, at: project.base).path(place)
-            return try [changed.base, changed.head].map { commit in
-                let paths = try changed.repository.regularFiles(at: commit).map { folder + $0.path }
-                return ProfileOutline(profile: profile, among: own + paths) { path in
-                    path.hasPrefix(folder)
-                        ? try? changed.repository.text(String(path.dropFirst(folder.count)), at: commit)
-                        : try? project.repository.text(path, at: project.base)
-                }
+        let pathPrefix = SeededClone.place(of: name) + "/"
+        var outlines: [ProfileOutline] = []
+        for profile in namesByProfile.keys {
+            for commit in [changed.base, changed.head] {
+                outlines.append(try outline(of: profile, in: lab, cloneAt: commit, below: pathPrefix))
             }
         }
-        self.place = place
-        profiles = Set(names.keys)
+        return ChangedClone(pathPrefix: pathPrefix, profiles: Set(namesByProfile.keys), outlines: outlines)
     }
 
-    /// A file's path in the clone itself.
-    func ownPath(of path: String) -> String { String(path.dropFirst(place.count)) }
+    /// Reads a profile as if the clone's files at a commit were in a folder of that profile.
+    private static func outline(
+        of profile: String, in lab: LabRepositories, cloneAt commit: String, below pathPrefix: String
+    ) throws -> ProfileOutline {
+        let project = lab.project
+        let clone = lab.changed.repository
+        let projectPaths = try project.repository.regularFiles(at: project.base).map(\.path)
+        let folder = project.repository.profile(profile, at: project.base).path(pathPrefix)
+        let clonePaths = try clone.regularFiles(at: commit).map { folder + $0.path }
+        return ProfileOutline(profile: profile, among: projectPaths + clonePaths) { path in
+            guard path.hasPrefix(folder) else { return try? project.repository.text(path, at: project.base) }
+            return try? clone.text(String(path.dropFirst(folder.count)), at: commit)
+        }
+    }
 
-    /// Whether a case, a probe, a store or a fidelity gate names one of its files.
+    /// Removes ``pathPrefix`` from a path, which gives the file's path inside the clone.
+    func pathInClone(of path: String) -> String { String(path.dropFirst(pathPrefix.count)) }
+
+    /// Whether a case, a probe, a store or a fidelity gate refers to this file of the clone.
     func isNamedByChecks(_ path: String) -> Bool {
         outlines.contains { $0.isJudged(by: $0.materials.path(path)) }
     }

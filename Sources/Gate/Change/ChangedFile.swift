@@ -1,13 +1,13 @@
 /// One file that a change touches, as the diff describes it.
 struct ChangedFile: Sendable, Equatable {
-    /// Its path after the change, or before it if the file is deleted.
+    /// The file's path after the change, or before it if the file is deleted.
     var path: String
-    /// Its mode before the change, as git writes it; nil if the file is new or the diff does not state the mode.
+    /// The file's mode before the change, as git writes it; nil if the file is new or the diff does not state the mode.
     var oldMode: String?
-    /// Its mode after the change; nil if the file is deleted or the diff does not state the mode.
+    /// The file's mode after the change; nil if the file is deleted or the diff does not state the mode.
     var newMode: String?
-    /// Whether the diff does not show its content, because it is binary or in Git LFS.
-    var isUnseen = false
+    /// Whether the diff hides the file's content, because the file is binary or in Git LFS.
+    var isContentHidden = false
     /// The removed lines, without the minus.
     var removed: [String] = []
     /// The added lines, without the plus.
@@ -19,12 +19,12 @@ struct ChangedFile: Sendable, Equatable {
     /// The line numbers of the added lines in the new file, counted from 1.
     var addedAt: [Int] = []
 
-    /// Whether it is deleted.
+    /// Whether the change deletes the file.
     var isDeleted = false
-    /// Whether it was not there before.
+    /// Whether the change creates the file.
     var isNew = false
 
-    /// Why the file's mode alone blocks the change, whatever the rules say about its path; nil for a plain file.
+    /// The reason why the gate refuses a file of this mode under any rules; nil for a regular file.
     var modeProblem: String? {
         switch newMode {
         case "120000": "is a symbolic link, and no rule can check its target"

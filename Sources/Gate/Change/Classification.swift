@@ -1,39 +1,28 @@
 import Runbooks
 
-/// Which change classes a change touches, and which problems no evidence can make up for.
+/// The result of matching a change against the rules.
 struct Classification: Sendable, Equatable {
-    /// Why a class is touched.
+    /// A change class that a file touches, with the reason.
     struct Touch: Sendable, Hashable {
         let changeClass: ChangeClass
         let path: String
         let why: String
     }
 
-    /// Every touch, in the order of the files and rules.
+    /// A rule with its compiled `content` expression.
+    private typealias CompiledRule = (rule: Rules.Rule, expression: Regex<AnyRegexOutput>?)
+
+    /// The classes that each file touches, in the order of the files and rules.
     private(set) var touches: [Touch] = []
-    /// What cannot be judged at all, each with its path.
+    /// One message for each file that the gate cannot judge, and therefore refuses even with evidence.
     private(set) var problems: [String] = []
-    /// The paths that need a person's decision, in the order of the files.
-    private(set) var toDecide: [String] = []
-
-    /// The classes that are touched.
-    var classes: Set<ChangeClass> { Set(touches.map(\.changeClass)) }
-
+    /// The paths that need a person's approval, in the order of the files.
+    private(set) var pathsToApprove: [String] = []
     /// The profiles that each changed file belongs to; none for a shared file.
     private var owners: [String: Set<String>] = [:]
 
-    /// The profiles whose own files touch a class; only their own labs can show the effect.
-    func profiles(touching changeClass: ChangeClass) -> Set<String> {
-        Set(touches.filter { $0.changeClass == changeClass }.flatMap { owners[$0.path] ?? [] })
-    }
-
-    /// Whether a file that belongs to no one profile touches a class.
-    func sharedFileTouches(_ changeClass: ChangeClass) -> Bool {
-        touches.contains { $0.changeClass == changeClass && owners[$0.path, default: []].isEmpty }
-    }
-
-    init(of change: Change, by configuration: GateConfiguration) {
-        // Compiled once for all files.
+    init(of change: ChangeDiff, by configuration: GateConfiguration) {
+        // The expressions are compiled here, so that they are not compiled again for each file.
         let rules = configuration.rules.rules.map { (rule: $0, expression: $0.expression) }
         for file in change.files where !configuration.map.isWrittenByDrills(file) {
             owners[file.path] = configuration.owners(of: file.path)
@@ -41,67 +30,91 @@ struct Classification: Sendable, Equatable {
         }
     }
 
+    /// The classes that the change touches.
+    var classes: Set<ChangeClass> { Set(touches.map(\.changeClass)) }
+
+    /// Returns the profiles in which a changed file touches a class; only their labs can show the file's effect.
+    func profiles(touching changeClass: ChangeClass) -> Set<String> {
+        let paths = touches.filter { $0.changeClass == changeClass }.map(\.path)
+        return Set(paths.flatMap { owners[$0] ?? [] })
+    }
+
+    /// Whether a file that all profiles share touches a class.
+    func sharedFileTouches(_ changeClass: ChangeClass) -> Bool {
+        touches.contains { $0.changeClass == changeClass && owners[$0.path, default: []].isEmpty }
+    }
+
     private mutating func classify(
-        _ file: ChangedFile, by rules: [(rule: Rules.Rule, expression: Regex<AnyRegexOutput>?)],
-        of configuration: GateConfiguration
+        _ file: ChangedFile, by rules: [CompiledRule], of configuration: GateConfiguration
     ) {
         let path = file.path
         if let problem = PathProblem.of(path) {
             problems.append("\(path.debugDescription) \(problem)")
             return
         }
-        let about = rules.filter { $0.rule.isAbout(path) }
-        let matching = about.filter {
-            $0.rule.content == nil || file.contains($0.expression, anywhere: $0.rule.readsWholeFile)
-        }.map(\.rule)
-        for rule in matching {
-            for changeClass in rule.classes { touch(changeClass, path, rule.why) }
+        let rulesForPath = rules.filter { $0.rule.matches(path: path) }
+        let matching = Self.rules(rulesForPath, matchingContentOf: file)
+        for rule in matching { addTouches(of: rule.classes, path: path, why: rule.why) }
+        if Self.declareHarmless(matching), configuration.bindsVerdicts(to: path) {
+            // It is unknown whether the plays or the runbook read the file, so both classes are touched.
+            addTouches(
+                of: [.ansible, .recovery], path: path, why: "verdicts are bound to it, so it is not harmless")
         }
-        let byPath = matching.filter { $0.content == nil }
-        if !byPath.isEmpty, byPath.allSatisfy(\.classes.isEmpty), configuration.bindsVerdicts(to: path) {
-            // Nothing says whether the plays or the runbook read it.
-            for changeClass in [ChangeClass.ansible, .recovery] {
-                touch(changeClass, path, "verdicts are bound to it, so it is not harmless")
-            }
-        }
-        if matching.contains(where: \.needsDecision) || configuration.judgesChanges(path),
-            !toDecide.contains(path)
-        {
-            toDecide.append(path)
-        }
+
+        let needsApproval = matching.contains(where: \.needsApproval) || configuration.judgesChanges(path)
+        if needsApproval, !pathsToApprove.contains(path) { pathsToApprove.append(path) }
+
         if let problem = file.modeProblem {
             problems.append("\(path) \(problem)")
         } else if matching.isEmpty {
             problems.append("no rule of \(GateConfiguration.rulesFile) matches \(path)")
         }
-        if !file.isDeleted, file.isUnseen, about.contains(where: { $0.rule.content != nil }) {
+        let hasContentRule = rulesForPath.contains { $0.rule.content != nil }
+        if hasContentRule, file.isContentHidden, !file.isDeleted {
             problems.append("the diff does not show the contents of \(path), so it may be of any class")
-            for changeClass in ChangeClass.allCases { touch(changeClass, path, "cannot be seen") }
+            addTouches(of: ChangeClass.allCases, path: path, why: "cannot be seen")
         }
     }
 
-    private mutating func touch(_ changeClass: ChangeClass, _ path: String, _ why: String) {
-        let touch = Touch(changeClass: changeClass, path: path, why: why)
-        if !touches.contains(touch) { touches.append(touch) }
+    /// Returns the rules that have no `content` expression, or whose expression matches a line of the file.
+    private static func rules(_ rules: [CompiledRule], matchingContentOf file: ChangedFile) -> [Rules.Rule] {
+        let matching = rules.filter { rule, expression in
+            rule.content == nil || file.contains(expression, includingUnchangedLines: rule.readsWholeFile)
+        }
+        return matching.map(\.rule)
+    }
+
+    /// Whether some of a file's rules match by path alone, and all such rules say that the file is harmless.
+    private static func declareHarmless(_ rules: [Rules.Rule]) -> Bool {
+        let pathRules = rules.filter { $0.content == nil }
+        return !pathRules.isEmpty && pathRules.allSatisfy(\.classes.isEmpty)
+    }
+
+    private mutating func addTouches(of classes: [ChangeClass], path: String, why: String) {
+        for changeClass in classes {
+            let touch = Touch(changeClass: changeClass, path: path, why: why)
+            if !touches.contains(touch) { touches.append(touch) }
+        }
     }
 }
 
 extension ChangedFile {
-    /// Whether an expression matches one of the changed lines, or with `anywhere` any line.
-    fileprivate func contains(_ expression: Regex<AnyRegexOutput>?, anywhere: Bool) -> Bool {
+    /// Whether an expression matches a removed or added line, or optionally an unchanged line.
+    fileprivate func contains(_ expression: Regex<AnyRegexOutput>?, includingUnchangedLines: Bool) -> Bool {
         guard let expression else { return false }
-        return (removed + added + (anywhere ? unchanged : [])).contains { $0.contains(expression) }
+        let lines = removed + added + (includingUnchangedLines ? unchanged : [])
+        return lines.contains { $0.contains(expression) }
     }
 }
 
 extension RecoveryMap {
-    /// Whether a change to this map is only in the columns that `drillctl map update` writes.
+    /// Whether the file is the map, and has changed only in the columns that `drillctl map update` writes.
     func isWrittenByDrills(_ file: ChangedFile) -> Bool {
-        guard file.path == GateConfiguration.mapFile, !file.isNew, !file.isDeleted, !file.isUnseen,
-            file.oldMode == file.newMode, !file.added.isEmpty,
-            // The line numbers must agree, because a row that is moved out of its table is no longer a row.
-            file.removedAt == file.addedAt
-        else { return false }
+        guard file.path == GateConfiguration.mapFile else { return false }
+        let isEditedInPlace = !file.isNew && !file.isDeleted && file.oldMode == file.newMode
+        guard isEditedInPlace, !file.isContentHidden, !file.added.isEmpty else { return false }
+        // The line numbers must agree, because a row that is moved out of its table is no longer a row.
+        guard file.removedAt == file.addedAt else { return false }
         return zip(file.removed, file.added).allSatisfy(differOnlyInWrittenColumns)
     }
 }

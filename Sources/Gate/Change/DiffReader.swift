@@ -3,6 +3,7 @@
 /// It counts the lines of each hunk, so that a file's content cannot be mistaken for the header of another file.
 struct DiffReader {
     private let lines: [Substring]
+    /// The index of the line that is read next.
     private var next = 0
 
     init(_ text: String) {
@@ -27,49 +28,67 @@ struct DiffReader {
         return files
     }
 
+    /// Reads the part of the diff that describes one file.
     private mutating func file() throws(GateError) -> ChangedFile {
-        guard let head = take("diff --git ") else { throw notUnderstood("expected a file header") }
+        guard let bothPaths = take("diff --git ") else { throw notUnderstood("expected a file header") }
         var file = ChangedFile(path: "")
-        var before: String?
-        var after: String?
+        let (oldPath, newPath) = try readHeader(into: &file)
+        file.path = try QuotedPath.parseRepeated(bothPaths)
+        guard [oldPath, newPath].allSatisfy({ $0 == nil || $0 == file.path }) else {
+            throw notUnderstood("two names for one file")
+        }
+        while let ranges = take("@@ -") { try readHunk(ranges, into: &file) }
+        // For a file in Git LFS, the diff shows only a pointer to the content.
+        if [file.added.first, file.unchanged.first].contains("version https://git-lfs.github.com/spec/v1") {
+            file.isContentHidden = true
+        }
+        return file
+    }
+
+    /// Reads the lines between `diff --git` and the first hunk, and returns the paths after `---` and `+++`.
+    private mutating func readHeader(into file: inout ChangedFile) throws(GateError)
+        -> (oldPath: String?, newPath: String?)
+    {
+        var oldPath: String?
+        var newPath: String?
         while let line, !line.hasPrefix("diff --git "), !line.hasPrefix("@@") {
-            if let mode = take("old mode ") {
-                file.oldMode = String(mode)
-            } else if let mode = take("new mode ") {
-                file.newMode = String(mode)
-            } else if let mode = take("deleted file mode ") {
-                file.oldMode = String(mode)
-                file.isDeleted = true
-            } else if let mode = take("new file mode ") {
-                file.newMode = String(mode)
-                file.isNew = true
-            } else if let index = take("index ") {
-                let words = index.split(separator: " ")
-                if words.count == 2 {
-                    file.oldMode = String(words[1])
-                    file.newMode = String(words[1])
-                }
-            } else if let name = take("--- ") {
-                before = try side(name, "a/")
+            if takeModeLine(into: &file) { continue }
+            if let name = take("--- ") {
+                oldPath = try path(from: name, droppingPrefix: "a/")
             } else if let name = take("+++ ") {
-                after = try side(name, "b/")
-            } else if line.hasPrefix("Binary files ") {
-                file.isUnseen = true
-                next += 1
+                newPath = try path(from: name, droppingPrefix: "b/")
+            } else if take("Binary files ") != nil {
+                file.isContentHidden = true
             } else {
                 throw notUnderstood("\"\(line.prefix(60))\"")
             }
         }
-        file.path = try QuotedPath.twice(head)
-        guard [before, after].allSatisfy({ $0 == nil || $0 == file.path }) else {
-            throw notUnderstood("two names for one file")
+        return (oldPath, newPath)
+    }
+
+    /// Consumes the current line if it is a header line that can state the file's mode, and returns whether it was.
+    private mutating func takeModeLine(into file: inout ChangedFile) -> Bool {
+        if let mode = take("old mode ") {
+            file.oldMode = String(mode)
+        } else if let mode = take("new mode ") {
+            file.newMode = String(mode)
+        } else if let mode = take("deleted file mode ") {
+            file.oldMode = String(mode)
+            file.isDeleted = true
+        } else if let mode = take("new file mode ") {
+            file.newMode = String(mode)
+            file.isNew = true
+        } else if let index = take("index ") {
+            // If the mode is unchanged, the line is `index OLD..NEW MODE`.
+            let words = index.split(separator: " ")
+            if words.count == 2 {
+                file.oldMode = String(words[1])
+                file.newMode = String(words[1])
+            }
+        } else {
+            return false
         }
-        while let range = take("@@ -") { try hunk(range, into: &file) }
-        // Of a file in Git LFS, the diff shows only the pointer.
-        if [file.added.first, file.unchanged.first].contains("version https://git-lfs.github.com/spec/v1") {
-            file.isUnseen = true
-        }
-        return file
+        return true
     }
 
     /// Consumes the current line if it has this prefix, and returns the rest of it; nil otherwise.
@@ -79,36 +98,38 @@ struct DiffReader {
         return line.dropFirst(prefix.count)
     }
 
-    /// A name after `---` or `+++`; nil for `/dev/null`.
-    private func side(_ text: Substring, _ prefix: String) throws(GateError) -> String? {
-        // Git ends a name that has spaces with a tab.
+    /// Parses the path after `---` or `+++`; nil for `/dev/null`.
+    private func path(from text: Substring, droppingPrefix prefix: String) throws(GateError) -> String? {
+        // Git appends a tab to a name that contains spaces.
         let text = text.last == "\t" ? text.dropLast() : text
         if text == "/dev/null" { return nil }
-        let name = try QuotedPath.whole(text)
+        let name = try QuotedPath.parse(text)
         guard name.hasPrefix(prefix) else { throw notUnderstood("a name without \(prefix)") }
         return String(name.dropFirst(2))
     }
 
-    private mutating func hunk(_ range: Substring, into file: inout ChangedFile) throws(GateError) {
-        let words = range.split(separator: " ")
-        guard words.count >= 3, words[2] == "@@", words[1].hasPrefix("+"), var old = Side(words[0]),
-            var new = Side(words[1].dropFirst())
+    /// Reads one hunk; `ranges` is its header after `@@ -`, such as `12,3 +12,4 @@`.
+    private mutating func readHunk(_ ranges: Substring, into file: inout ChangedFile) throws(GateError) {
+        let words = ranges.split(separator: " ")
+        guard words.count >= 3, words[2] == "@@", words[1].hasPrefix("+"),
+            var old = HunkCursor(words[0]), var new = HunkCursor(words[1].dropFirst())
         else { throw notUnderstood("a hunk without its lengths") }
-        while old.left > 0 || new.left > 0 {
+        while old.hasLines || new.hasLines {
             guard let line else { throw notUnderstood("it ends in the middle of a hunk") }
-            // By bytes, because the leading `+`, `-` or space and a combining character after it are one Character.
+            // Drops a byte and not a Character: Swift joins the leading `+`, `-` or space with a combining mark.
             let text = String(Substring(line.utf8.dropFirst()))
             switch line.utf8.first.map(Unicode.Scalar.init) {
-            case "-" where old.left > 0:
+            case "-" where old.hasLines:
                 file.removed.append(text)
-                file.removedAt.append(old.pass())
-            case "+" where new.left > 0:
+                file.removedAt.append(old.advance())
+            case "+" where new.hasLines:
                 file.added.append(text)
-                file.addedAt.append(new.pass())
-            case " " where old.left > 0 && new.left > 0, nil where old.left > 0 && new.left > 0:
+                file.addedAt.append(new.advance())
+            case " " where old.hasLines && new.hasLines, nil where old.hasLines && new.hasLines:
                 file.unchanged.append(text)
-                _ = (old.pass(), new.pass())
-            case "\\": break
+                old.advance()
+                new.advance()
+            case "\\": break  // This is git's note "\ No newline at end of file".
             default: throw notUnderstood("a line that does not belong to its hunk")
             }
             next += 1
@@ -116,26 +137,28 @@ struct DiffReader {
         while line?.hasPrefix("\\") == true { next += 1 }
     }
 
-    /// One side of a hunk: the line that is next there, and how many are left.
-    private struct Side {
-        private(set) var next: Int
-        private(set) var left: Int
+    /// The position within a hunk, in either the old or the new file.
+    private struct HunkCursor {
+        private var lineNumber: Int
+        private var remainingLines: Int
 
-        /// Reads `12,3`; the length is 1 if it is left out.
+        var hasLines: Bool { remainingLines > 0 }
+
+        /// Parses a first line and a length, such as `12,3`; the length is 1 if it is left out.
         init?(_ text: Substring) {
             let parts = text.split(separator: ",")
-            guard 1...2 ~= parts.count, let first = UInt32(parts[0]),
-                let count = parts.count == 1 ? 1 : UInt32(parts[1])
-            else { return nil }
-            next = Int(first)
-            left = Int(count)
+            guard 1...2 ~= parts.count, let first = UInt32(parts[0]) else { return nil }
+            guard let count = parts.count == 1 ? 1 : UInt32(parts[1]) else { return nil }
+            lineNumber = Int(first)
+            remainingLines = Int(count)
         }
 
         /// Moves past a line, and returns its number.
-        mutating func pass() -> Int {
-            next = next + 1
-            left = left - 1
-            return next - 1
+        @discardableResult
+        mutating func advance() -> Int {
+            lineNumber += 1
+            remainingLines -= 1
+            return lineNumber - 1
         }
     }
 }

@@ -2,32 +2,33 @@ import DrillManifest
 package import Evidence
 import Foundation
 
-/// What `drillctl gate` can do beyond deciding, on the machine that has the key.
+/// The parts of `drillctl gate --run` and `--approve`, which run on the machine that has the signing key.
 extension GateCommand {
-    /// The options that were given and that `--run` cannot follow, since it drills here and prints as it goes.
+    /// The given options that conflict with `--run`, which always drills in this repository and prints its progress.
     package var optionsOnlyForDeciding: [String] {
-        [
+        let isGiven = [
             "--repository": repository != ".", "--evidence": evidence != nil, "--json": json,
             "--trusted-head": trustedHead != nil,
-        ].filter(\.value).keys.sorted()
+        ]
+        return isGiven.filter(\.value).keys.sorted()
     }
 
-    /// What the evidence folder lacks.
+    /// Finds out which verdicts the change still needs.
     package func shortfall(signedBy key: SigningKey?) throws -> Shortfall {
-        try Shortfall(of: promotion(isForRun: true), key: key)
+        try Shortfall.find(in: promotion(isForRun: true), key: key)
     }
 
-    /// The same command as CI runs it.
+    /// A copy of this command that counts only signed evidence, as in CI.
     package var requiringSignature: GateCommand {
         var command = self
         command.requireSignature = true
         return command
     }
 
-    /// Signs that a person has approved the changed files with a digest, and returns their paths.
+    /// Commits a signed approval of the changed files that have this digest, and returns their paths.
     package func approve(_ digest: String, signedBy key: SigningKey?) throws -> [String] {
         let promotion = try promotion(isForRun: true)
-        let approvals = [promotion.approval, promotion.outcomeApproval].compactMap(\.self)
+        let approvals = [promotion.fileApproval, promotion.outcomeApproval].compactMap(\.self)
         guard let approval = approvals.first(where: { $0.digest == digest }) ?? approvals.first else {
             throw GateError("no file of this change needs a person's approval")
         }
@@ -41,17 +42,17 @@ extension GateCommand {
                 "\(SigningKey.standardPath()) is not a key of \(GateConfiguration.keysFolder) in the base, and only such a key "
                     + "can approve; name one in DRILL_KEY")
         }
-        try EvidenceBranch(of: promotion.lab.changed.repository)
-            .approve(approval.subject, of: approval.files, signedBy: key, trusting: promotion.sealers)
+        try EvidenceBranch.read(from: promotion.lab.changed.repository)
+            .approve(approval.subject, of: approval.files, signedBy: key, trusting: promotion.branchKeys)
         return approval.files
     }
 
-    /// Has the next `git push` carry the evidence branch, and tells the user what was changed for that.
+    /// Sets up git's pre-push hook, so that the next `git push` also sends the evidence branch.
     package func preparePush(isAccepted: Bool) throws {
         let repository = try Repository(around: repository)
         let decision = isAccepted ? "accepted" : "refused"
-        try EvidenceBranch(of: repository).catchUp()
-        // In a Mac's VM this repository is a copy, so the wrapper runs the script in the real one.
+        try EvidenceBranch.read(from: repository).catchUp()
+        // In a Mac's VM this repository is a copy, so this leaves a file that asks the Mac to set up the hook.
         guard Settings.current.variables["DRILL_VM_PROJECT", default: ""].isEmpty else {
             let folder = URL(filePath: "\(repository.path)/.git/mac")
             try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

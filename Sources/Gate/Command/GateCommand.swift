@@ -53,54 +53,64 @@ package struct GateCommand: ParsableCommand {
     @Flag(help: "Print one JSON object.") var json = false
     @Option(help: ArgumentHelp("Write a JUnit report as well.", valueName: "file")) var junit: String?
 
-    /// Required by ArgumentParser.
+    /// Creates the command; ArgumentParser requires this initializer.
     package init() {}
 
     /// Judges the change, prints the decision, and exits with its status.
     package func run() throws {
-        let told: DecisionJSON
-        do {
-            let promotion = try promotion(isForRun: false)
-            let changed = promotion.lab.changed
-            let supply = promotion.supply()
-            told = DecisionJSON(
-                promotion.decision, base: changed.base, head: try changed.repository.commit("HEAD"),
-                supply: supply)
-            if !json { print(DecisionText.text(of: promotion.decision, supply: supply), terminator: "") }
-        } catch {
-            told = DecisionJSON(cannotTell: "\(error)")
-            Self.tell("cannot tell: \(error)")
-        }
-        if json { print(try EvidenceJSON.text(told)) }
-        if let junit {
-            do {
-                try Data(JUnit.text(of: told).utf8).write(to: URL(filePath: junit))
-            } catch {
-                Self.tell("cannot write \(junit): \(error.localizedDescription)")
-                throw ExitCode(2)
-            }
-        }
-        // A decision that could not be written must not count as one.
+        let report = decideAndPrintText()
+        if json { print(try EvidenceJSON.text(report)) }
+        if let junit { try writeJUnit(report, to: junit) }
+        // If the decision could not be printed, the exit status must not report a decision.
         if let error = ProgramOutput.flush() {
-            Self.tell("the output could not be written: \(String(cString: strerror(error)))")
+            Self.printError("the output could not be written: \(String(cString: strerror(error)))")
             throw ExitCode(2)
         }
-        switch told.decision {
+        switch report.decision {
         case "accept": return
         case "refuse": throw ExitCode(1)
         default: throw ExitCode(2)
         }
     }
 
+    /// Runs the gate with this command's options.
     func promotion(isForRun: Bool) throws -> Promotion {
-        try Promotion(
+        let isInCI = Settings.current.variables["CI"] == "true"
+        let request = Promotion.Request(
             repository: repository, base: base, evidence: evidence, trustedHead: trustedHead,
-            requiresSignature: requireSignature || Settings.current.variables["CI"] == "true",
-            decided: decided, asked: Set(classes), isForRun: isForRun)
+            requiresSignature: requireSignature || isInCI, decided: decided, asked: Set(classes),
+            isForRun: isForRun)
+        return try Promotion.decide(request)
+    }
+
+    /// Decides, and prints the decision as text unless `--json` is given; an error becomes the answer "cannot tell".
+    private func decideAndPrintText() -> DecisionJSON {
+        do {
+            let promotion = try promotion(isForRun: false)
+            let changed = promotion.lab.changed
+            let nextSteps = promotion.nextSteps()
+            let head = try changed.repository.commit("HEAD")
+            if !json {
+                print(DecisionText.text(of: promotion.decision, nextSteps: nextSteps), terminator: "")
+            }
+            return DecisionJSON(promotion.decision, base: changed.base, head: head, nextSteps: nextSteps)
+        } catch {
+            Self.printError("cannot tell: \(error)")
+            return DecisionJSON(cannotTell: "\(error)")
+        }
+    }
+
+    private func writeJUnit(_ report: DecisionJSON, to path: String) throws {
+        do {
+            try Data(JUnit.text(of: report).utf8).write(to: URL(filePath: path))
+        } catch {
+            Self.printError("cannot write \(path): \(error.localizedDescription)")
+            throw ExitCode(2)
+        }
     }
 
     /// Writes a line to standard error; errors are ignored, because its reader may be gone.
-    private static func tell(_ line: String) {
+    private static func printError(_ line: String) {
         try? FileHandle.standardError.write(contentsOf: Data("gate: \(line.withoutControls)\n".utf8))
     }
 }

@@ -3,7 +3,7 @@ package import Evidence
 package import Foundation
 import Runbooks
 
-/// What the evidence folder lacks for a change, as `drillctl gate --run` needs to know it.
+/// The verdicts that a change still needs, which `drillctl gate --run` then produces.
 package struct Shortfall {
     /// One verdict that is missing.
     package struct Item: Sendable, Equatable {
@@ -11,21 +11,21 @@ package struct Shortfall {
 
         package let kind: Kind
         package let profile: String
-        /// The drill or the fidelity gate.
+        /// The name of the drill or the fidelity gate, or `Apply`.
         package let name: String
-        /// The drill's case, or that of `Apply` unless it is the plain one; empty for the others.
+        /// The name of the case; empty for a fidelity gate and for the plain case of `Apply`.
         package let `case`: String
         /// For `Apply`, how the change is applied.
         package let changeCase: ChangeCase
-        /// How long it took when it last had a result, in seconds.
+        /// The duration of the last run that passed or failed, in seconds.
         package let lastSeconds: Double?
-        /// Whether its last try has shown that it needs machines which enforce a memory limit.
+        /// Whether the last run showed that the case needs machines that enforce a memory limit.
         package let needsLimits: Bool
     }
 
     package let items: [Item]
-    /// What would keep the gate from accepting the change whatever is run, each with what to do.
-    package private(set) var obstacles: [String]
+    /// The problems that running drills cannot fix, each with advice for the user.
+    package let obstacles: [String]
     private let promotion: Promotion
 
     /// The commit that the change is compared with.
@@ -33,120 +33,157 @@ package struct Shortfall {
     /// The project's top folder.
     package var project: String { promotion.lab.project.repository.path }
     /// Whether the base trusts a key, so that evidence can count in CI.
-    package var isSigned: Bool { !promotion.keys.isEmpty }
+    package var isSigned: Bool { !promotion.applicable.keys.isEmpty }
 
-    init(of promotion: Promotion, key: SigningKey?) throws {
-        self.promotion = promotion
-        let decision = promotion.decision
-        items = decision.drills.flatMap { Self.items(of: $0, in: promotion) }
-        let lasting = decision.drills.flatMap(\.cases).flatMap(\.obstacles).filter {
-            $0.remedy == .restoreControls
+    /// Lists the missing verdicts of a decision, and the problems that would make it useless to run them.
+    ///
+    /// - Parameter key: The key that would sign the new evidence.
+    static func find(in promotion: Promotion, key: SigningKey?) throws -> Shortfall {
+        let items = promotion.decision.drills.flatMap { drill in
+            drill.cases.flatMap { drillCase in missingItems(for: drillCase, of: drill, in: promotion) }
         }
-        let ungranted = decision.drills.flatMap {
-            promotion.configuration.ungranted(in: $0.profile, for: $0.classes)
-        }
-        // Only a verdict tells whether a stand-in can represent its kind of fault.
-        let unfaithful = decision.drills.flatMap(\.cases).flatMap(\.obstacles).filter {
-            $0.remedy == .faithfulness
-        }
-        obstacles = decision.reasons
-        for words in (lasting + (ungranted.isEmpty ? unfaithful : [])).map(\.words) + ungranted
-        where !obstacles.contains(words) {
-            obstacles.append(words)
-        }
-        if let digest = promotion.missingApproval?.digest { obstacles.append(Supply.approve(digest)) }
-        if isSigned, !decision.drills.isEmpty, key.map({ promotion.keys.contains($0.publicKey) }) != true {
-            obstacles.append(
-                "\(SigningKey.standardPath()) is "
-                    + "\(key == nil ? "missing" : "not a key of \(GateConfiguration.keysFolder)"), so CI "
-                    + "would not accept the evidence: put a trusted key there, or name one in DRILL_KEY")
-        }
-        if isSigned { obstacles += promotion.folders.compactMap(\.backupOutputProblem) }
-        if !items.isEmpty { obstacles += try Self.misplaced(in: promotion) }
+        var obstacles = decisionObstacles(in: promotion) + publishingObstacles(in: promotion, key: key)
+        if !items.isEmpty { obstacles += try workingTreeObstacles(in: promotion) }
+        return Shortfall(items: items, obstacles: obstacles, promotion: promotion)
     }
 
     /// Commits the evidence folders to the evidence branch; returns whether there was something new.
     ///
-    /// - Parameter screen: Gets the files that are new to the branch, and throws if they must not be on it.
+    /// - Parameter screen: Receives the files that are new to the branch, and throws if they must not be committed.
     package func publish(signedBy key: SigningKey?, screen: ([URL]) throws -> Void) throws -> Bool {
-        guard let key, promotion.keys.contains(key.publicKey) else { return false }
-        return try promotion.folders.reversed().map {
-            try EvidenceBranch(of: promotion.lab.changed.repository)
-                .publish($0, signedBy: key, trusting: promotion.sealers, screen: screen)
-        }.contains(true)
+        guard let key, promotion.applicable.keys.contains(key.publicKey) else { return false }
+        var hasCommitted = false
+        for folder in promotion.folders.reversed() {
+            // Each commit moves the branch, so the branch is read again for each folder.
+            let branch = try EvidenceBranch.read(from: promotion.lab.changed.repository)
+            if try branch.publish(folder, signedBy: key, trusting: promotion.branchKeys, screen: screen) {
+                hasCommitted = true
+            }
+        }
+        return hasCommitted
     }
 
-    private static func items(of finding: DrillFinding, in promotion: Promotion) -> [Item] {
-        let kind: Item.Kind =
-            finding.section != nil ? .drill : finding.drill == Verdict.applySuite ? .apply : .fidelityGate
-        return finding.cases.flatMap { one in
-            let name = kind == .drill || one.changeCase != .plain ? one.name : ""
-            let tries = promotion.verdicts.filter {
-                $0.profile == finding.profile && $0.drill == finding.drill
-                    && (kind != .drill || $0.case == name)
-                    && $0.changeCase.afterDrill == one.changeCase.afterDrill
-            }
-            let last = tries.last { $0.result != .unproven }
-            let cures: [(Item.Kind, [Obstacle.Remedy])] = [
-                (.control, [.control, .signControl]), (kind, [.drill, .sign]),
-            ]
-            return cures.compactMap { kind, remedies in
-                one.obstacles.first { remedies.contains($0.remedy) }.map { _ in
-                    Item(
-                        kind: kind, profile: finding.profile, name: finding.drill, case: name,
-                        changeCase: one.changeCase,
-                        lastSeconds: last?.seconds, needsLimits: tries.last?.cause == .memoryLimit)
-                }
-            }
+    /// Lists the runs that one case still needs: its control, the case itself, both or neither.
+    private static func missingItems(
+        for drillCase: RequiredDrill.Case, of drill: RequiredDrill, in promotion: Promotion
+    ) -> [Item] {
+        let kind = kind(of: drill)
+        let caseName = kind == .drill || drillCase.changeCase != .plain ? drillCase.name : ""
+        let earlierRuns = promotion.verdicts.filter { verdict in
+            let isSameDrill = verdict.profile == drill.profile && verdict.drill == drill.drill
+            let isSameCase = kind != .drill || verdict.case == caseName
+            return isSameDrill && isSameCase
+                && verdict.changeCase.afterDrill == drillCase.changeCase.afterDrill
+        }
+        let lastWithResult = earlierRuns.last { $0.result != .unproven }
+        var missingKinds: [Item.Kind] = []
+        if drillCase.needs(anyOf: [.control, .signedControl]) { missingKinds.append(.control) }
+        if drillCase.needs(anyOf: [.drill, .signedDrill]) { missingKinds.append(kind) }
+        return missingKinds.map { missingKind in
+            Item(
+                kind: missingKind, profile: drill.profile, name: drill.drill, case: caseName,
+                changeCase: drillCase.changeCase, lastSeconds: lastWithResult?.seconds,
+                needsLimits: earlierRuns.last?.cause == .memoryLimit)
         }
     }
 
-    /// Says which working trees are not as the gate will want them; a drill takes them as they are.
-    private static func misplaced(in promotion: Promotion) throws -> [String] {
+    private static func kind(of drill: RequiredDrill) -> Item.Kind {
+        if drill.section != nil { return .drill }
+        return drill.isApply ? .apply : .fidelityGate
+    }
+
+    /// Lists the reasons for the refusal that new verdicts would not remove.
+    private static func decisionObstacles(in promotion: Promotion) -> [String] {
+        let decision = promotion.decision
+        let caseObstacles = decision.drills.flatMap(\.cases).flatMap(\.obstacles)
+        let damagedControls = caseObstacles.filter { $0.remedy == .restoreControls }.map(\.message)
+        var standInProblems = decision.drills.flatMap { drill in
+            promotion.applicable.configuration.missingGrants(in: drill.profile, for: drill.classes)
+        }
+        if standInProblems.isEmpty {
+            // A granted stand-in may still be unable to represent a kind of fault, and only a verdict shows that.
+            standInProblems = caseObstacles.filter { $0.remedy == .realComponentOrGrant }.map(\.message)
+        }
+        var obstacles = decision.reasons
+        for message in damagedControls + standInProblems where !obstacles.contains(message) {
+            obstacles.append(message)
+        }
+        if let digest = promotion.missingApproval?.digest { obstacles.append(NextSteps.approve(digest)) }
+        return obstacles
+    }
+
+    /// Lists the reasons why new evidence could not be signed and committed for CI.
+    private static func publishingObstacles(in promotion: Promotion, key: SigningKey?) -> [String] {
+        let trustedKeys = promotion.applicable.keys
+        guard !trustedKeys.isEmpty else { return [] }
+        var obstacles: [String] = []
+        let isKeyTrusted = key.map { trustedKeys.contains($0.publicKey) } ?? false
+        if !isKeyTrusted, !promotion.decision.drills.isEmpty {
+            let problem = key == nil ? "missing" : "not a key of \(GateConfiguration.keysFolder)"
+            obstacles.append(
+                "\(SigningKey.standardPath()) is \(problem), so CI "
+                    + "would not accept the evidence: put a trusted key there, or name one in DRILL_KEY")
+        }
+        return obstacles + promotion.folders.compactMap(\.backupOutputProblem)
+    }
+
+    /// Lists the working trees that differ from the commits that the gate judges.
+    ///
+    /// A drill uses the files of the working trees, so its verdict would not count.
+    private static func workingTreeObstacles(in promotion: Promotion) throws -> [String] {
         let changed = promotion.lab.changed
-        let project = promotion.lab.project
-        var found: [String] = []
+        var obstacles: [String] = []
         if !changed.repository.isAncestor(changed.base, of: "HEAD") {
-            found.append(
+            obstacles.append(
                 "\(changed.baseName) has commits that the change lacks: git merge \(changed.baseName)")
         }
-        let clones = Set(promotion.decision.drills.map(\.profile)).flatMap {
-            promotion.clones[$0, default: [:]].values
-        }
-        let members = Dictionary(([changed, project] + clones).map { ($0.repository.path, $0) }) { $1 }
-        for (path, member) in members.sorted(by: { $0.key < $1.key }) {
-            guard let content = WorkingTree.committedContent(of: path) else {
-                let files =
-                    (try? Git(in: path).entries(["status", "--porcelain", "-z", "--no-renames", "-uall"]))
-                    ?? []
-                let names = files.map { String($0.dropFirst("XY ".count)) }.inBrackets
-                found.append("\(path) has files that are not committed\(names): commit or stash them")
+        for member in repositoriesToDrill(in: promotion) {
+            let path = member.repository.path
+            guard let treeID = WorkingTree.committedContent(of: path) else {
+                let files = uncommittedFiles(in: path).inBrackets
+                obstacles.append("\(path) has files that are not committed\(files): commit or stash them")
                 continue
             }
-            if path != changed.repository.path, try content != member.repository.content(at: member.head) {
-                found.append(
+            if path != changed.repository.path, try treeID != member.repository.treeID(at: member.head) {
+                obstacles.append(
                     "\(path) differs from \(member.baseName): git -C \(path) switch --detach \(member.baseName)"
                 )
             }
         }
-        return found
+        return obstacles
+    }
+
+    /// Returns each repository that the required drills use once, sorted by path.
+    private static func repositoriesToDrill(in promotion: Promotion) -> [LabRepositories.Member] {
+        let profiles = Set(promotion.decision.drills.map(\.profile))
+        let clones = profiles.flatMap { promotion.applicable.clones[$0, default: [:]].values }
+        var membersByPath: [String: LabRepositories.Member] = [:]
+        for member in [promotion.lab.changed, promotion.lab.project] + clones {
+            membersByPath[member.repository.path] = member
+        }
+        return membersByPath.sorted { $0.key < $1.key }.map(\.value)
+    }
+
+    private static func uncommittedFiles(in folder: String) -> [String] {
+        let entries = try? Git(in: folder).entries(["status", "--porcelain", "-z", "--no-renames", "-uall"])
+        // Each entry begins with two status letters and a space.
+        return (entries ?? []).map { String($0.dropFirst("XY ".count)) }
     }
 }
 
 extension GateConfiguration {
-    /// Says which stand-ins of a profile matter for some classes, and have no valid grant for them.
-    fileprivate func ungranted(in profile: String, for classes: [ChangeClass]) -> [String] {
-        (standIns[profile]?.components ?? []).filter { $0.kind != .same }.flatMap { part in
-            classes.filter { changeClass in
-                part.changeClasses.contains(changeClass)
-                    && !policy.grants.contains {
-                        $0.component == part.component && $0.classes.contains(changeClass)
-                            && $0.covers(part.standIn) && $0.expires >= Day(Date())
-                    }
-            }.map {
-                "\(part.standIn ?? "nothing") stands in for \(part.component), which does not count for class \($0): "
-                    + "grant it in \(GateConfiguration.policyFile)"
+    /// Returns a message for each stand-in of a profile that needs a grant for one of these classes, and has none.
+    fileprivate func missingGrants(in profile: String, for classes: [ChangeClass]) -> [String] {
+        var messages: [String] = []
+        for part in components(of: profile) where part.kind != .same {
+            for changeClass in classes where part.changeClasses.contains(changeClass) {
+                let grants = policy.grants(for: part.standIn, replacing: part.component, in: changeClass)
+                if grants.contains(where: { $0.isValid(at: Date()) }) { continue }
+                messages.append(
+                    "\(part.standIn ?? "nothing") stands in for \(part.component), which does not count for class \(changeClass): "
+                        + "grant it in \(GateConfiguration.policyFile)")
             }
         }
+        return messages
     }
 }

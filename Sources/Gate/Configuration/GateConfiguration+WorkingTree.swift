@@ -2,7 +2,7 @@ import Foundation
 import Runbooks
 
 extension GateConfiguration {
-    /// Why the gate could not decide by a project's rules, policy, map and parity manifests; nil if it could.
+    /// Returns the first error in a project's rules, policy, map or parity manifests; nil if all can be read.
     package static func problem(in project: String) -> String? {
         do throws(GateError) {
             _ = try GateConfiguration(in: project)
@@ -12,12 +12,14 @@ extension GateConfiguration {
         }
     }
 
-    /// What a project's policy leaves out, and how to add it.
+    /// Returns hints about the change classes for which a project's policy should require `Apply`.
     package static func omissions(in project: String) -> [String] {
         guard let configuration = try? GateConfiguration(in: project) else { return [] }
-        return configuration.unappliedClasses(among: Set(configuration.rules.rules.flatMap(\.classes)))
+        let classes = Set(configuration.rules.rules.flatMap(\.classes))
+        return configuration.unappliedClasses(among: classes)
     }
 
+    /// Reads the configuration from a project's working tree.
     private init(in project: String) throws(GateError) {
         try self.init { path throws(GateError) in
             guard let text = try? String(contentsOfFile: "\(project)/\(path)", encoding: .utf8) else {

@@ -3,7 +3,7 @@ import Evidence
 import Runbooks
 import StrictYAML
 
-/// The files that the gate decides by, all from one revision.
+/// The rules, the policy, the map and the profiles of one revision, which together control the gate.
 package struct GateConfiguration: Sendable {
     /// The path of the rules.
     static let rulesFile = ".gate/rules.yml"
@@ -13,8 +13,8 @@ package struct GateConfiguration: Sendable {
     static let keysFolder = ".gate/keys"
     /// The path of the map.
     static let mapFile = "RECOVERY_MAP.md"
-    /// What judges a change in any repository: the gate's own files, and those of the CI that runs it.
-    private static let judging = [
+    /// The files of the gate and of CI systems, whose changes always need a person's approval.
+    private static let gateAndCIPaths = [
         ".gate", mapFile, ".github/workflows", ".github/actions", ".gitea/workflows", ".forgejo/workflows",
         ".gitlab-ci.yml", ".woodpecker", ".woodpecker.yml", ".woodpecker.yaml", ".drone.yml", ".circleci",
         "Jenkinsfile",
@@ -25,23 +25,25 @@ package struct GateConfiguration: Sendable {
     let map: RecoveryMap
     /// The stand-ins of each profile.
     let standIns: [String: ParityManifest]
-    /// The map's profiles.
+    /// The profiles that the map or the policy names.
     let profiles: [String: ProfileOutline]
-    /// The same as the other side of the change has them, since a new or deleted file is only on one side.
-    var otherSide: [ProfileOutline] = []
-    /// The clone that the change is in; nil if it is in the project.
+    /// The profiles after the change if this is the base's configuration, and otherwise the profiles before it.
+    ///
+    /// Both revisions are needed because a new or deleted file exists in only one of them.
+    var profilesOfOtherRevision: [ProfileOutline] = []
+    /// The seeded clone that contains the change; nil if the change is in the project itself.
     var clone: ChangedClone?
 
-    /// Those whose verdicts are bound to their whole folder and to the Ansible collection.
+    /// The profiles with a manifest, whose verdicts depend on their whole folder and on the Ansible collection.
     var manifestProfiles: Set<String> { Set(profiles.filter(\.value.materials.coversWholeFolder).keys) }
-    /// Those that are in a user's own repository, and not beside the harness.
+    /// The profiles that are in a user's repository, rather than in the repository of drillctl itself.
     var usersProfiles: [String: ProfileMaterials] { profiles.mapValues(\.materials).filter(\.value.isUsers) }
 
     /// Reads the configuration from the texts of its files.
     ///
     /// - Parameters:
-    ///   - paths: the revision's regular files, among which the scripts of probes and faults are looked for.
-    ///   - links: the targets of its symbolic links, by their paths.
+    ///   - paths: the revision's regular files, which include the scripts of probes and faults.
+    ///   - links: the targets of the revision's symbolic links, by their paths.
     ///   - read: returns the text of the file at a path; throws if there is none.
     /// - Throws: ``GateError`` naming the file that cannot be read, and why.
     init(
@@ -50,19 +52,15 @@ package struct GateConfiguration: Sendable {
     ) throws(GateError) {
         rules = try GateConfiguration.decode(GateConfiguration.rulesFile, read, as: Rules.init)
         policy = try GateConfiguration.decode(GateConfiguration.policyFile, read, as: Policy.init)
-        let text = try read(GateConfiguration.mapFile)
-        do throws(RunbookError) {
-            map = try RecoveryMap(text: text, name: GateConfiguration.mapFile)
-        } catch {
-            throw GateError("the map cannot be read: \(error.description)")
-        }
+        map = try GateConfiguration.parseMap(read(GateConfiguration.mapFile))
         var standIns: [String: ParityManifest] = [:]
         var profiles: [String: ProfileOutline] = [:]
-        // A profile that `init` has just drafted may have no drill yet.
-        let withoutDrills = policy.checks.keys.filter {
-            (try? read("drills/\($0)/\(ProfileMaterials.manifest)")) != nil
+        // A profile that `init` has just drafted may have no drill yet, so only the policy names it.
+        let policyProfiles = policy.checks.keys.filter { name in
+            let manifest = try? read("drills/\(name)/\(ProfileMaterials.manifest)")
+            return manifest != nil
         }
-        for name in Set(map.rows.map(\.profile) + withoutDrills) {
+        for name in Set(map.rows.map(\.profile) + policyProfiles) {
             let profile = ProfileOutline(profile: name, among: paths, links: links) { try? read($0) }
             profiles[name] = profile
             standIns[name] = try GateConfiguration.decode(
@@ -77,50 +75,70 @@ package struct GateConfiguration: Sendable {
         self.profiles = profiles
     }
 
-    /// One line for each of a user's profiles whose policy lets changes of some of these classes pass without `Apply`.
+    /// Returns the components of production that a profile's `parity.yml` lists.
+    func components(of profile: String) -> [ParityManifest.Component] { standIns[profile]?.components ?? [] }
+
+    /// Returns a hint for each user's profile in which one of these classes can pass without `Apply`.
     func unappliedClasses(among classes: Set<ChangeClass>) -> [String] {
         usersProfiles.keys.sorted().compactMap { profile in
-            let missing = classes.sorted().filter {
-                // What is only planned cannot be applied.
-                let checks = policy.checks[profile]?[$0] ?? []
-                return $0.canBeApplied && !checks.contains(Verdict.applySuite) && !checks.contains("Plan")
-            }
+            let missing = classes.sorted().filter { changeClass in lacksApply(changeClass, in: profile) }
             guard let first = missing.first else { return nil }
-            return
-                "the gate does not apply changes of class \(missing.map(\.rawValue).joined(separator: ", ")), so it can miss lost data; "
+            let names = missing.map(\.rawValue).joined(separator: ", ")
+            return "the gate does not apply changes of class \(names), so it can miss lost data; "
                 + "add `Apply` for each in \(Self.policyFile), as in `checks: {\(profile): {\(first): [Apply]}}`"
         }
     }
 
-    /// Whether an edit of a file can outdate a verdict; no rule makes such a file harmless.
+    /// Whether the policy could require `Apply` for a class, but does not.
+    private func lacksApply(_ changeClass: ChangeClass, in profile: String) -> Bool {
+        let checks = policy.checks[profile]?[changeClass] ?? []
+        // A class that is checked with `Plan` cannot be applied in a lab.
+        return changeClass.canBeApplied && !checks.contains(Verdict.applySuite) && !checks.contains("Plan")
+    }
+
+    /// Whether editing a file can make a verdict outdated; a rule cannot declare such a file harmless.
     func bindsVerdicts(to path: String) -> Bool {
-        clone != nil || (profiles.values + otherSide).contains { $0.isBound(to: path) }
+        if clone != nil { return true }
+        return (profiles.values + profilesOfOtherRevision).contains { $0.isBound(to: path) }
     }
 
-    /// Whether a file takes part in judging changes; a person approves its own changes, whatever the rules say.
+    /// Whether a file affects how changes are judged; editing such a file always needs a person's approval.
     func judgesChanges(_ path: String) -> Bool {
-        if let clone { return clone.ownPath(of: path).lies(in: Self.judging) || clone.isNamedByChecks(path) }
-        return path.lies(in: Self.judging) || profiles.values.contains { $0.isJudged(by: path) }
+        if let clone {
+            return clone.pathInClone(of: path).lies(in: Self.gateAndCIPaths) || clone.isNamedByChecks(path)
+        }
+        return path.lies(in: Self.gateAndCIPaths) || profiles.values.contains { $0.isJudged(by: path) }
     }
 
-    /// The profiles that a file belongs to; empty if it is shared by all, as the harness is.
+    /// Returns the profiles that a file belongs to; empty for a file that all profiles share, such as the harness.
     func owners(of path: String) -> Set<String> {
         if let clone { return clone.profiles }
-        guard usersProfiles.isEmpty else {
-            return Set(usersProfiles.filter { path.hasPrefix($0.value.path("")) }.keys)
+        if !usersProfiles.isEmpty {
+            let owners = usersProfiles.filter { _, profile in path.hasPrefix(profile.path("")) }
+            return Set(owners.keys)
         }
+        // In the repository of drillctl itself, a profile's files are in `Fixtures/NAME/`.
         let folders = path.split(separator: "/").map(String.init)
         if folders.count > 2, folders[0] == "Fixtures" { return [folders[1]] }
         return folders.first == ProfileMaterials.sharedFolder ? manifestProfiles : []
     }
 
+    private static func parseMap(_ text: String) throws(GateError) -> RecoveryMap {
+        do throws(RunbookError) {
+            return try RecoveryMap(text: text, name: mapFile)
+        } catch {
+            throw GateError("the map cannot be read: \(error.description)")
+        }
+    }
+
+    /// Reads a YAML file and converts it to a value.
     private static func decode<File>(
         _ path: String, _ read: (String) throws(GateError) -> String,
-        as file: (YAMLNode) throws(YAMLError) -> File
+        as convert: (YAMLNode) throws(YAMLError) -> File
     ) throws(GateError) -> File {
         let text = try read(path)
         do throws(YAMLError) {
-            return try file(YAMLNode(parsing: text, file: path))
+            return try convert(YAMLNode(parsing: text, file: path))
         } catch {
             throw GateError(error.description)
         }

@@ -1,24 +1,25 @@
 import DrillManifest
 import Evidence
+import Foundation
 import Runbooks
 import StrictYAML
 
-/// Which evidence the gate accepts: `.gate/policy.yml`.
+/// The contents of `.gate/policy.yml`, which says what evidence the gate requires and accepts.
 struct Policy: Sendable {
-    /// A person's decision that a stand-in, or a lab that reaches some hosts, counts for some change classes, until a certain day.
+    /// A temporary permission to count verdicts from a lab that uses a stand-in or can reach outside hosts.
     struct Grant: Sendable {
         /// The `component` of a grant for hosts.
         static let downloads = "downloads"
 
-        /// The part of prod.
+        /// The component of production that the stand-in replaces.
         let component: String
-        /// The stand-in's name, with or without its version; nil if nothing stands in for the part.
+        /// The stand-in's name, with or without its version; nil if the lab simply lacks the component.
         let standIn: String?
         /// The hosts that a lab may reach during drills, as verdicts name them.
         let hosts: [String]
-        /// The classes that it counts for.
+        /// The change classes for which the grant applies.
         let classes: [ChangeClass]
-        /// The last day on which it is valid.
+        /// The last day on which the grant is valid.
         let expires: Day
 
         init(_ node: YAMLNode) throws(YAMLError) {
@@ -32,7 +33,7 @@ struct Policy: Sendable {
                 throw node.error("`hosts` belongs to a grant with `component: \(Self.downloads)`")
             }
             classes = try fields.require("classes").changeClasses()
-            // Only people read these two, but a grant that nobody answers for must not count.
+            // The gate does not use these two values, but every grant must say why it exists and who is responsible.
             for key in ["reason", "owner"] {
                 guard let text = try fields[key]?.string(), !text.allSatisfy(\.isWhitespace) else {
                     throw node.error("the grant for \(component) has no `\(key)`; every grant needs one")
@@ -45,20 +46,31 @@ struct Policy: Sendable {
             }
             self.expires = expires
         }
+
+        /// Whether the grant has not yet expired at a given time.
+        func isValid(at time: Date) -> Bool { expires >= Day(time) }
+
+        /// Whether the grant is for a stand-in, given by its name in a verdict; nil means that the lab lacks the component.
+        func covers(_ standIn: String?) -> Bool {
+            guard let granted = self.standIn else { return standIn == nil }
+            guard let standIn else { return false }
+            // The name in a verdict may end with a version.
+            return standIn == granted || standIn.hasPrefix(granted + " ")
+        }
     }
 
     /// How old a verdict may be, in days.
     let maxAgeDays: Int
     let grants: [Grant]
-    /// By profile and change class, what must have passed beside the drills: `Apply`, and fidelity gates.
+    /// The checks (`Apply` and fidelity gates) that must pass in addition to the drills, by profile and change class.
     let checks: [String: [ChangeClass: [String]]]
-    /// Whether each case of a manifest must once have failed with an empty section.
+    /// Whether each case of a manifest needs a control, which is a failed run with an empty runbook section.
     let emptySectionMustFail: Bool
-    /// Whether each variant of the bad night that applies to a case must have passed too.
+    /// Whether the bad-night variants of each required case must pass too.
     let badNightMustPass: Bool
-    /// Whether the variants of `Apply` must have passed too, wherever that is required.
+    /// Whether the bad-night variants of `Apply` must pass too, if `Apply` is required.
     let badNightOfApplyMustPass: Bool
-    /// Whether `Apply` must also have passed after each drill with real backups whose data the change touches.
+    /// Whether `Apply` must also pass on data from real backups, if the change touches that data.
     let realBackupsMustPass: Bool
 
     init(_ node: YAMLNode) throws(YAMLError) {
@@ -69,19 +81,34 @@ struct Policy: Sendable {
         maxAgeDays = try fields.require("maxAgeDays").int(in: 1...366)
         emptySectionMustFail = try fields["emptySectionMustFail"]?.bool() ?? false
         realBackupsMustPass = try fields["realBackupsMustPass"]?.bool() ?? false
-        let night = fields["badNightMustPass"]
-        let named = try (night?.isList == true ? night?.list() : nil)?.map { name throws(YAMLError) in
+        let badNight = try Self.parseBadNight(fields["badNightMustPass"])
+        badNightMustPass = badNight.forDrills
+        badNightOfApplyMustPass = badNight.forApply
+        grants = try (fields["grants"]?.list() ?? []).map(Grant.init)
+        checks = try Self.parseChecks(fields["checks"])
+    }
+
+    /// Returns the grants, including expired grants, that allow a stand-in for a component in a change class.
+    func grants(for standIn: String?, replacing component: String, in changeClass: ChangeClass) -> [Grant] {
+        grants.filter { $0.component == component && $0.classes.contains(changeClass) && $0.covers(standIn) }
+    }
+
+    /// Parses `badNightMustPass`, which is a list of `drills` and `Apply`, or a Boolean for the drills alone.
+    private static func parseBadNight(_ node: YAMLNode?) throws(YAMLError) -> (
+        forDrills: Bool, forApply: Bool
+    ) {
+        guard let node else { return (false, false) }
+        guard node.isList else { return (try node.bool(), false) }
+        let names = try node.list().map { name throws(YAMLError) in
             try name.choice("value", among: ["drills", Verdict.applySuite])
         }
-        badNightOfApplyMustPass = named?.contains(Verdict.applySuite) ?? false
-        if let named {
-            badNightMustPass = named.contains("drills")
-        } else {
-            badNightMustPass = try night?.bool() ?? false
-        }
-        grants = try (fields["grants"]?.list() ?? []).map(Grant.init)
+        return (names.contains("drills"), names.contains(Verdict.applySuite))
+    }
+
+    private static func parseChecks(_ node: YAMLNode?) throws(YAMLError) -> [String: [ChangeClass: [String]]]
+    {
         var checks: [String: [ChangeClass: [String]]] = [:]
-        for profile in try fields["checks"]?.entries() ?? [] {
+        for profile in try node?.entries() ?? [] {
             checks[profile.key] = [:]
             for entry in try profile.value.entries() {
                 let changeClass = try entry.keyNode.choice("change class", of: ChangeClass.self)
@@ -90,6 +117,6 @@ struct Policy: Sendable {
                 }
             }
         }
-        self.checks = checks
+        return checks
     }
 }

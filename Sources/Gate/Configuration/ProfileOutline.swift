@@ -3,56 +3,55 @@ import Evidence
 import Runbooks
 import StrictYAML
 
-/// What the files of a profile are for, as far as the gate can tell from its manifest.
+/// The roles of a profile's files, which the gate derives from the profile's manifest.
 struct ProfileOutline: Sendable {
     let materials: ProfileMaterials
-    /// Its cases, probes and stores; nil without a manifest that can be read.
+    /// The profile's cases, probes and stores; nil if it has no readable manifest.
     let checks: ManifestChecks?
-    /// Its `schema`; nil without such a manifest.
+    /// The manifest's `schema`; nil if the profile has no readable manifest.
     let version: ProfileManifest.Version?
     /// The runbook, and the files and folders that its steps may call.
-    private let runbook: [String]
-    /// The files that its verdicts are bound to as a whole.
-    private let bound: Set<String>
-    /// The files and folders that decide what its drills and checks must show.
-    private let judges: [String]
+    private let runbookPaths: [String]
+    /// The files in which any edit makes the profile's verdicts outdated.
+    private let boundPaths: Set<String>
+    /// The files and folders that define what the profile's drills and checks test.
+    private let judgingPaths: [String]
 
     /// Reads a profile in one revision.
     ///
     /// - Parameters:
     ///   - paths: The regular files of that revision.
     ///   - links: The targets of its symbolic links, by their paths.
-    ///   - read: The text of a regular file.
+    ///   - read: Returns the text of a regular file.
     init(
         profile name: String, among paths: [String], links: [String: String] = [:],
         reading read: @escaping (String) -> String?
     ) {
         let materials = ProfileMaterials(profile: name, reading: read)
         let files = LabFiles(of: materials, inProject: paths, links: links, reading: read)
-        let settings =
-            (try? files.manifest?.anyMapping()["runbook"]).flatMap { try? RunbookSettings($0) }
-            ?? RunbookSettings()
+        let runbookNode = try? files.manifest?.anyMapping()["runbook"]
+        let settings = runbookNode.flatMap { try? RunbookSettings($0) } ?? RunbookSettings()
         self.materials = materials
         checks = files.checks()
         let schema = try? files.manifest?.anyMapping()["schema"]?.int(in: 1...Int.max)
         version = schema.flatMap(ProfileManifest.Version.init)
-        runbook = ([settings.path] + settings.filesFromManifest).map(materials.plainPath)
-        bound = Set(files.binding().map(materials.path))
-        judges = files.needingApproval(with: checks).map(materials.plainPath)
+        runbookPaths = ([settings.path] + settings.filesFromManifest).map(materials.plainPath)
+        boundPaths = Set(files.binding().map(materials.path))
+        judgingPaths = files.needingApproval(with: checks).map(materials.plainPath)
     }
 
-    /// Whether an edit of a file can outdate one of its verdicts.
+    /// Whether editing a file can make one of the profile's verdicts outdated.
     func isBound(to path: String) -> Bool {
-        bound.contains(path) || path.lies(in: runbook)
-            || Material.allCases.contains { $0.holds(path, profile: materials) }
+        boundPaths.contains(path) || path.lies(in: runbookPaths)
+            || Material.allCases.contains { $0.includes(path, profile: materials) }
     }
 
-    /// Whether a file decides what its drills and checks must show.
-    func isJudged(by path: String) -> Bool { path.lies(in: judges) }
+    /// Whether a file defines what the profile's drills and checks test, as a probe's script does.
+    func isJudged(by path: String) -> Bool { path.lies(in: judgingPaths) }
 }
 
 extension ProfileMaterials {
-    /// A path of the manifest as git spells it: from the project's top folder, and without `./`.
+    /// Converts a path in the manifest to git's form: relative to the project's top folder, and without `./`.
     func plainPath(_ written: String) -> String {
         path(written).split(separator: "/").filter { $0 != "." }.joined(separator: "/")
     }

@@ -3,21 +3,21 @@ import DrillManifest
 import Runbooks
 import StrictYAML
 
-/// Which change classes a change touches: `.gate/rules.yml`.
+/// The contents of `.gate/rules.yml`, which assigns change classes to changed files.
 struct Rules: Sendable {
-    /// One rule; every rule that matches a file counts.
+    /// One rule; if several rules match a file, all of them apply.
     struct Rule: Sendable {
-        /// The classes of a file that matches; none for a harmless one.
+        /// The classes that a matching file touches; empty if the rule declares the file harmless.
         let classes: [ChangeClass]
-        /// Whether a person must decide on a change to such a file, whatever the drills show.
-        let needsDecision: Bool
-        /// The paths, as patterns.
+        /// Whether a person must approve a change to a matching file, even if all drills pass.
+        let needsApproval: Bool
+        /// The glob patterns of the paths that the rule matches.
         let paths: [String]
         /// A regular expression that one of the changed lines must match; nil if the path is enough.
         let content: String?
         /// Whether any line of the file may match ``content``, before or after the change.
         let readsWholeFile: Bool
-        /// Why, in a few words.
+        /// A short explanation, which the gate prints beside each matching file.
         let why: String
 
         init(_ node: YAMLNode) throws(YAMLError) {
@@ -26,33 +26,39 @@ struct Rules: Sendable {
             ])
             let harmless = try fields["harmless"]?.bool() ?? false
             classes = try fields["classes"]?.changeClasses() ?? []
-            needsDecision = try fields["decided"]?.bool() ?? false
+            needsApproval = try fields["decided"]?.bool() ?? false
             paths = try fields.require("paths").strings()
             content = try fields["content"]?.string()
             readsWholeFile = try fields["wholeFile"]?.bool() ?? false
             // The key must be there, but may be left empty.
             let hasWhy = try node.entries().contains { $0.key == "why" }
             why = try (hasWhy ? fields["why"] : fields.require("why"))?.string() ?? ""
+            try validate(node, contentNode: fields["content"], harmless: harmless)
+        }
+
+        /// Throws if the rule's keys contradict each other, or if `content` is not a regular expression.
+        private func validate(_ node: YAMLNode, contentNode: YAMLNode?, harmless: Bool) throws(YAMLError) {
             if paths.isEmpty { throw node.error("`paths` is empty; a rule needs at least one pattern") }
-            if harmless, !classes.isEmpty || needsDecision || content != nil {
+            if harmless, !classes.isEmpty || needsApproval || content != nil {
                 throw node.error("a rule with `harmless: true` cannot have `classes`, `decided` or `content`")
             }
             if !harmless, classes.isEmpty { throw node.error("a rule needs `classes`, or `harmless: true`") }
             if readsWholeFile, content == nil { throw node.error("a rule with `wholeFile` needs `content`") }
-            if let content, let place = fields["content"], expression == nil {
-                throw place.error("`\(content)` is not a valid regular expression")
+            if let content, let contentNode, expression == nil {
+                throw contentNode.error("`\(content)` is not a valid regular expression")
             }
         }
 
         /// ``content`` as a compiled expression; nil if there is none.
         ///
-        /// `\b` is the ASCII word boundary: Unicode's does not end a word at the dot in `a.b`.
+        /// `\b` uses simple word boundaries, because by Unicode's rules `a.b` is a single word.
         var expression: Regex<AnyRegexOutput>? {
             guard let content, let expression = try? Regex(content) else { return nil }
             return expression.wordBoundaryKind(.simple)
         }
 
-        func isAbout(_ path: String) -> Bool { paths.contains { Glob.matches($0, path) } }
+        /// Whether one of the rule's patterns matches a path.
+        func matches(path: String) -> Bool { paths.contains { Glob.matches($0, path) } }
     }
 
     let rules: [Rule]

@@ -1,268 +1,195 @@
-import Basics
-import DrillManifest
 import Evidence
 import Foundation
 import Runbooks
 
-/// The digests that the verdicts of a profile's checks are compared with.
+/// The digests against which the gate compares a profile's verdicts of `Apply` and of the fidelity gates.
 struct ProfileDigests: Sendable {
-    /// The change's own materials.
+    /// The digests of the profile's materials, with the change included.
     var head: [Material: String] = [:]
-    /// That of the base's lab.
+    /// The digest of the profile's lab at the base, to which `Apply` must have applied the change.
     var base: String?
 }
 
-/// Looks for a verdict that counts for a case of a drill.
+/// Finds the verdict that counts for a case, or explains why no verdict counts.
 struct CaseJudge {
     let configuration: GateConfiguration
-    /// The oldest first.
+    /// All verdicts, the oldest first.
     let verdicts: [ProvenVerdict]
-    /// The digests of the change's own materials, for a row of the map.
+    /// Returns the digests of the materials for a row of the map, with the change included.
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
     let requiresSignature: Bool
     let now: Date
+    /// Lists the files that have changed since a verdict was made.
     let changedFiles: @Sendable (ProvenVerdict) -> [String]
 
-    /// The state of a case of a drill.
-    func finding(_ row: RecoveryMap.Row, _ name: String, for classes: Set<ChangeClass>) -> DrillFinding.Case {
-        let own = verdicts.filter {
-            $0.kind == nil && $0.profile == row.profile && $0.drill == row.drill && $0.case == name
+    /// Judges one case of a drill.
+    func state(ofCase name: String, in row: RecoveryMap.Row, for classes: Set<ChangeClass>)
+        -> RequiredDrill.Case
+    {
+        let caseVerdicts = verdicts.filter { verdict in
+            verdict.isOfDrill && verdict.profile == row.profile && verdict.drill == row.drill
+                && verdict.case == name
         }
-        guard !own.isEmpty else {
+        guard !caseVerdicts.isEmpty else {
             return .init(name: name, obstacles: [.drill("there is no passed verdict: it was never drilled")])
         }
-        return finding(name, among: own, of: row.profile, wanting: materials(row), for: classes)
+        let requirement = Requirement(profile: row.profile, materials: materials(row), classes: classes)
+        return state(named: name, from: caseVerdicts, against: requirement)
     }
 
-    /// The state of `Apply` or a fidelity gate.
+    /// Judges one case of `Apply`, or a fidelity gate.
     ///
-    /// An applied change counts only if it was applied to the files that the base has.
-    func finding(
-        check name: String, as changeCase: ChangeCase = .plain, of profile: String,
-        with files: ProfileDigests, for classes: Set<ChangeClass>
-    ) -> DrillFinding.Case {
+    /// A verdict of `Apply` counts only if the change was applied to a lab with the files of the base.
+    func state(
+        ofCheck check: String, as changeCase: ChangeCase, in profile: String, with digests: ProfileDigests,
+        for classes: Set<ChangeClass>
+    ) -> RequiredDrill.Case {
         let plainName =
-            name == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate"
-        let what = changeCase == .plain ? plainName : changeCase.name
-        let all = verdicts.filter {
-            $0.kind != nil && $0.profile == profile && $0.drill == name && $0.changeCase == changeCase
+            check == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate"
+        let name = changeCase == .plain ? plainName : changeCase.name
+        let onAnyBase = verdicts.filter { verdict in
+            !verdict.isOfDrill && verdict.profile == profile && verdict.drill == check
+                && verdict.changeCase == changeCase
         }
-        let own = all.filter { $0.kind != .apply || ($0.appliedTo != nil && $0.appliedTo == files.base) }
-        var found = DrillFinding.Case(name: what, obstacles: [])
-        if own.isEmpty {
-            let words = all.last.map { "run \($0.run) applied a change to another base" }
-            found.obstacles = [.drill(words ?? "there is no passed verdict: it was never run")]
+        let onThisBase = onAnyBase.filter { verdict in
+            verdict.kind != .apply || (verdict.appliedTo != nil && verdict.appliedTo == digests.base)
+        }
+        var result = RequiredDrill.Case(name: name, obstacles: [])
+        if !onThisBase.isEmpty {
+            let requirement = Requirement(profile: profile, materials: digests.head, classes: classes)
+            result = state(named: name, from: onThisBase, against: requirement)
+        } else if let newest = onAnyBase.last {
+            result.obstacles = [.drill("run \(newest.run) applied a change to another base")]
         } else {
-            found = finding(what, among: own, of: profile, wanting: files.head, for: classes)
+            result.obstacles = [.drill("there is no passed verdict: it was never run")]
         }
-        found.changeCase = changeCase
-        found.isVariant = changeCase.variant != nil
-        found.applied = own.last {
-            ($0.kind == .apply || $0.change != nil) && $0.materials == files.head && !$0.dirty
-                && ($0.isTrusted || !requiresSignature)
+        result.changeCase = changeCase
+        result.isVariant = changeCase.variant != nil
+        result.applied = onThisBase.last { verdict in
+            let describesChange = verdict.kind == .apply || verdict.change != nil
+            return describesChange && verdict.materials == digests.head
+                && verdict.isReliable(requiringSignature: requiresSignature)
         }
-        return found
+        return result
+    }
+
+    /// The profile, materials and change classes for which a case needs a verdict.
+    private struct Requirement {
+        let profile: String
+        let materials: [Material: String]
+        let classes: Set<ChangeClass>
     }
 
     /// Judges the verdicts of one case, which are given with the oldest first.
     ///
-    /// A pass counts after failures with the same materials, since a host can fail a good runbook. But a runbook that
-    /// works one time in three passes too if it is drilled often enough, so the reader is told.
-    private func finding(
-        _ name: String, among own: [ProvenVerdict], of profile: String, wanting wanted: [Material: String],
-        for classes: Set<ChangeClass>
-    ) -> DrillFinding.Case {
-        var found = DrillFinding.Case(
-            name: name,
-            obstacles: obstacles(among: own.reversed(), of: profile, wanting: wanted, for: classes))
-        let judged = own.filter { $0.materials == wanted && $0.result != .unproven }
-        let failed = judged.filter { $0.result == .failed }
-        if found.obstacles.isEmpty {
-            let counted = judged.last { !$0.dirty && ($0.isTrusted || !requiresSignature) }
-            found.declared = counted?.declared
-            found.warnings = counted?.warnings ?? []
+    /// A pass counts even after failures with the same materials, because a problem of the host can fail a good
+    /// runbook. But an unreliable runbook also passes if it is drilled often enough, so the failures are reported.
+    private func state(
+        named name: String, from caseVerdicts: [ProvenVerdict], against requirement: Requirement
+    )
+        -> RequiredDrill.Case
+    {
+        let obstacles = obstacles(among: caseVerdicts.reversed(), against: requirement)
+        var result = RequiredDrill.Case(name: name, obstacles: obstacles)
+        guard obstacles.isEmpty else { return result }
+
+        let conclusive = caseVerdicts.filter {
+            $0.materials == requirement.materials && $0.result != .unproven
         }
-        if found.obstacles.isEmpty, let last = failed.last {
-            found.earlierFailures =
-                "it failed \(failed.count) of \(judged.count) times with the same files, last in run \(last.run): "
+        let counted = conclusive.last { $0.isReliable(requiringSignature: requiresSignature) }
+        result.declared = counted?.declared
+        result.warnings = counted?.warnings ?? []
+        let failures = conclusive.filter { $0.result == .failed }
+        if let last = failures.last {
+            result.earlierFailures =
+                "it failed \(failures.count) of \(conclusive.count) times with the same files, last in run \(last.run): "
                 + last.reason
         }
-        return found
+        return result
     }
 
-    /// Why none of some verdicts counts, which are given with the newest first.
+    /// Explains why no verdict of a case counts; empty if a verdict counts.
     ///
-    /// Only the newest verdict counts, of those that are signed as required, from a clean tree and made with the same
-    /// materials as the change: a later failure overrides an earlier pass. So does a later failure whose materials are
-    /// unknown, because it may have been made with these, and a later failure with the same materials that
-    /// could not have counted as a pass: unsigned, or of a dirty tree, whatever was edited there.
-    private func obstacles(
-        among own: [ProvenVerdict], of profile: String, wanting wanted: [Material: String],
-        for classes: Set<ChangeClass>
-    ) -> [Obstacle] {
-        let signed = requiresSignature ? own.filter(\.isTrusted) : own
-        guard let newestSigned = signed.first else {
-            let who = own.first?.signer.map { "key \($0.prefix(16)), which is not trusted" } ?? "nobody"
-            return [
-                Obstacle(
-                    words: "its evidence needs a trusted key to sign it, and was signed by \(who)",
-                    remedy: .sign)
-            ]
-        }
+    /// The gate looks at the newest verdict that is signed as required, comes from a clean working tree and has the
+    /// same materials as the change. So a later failure overrides an earlier pass.
+    private func obstacles(among newestFirst: [ProvenVerdict], against requirement: Requirement) -> [Obstacle]
+    {
+        let signed = requiresSignature ? newestFirst.filter(\.isTrusted) : newestFirst
+        guard let newestSigned = signed.first else { return [missingSignature(of: newestFirst.first)] }
+
         let clean = signed.filter { !$0.dirty }
         guard let newestClean = clean.first else {
             return [.drill("run \(newestSigned.run) used a dirty tree, so it is unknown what was drilled")]
         }
-        let known = clean.filter { $0.materials != nil }
-        guard let newestKnown = known.first else {
-            return [
-                Obstacle(
-                    words: "run \(newestClean.run) was at commit \(newestClean.commit.prefix(12)), "
-                        + "which is not in this change's history", remedy: .drill)
-            ]
-        }
-        guard let found = known.first(where: { $0.materials == wanted }) else {
-            let differing = Material.allCases.filter { wanted[$0] != newestKnown.materials?[$0] }
-            let hasManifest = configuration.manifestProfiles.contains(profile)
-            let own: [Material: String] =
-                configuration.usersProfiles[profile] == nil
-                ? [:] : [.plays: "the profile's files", .harness: "the version of drillctl"]
-            let names = differing.map { own[$0] ?? $0.inWords(hasManifest: hasManifest) }
-                .joined(separator: ", ")
+        guard let newestKnown = clean.first(where: { $0.materials != nil }) else {
+            let commit = newestClean.commit.prefix(12)
             return [
                 .drill(
-                    "since run \(newestKnown.run) these changed: \(names)\(changedFiles(newestKnown).inBrackets)"
-                )
+                    "run \(newestClean.run) was at commit \(commit), which is not in this change's history")
             ]
         }
-        // No further run could apply such a change, so a person approves it instead.
-        guard found.result == .passed || found.cause == .notApplied else {
-            let what = found.result == .failed ? "failed" : "is unproven"
-            return [.drill("run \(found.run) \(what): \(found.reason)")]
+        guard let candidate = clean.first(where: { $0.materials == requirement.materials }) else {
+            return [changedMaterials(since: newestKnown, against: requirement)]
         }
-        let failed = own.prefix { $0 != found }.first { $0.result == .failed && $0.materials == wanted }
-        if let failed {
-            return [
-                .drill(
-                    "run \(failed.run) failed after run \(found.run), in a dirty tree or unsigned: \(failed.reason)"
-                )
-            ]
+        // If the change cannot be applied in a lab, another run would not help, so a person approves it instead.
+        guard candidate.result == .passed || candidate.cause == .notApplied else {
+            let result = candidate.result == .failed ? "failed" : "is unproven"
+            return [.drill("run \(candidate.run) \(result): \(candidate.reason)")]
         }
-        let newer = clean.prefix { $0 != found }
-        if let gone = newer.first(where: { $0.materials == nil && $0.result != .passed }) {
-            return [
-                .drill(
-                    "run \(gone.run) did not pass, at commit \(gone.commit.prefix(12)), which is not "
-                        + "in this change's history, so it is unknown what was drilled")
-            ]
-        }
-        return faults(of: found) + unfaithfulness(of: found, in: profile, for: classes)
-            + ungrantedHosts(of: found, for: classes)
+        if let failure = laterFailure(than: candidate, among: newestFirst) { return [failure] }
+        if let doubt = laterUnknownRun(than: candidate, among: clean) { return [doubt] }
+        let passJudge = PassJudge(configuration: configuration, now: now)
+        return passJudge.obstacles(to: candidate, in: requirement.profile, for: requirement.classes)
     }
 
-    /// Why a lab that reached hosts outside does not count: a CDN that such a host is on may also lead to prod.
-    private func ungrantedHosts(of verdict: ProvenVerdict, for classes: Set<ChangeClass>) -> [Obstacle] {
-        let valid = configuration.policy.grants.filter { $0.expires >= Day(now) }
-        let lacking = verdict.reachableHosts.filter { host in
-            let granted = valid.filter { $0.hosts.contains(host) }.flatMap(\.classes)
-            return granted.isEmpty || !classes.isSubset(of: granted)
-        }
-        guard !lacking.isEmpty else { return [] }
-        let hosts = lacking.map { $0.contains("*") ? "\"\($0)\"" : $0 }.joined(separator: ", ")
-        let words =
-            "run \(verdict.run) could reach hosts outside, which counts only by a grant in \(GateConfiguration.policyFile) with "
-            + "`component: \(Policy.Grant.downloads)` and `hosts: [\(hosts)]`"
-        return [.init(words: words, remedy: .faithfulness)]
+    private func missingSignature(of verdict: ProvenVerdict?) -> Obstacle {
+        let signer = verdict?.signer.map { "key \($0.prefix(16)), which is not trusted" } ?? "nobody"
+        return Obstacle(
+            message: "its evidence needs a trusted key to sign it, and was signed by \(signer)",
+            remedy: .signedDrill)
     }
 
-    /// Why a passed verdict does not count, whatever the class.
-    private func faults(of verdict: ProvenVerdict) -> [Obstacle] {
-        let run = "run \(verdict.run)"
-        var words: [String] = []
-        if verdict.kind == nil, !verdict.faultConfirmed {
-            words.append("\(run): its fault was never confirmed")
-        }
-        if let problem = verdict.isolationProblem { words.append("\(run): \(problem)") }
-        if !verdict.drift.isEmpty {
-            words.append("\(run): not as declared: \(verdict.drift.joined(separator: ", "))")
-        }
-        // A passed verdict without an end time counts as infinitely old.
-        let age = now.timeIntervalSince(verdict.finished ?? .distantPast) / 86_400
-        if age > Double(configuration.policy.maxAgeDays) {
-            words.append(
-                "\(run) is older than the \(configuration.policy.maxAgeDays) days that the policy allows")
-        }
-        if age < -1.0 / 24 { words.append("\(run) ended in the future") }
-        return words.map(Obstacle.drill)
+    /// Names the materials and the files that have changed since a verdict was made.
+    private func changedMaterials(since verdict: ProvenVerdict, against requirement: Requirement) -> Obstacle
+    {
+        let changed = Material.allCases.filter { requirement.materials[$0] != verdict.materials?[$0] }
+        let hasManifest = configuration.manifestProfiles.contains(requirement.profile)
+        let isUsersProfile = configuration.usersProfiles[requirement.profile] != nil
+        let names = changed.map { $0.displayName(hasManifest: hasManifest, isUsersProfile: isUsersProfile) }
+        let files = changedFiles(verdict).inBrackets
+        return .drill("since run \(verdict.run) these changed: \(names.joined(separator: ", "))\(files)")
     }
 
-    /// Why the lab does not represent prod for these classes and this fault.
-    private func unfaithfulness(
-        of verdict: ProvenVerdict, in profile: String, for classes: Set<ChangeClass>
-    ) -> [Obstacle] {
-        let named = Set(verdict.substitutions.map(\.component))
-        let silent = (configuration.standIns[profile]?.components ?? []).filter { part in
-            part.kind != .same && !classes.isDisjoint(with: part.changeClasses)
-                && !named.contains(part.component)
-        }.map { part in
-            Obstacle.drill("run \(verdict.run) does not say what stood in for \(part.component)")
-        }
-        return silent
-            + verdict.substitutions.flatMap { substitution -> [Obstacle] in
-                let declared = configuration.standIns[profile]?.component(substitution.component)
-                guard let part = declared ?? ParityManifest.Component.builtIn(named: substitution.component)
-                else {
-                    let words = "\(substitution.words), which parity.yml does not declare"
-                    return [.init(words: words, remedy: .faithfulness)]
-                }
-                return classes.intersection(part.changeClasses).sorted()
-                    .compactMap { obstacle(substitution, as: part, of: verdict, for: $0) }
-            }
+    /// Looks for a failure after a pass, with the same materials.
+    ///
+    /// Such a failure overrides the pass even if it is unsigned or comes from a dirty working tree.
+    private func laterFailure(than pass: ProvenVerdict, among newestFirst: [ProvenVerdict]) -> Obstacle? {
+        let later = newestFirst.prefix { $0 != pass }
+        let failure = later.first { $0.result == .failed && $0.materials == pass.materials }
+        guard let failure else { return nil }
+        return .drill(
+            "run \(failure.run) failed after run \(pass.run), in a dirty tree or unsigned: \(failure.reason)")
     }
 
-    /// Why a stand-in does not count for a class of changes; nil if a valid grant of the policy covers it.
-    private func obstacle(
-        _ substitution: Substitution, as part: ParityManifest.Component, of verdict: ProvenVerdict,
-        for changeClass: ChangeClass
-    ) -> Obstacle? {
-        let fault = verdict.faultKind ?? "?"
-        if part.cannotRepresent.contains(where: { Glob.matches($0, fault) }) {
-            return .init(
-                words: "\(substitution.words), and cannot represent \"\(fault)\" for class \(changeClass)",
-                remedy: .faithfulness)
-        }
-        let grants = configuration.policy.grants.filter {
-            $0.component == substitution.component && $0.classes.contains(changeClass)
-                && $0.covers(substitution.standIn)
-        }
-        if grants.contains(where: { $0.expires >= Day(now) }) { return nil }
-        let ended =
-            grants.first.map { "; the grant in \(GateConfiguration.policyFile) expired on \($0.expires)" }
-            ?? ""
-        return .init(
-            words: "\(substitution.words), which does not count for class \(changeClass)\(ended)",
-            remedy: .faithfulness)
+    /// Looks for a later run that did not pass and whose materials are unknown.
+    ///
+    /// That run overrides the pass, because it may have used the same materials.
+    private func laterUnknownRun(than pass: ProvenVerdict, among newestFirst: [ProvenVerdict]) -> Obstacle? {
+        let later = newestFirst.prefix { $0 != pass }
+        let unknown = later.first { $0.materials == nil && $0.result != .passed }
+        guard let unknown else { return nil }
+        return .drill(
+            "run \(unknown.run) did not pass, at commit \(unknown.commit.prefix(12)), which is not "
+                + "in this change's history, so it is unknown what was drilled")
     }
 }
 
 extension [String] {
-    /// The first few of these paths in brackets, after a space; empty if there are none.
+    /// The first three paths in brackets after a space, such as ` (a, b, c and 2 more)`; empty if there are none.
     var inBrackets: String {
-        isEmpty ? "" : " (\(prefix(3).joined(separator: ", "))\(count > 3 ? " and \(count - 3) more" : ""))"
-    }
-}
-
-extension Substitution {
-    /// Says what stands in for which part of prod.
-    fileprivate var words: String {
-        standIn.map { "\($0) stands in for \(component)" } ?? "nothing stands in for \(component)"
-    }
-}
-
-extension Policy.Grant {
-    /// Whether it is for this stand-in, named as in a verdict; nil stands for a part that is absent.
-    func covers(_ standIn: String?) -> Bool {
-        guard let named = self.standIn, let standIn else { return self.standIn == nil && standIn == nil }
-        return standIn == named || standIn.hasPrefix(named + " ")
+        guard !isEmpty else { return "" }
+        let shown = prefix(3).joined(separator: ", ")
+        let more = count > 3 ? " and \(count - 3) more" : ""
+        return " (\(shown)\(more))"
     }
 }

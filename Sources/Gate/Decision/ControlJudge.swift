@@ -1,48 +1,49 @@
 import Evidence
 import Runbooks
 
-/// Looks for the control which shows that a case can fail: its drill with an empty section.
+/// Looks for the control of a case: a run with an empty runbook section, which must fail.
 ///
-/// Nothing else tells a good runbook from a lab that heals by itself. A control is compared with the case, the probes
-/// and the stores alone, so it outlives changes of the plays, and the commit that it was made at.
+/// Without a control, a pass could also mean that the lab recovers by itself. A control stays valid until the case,
+/// the probes or the stores change. It does not depend on the plays or on the commit at which it ran.
 struct ControlJudge: Sendable {
     /// The verdicts with an empty section, the oldest first.
     let controls: [ProvenVerdict]
-    /// What is wrong with their trail; if there is anything, none of them counts.
+    /// The errors from verifying the controls' evidence; if there are any, no control counts.
     var problems: [String] = []
-    /// The change's own cases, probes and stores, by profile; one without a manifest needs no control.
+    /// Each profile's cases, probes and stores after the change; a profile without a manifest needs no control.
     let checks: [String: ManifestChecks]
     let requiresSignature: Bool
 
-    /// Why no control counts for a case of a drill; nil if one does, or if it needs none.
-    func obstacle(_ row: RecoveryMap.Row, _ name: String) -> Obstacle? {
-        // Without a section, there is nothing whose absence a control could show.
-        guard row.section != Runbook.noSection, let checks = checks[row.profile],
-            !checks.healsItself(drill: row.drill, case: name)
-        else {
-            return nil
-        }
+    /// Explains why no control counts for a case; nil if a control counts, or if the case needs none.
+    func obstacle(forCase name: String, in row: RecoveryMap.Row) -> Obstacle? {
+        // A drill without a runbook section has no section that a control could leave empty.
+        guard row.section != Runbook.noSection, let checks = checks[row.profile] else { return nil }
+        guard !checks.healsItself(drill: row.drill, case: name) else { return nil }
         if let error = problems.first {
             return Obstacle(
-                words: "the evidence of its control does not verify: \(error)", remedy: .restoreControls)
+                message: "the evidence of its control does not verify: \(error)", remedy: .restoreControls)
         }
-        let own = controls.filter { $0.profile == row.profile && $0.drill == row.drill && $0.case == name }
-        guard let last = own.last else { return .control("it has not yet failed with an empty section") }
-        let wanted = checks.digest(drill: row.drill, case: name)
-        let current = own.reversed().filter { wanted != nil && $0.caseDigest == wanted }
-        guard let newest = current.first else {
+        let caseControls = controls.filter { control in
+            control.profile == row.profile && control.drill == row.drill && control.case == name
+        }
+        guard let last = caseControls.last else {
+            return .control("it has not yet failed with an empty section")
+        }
+        let caseDigest = checks.digest(drill: row.drill, case: name)
+        let upToDate = caseControls.filter { caseDigest != nil && $0.caseDigest == caseDigest }
+        guard let newest = upToDate.last else {
             return .control(
                 "the case, the probes or the stores changed since run \(last.run) drilled it with an empty section"
             )
         }
-        // A later pass outweighs a failure, however it was made: the lab may have learnt to heal by itself.
-        let telling = current.first { $0.result == .passed || flaw(of: $0) == nil } ?? newest
-        guard let flaw = flaw(of: telling) else { return nil }
-        let words = "with an empty section, run \(telling.run) \(flaw)"
-        return Obstacle(words: words, remedy: isUnsigned(telling) ? .signControl : .control)
+        // Any later pass overrides a valid failure, even an unsigned pass: the lab may now recover by itself.
+        let deciding = upToDate.last { $0.result == .passed || flaw(of: $0) == nil } ?? newest
+        guard let flaw = flaw(of: deciding) else { return nil }
+        let message = "with an empty section, run \(deciding.run) \(flaw)"
+        return Obstacle(message: message, remedy: isUnsigned(deciding) ? .signedControl : .control)
     }
 
-    /// Why a control does not count; nil if it does.
+    /// Explains why a control does not count; nil if it counts.
     private func flaw(of control: ProvenVerdict) -> String? {
         switch control.result {
         case .passed:

@@ -2,7 +2,7 @@ import Evidence
 import Foundation
 import Runbooks
 
-/// A decision as JSON, for CI.
+/// A decision in the form that `--json` prints; the property names are the JSON keys.
 struct DecisionJSON: Encodable {
     struct Touch: Encodable {
         var changeClass: String
@@ -13,10 +13,11 @@ struct DecisionJSON: Encodable {
     struct Drill: Encodable {
         struct Case: Encodable {
             var name: String
+            /// The reasons why no verdict counts.
             var missing: [String]
-            /// Says how often it has failed with the same files.
+            /// A warning that says how often the case failed with the same files before it passed.
             var warning: String?
-            /// Those of its verdict.
+            /// The warnings of the verdict that counts.
             var warnings: [String]?
             var declared: String?
             var change: Verdict.Change?
@@ -35,39 +36,43 @@ struct DecisionJSON: Encodable {
     var head: String?
     var classes: [String] = []
     var touches: [Touch] = []
-    /// Why it is refused whatever the evidence, or why the gate cannot decide.
+    /// The reasons for a refusal that running drills cannot fix, or the reason why the gate cannot decide.
     var reasons: [String] = []
     var drills: [Drill] = []
+    /// The next steps for the user.
     var supply: [String] = []
     var notes: [String]?
 
-    init(_ decision: Decision, base: String, head: String, supply: [String]) {
+    init(_ decision: Decision, base: String, head: String, nextSteps: [String]) {
         self.decision = decision.isAccepted ? "accept" : "refuse"
         self.base = base
         self.head = head
         classes = decision.classes.map(\.rawValue)
-        touches = decision.touches.map {
-            .init(changeClass: $0.changeClass.rawValue, path: $0.path, why: $0.why)
+        touches = decision.touches.map { touch in
+            Touch(changeClass: touch.changeClass.rawValue, path: touch.path, why: touch.why)
         }
         reasons = decision.reasons
         drills = decision.drills.map { drill in
             Drill(
                 profile: drill.profile, drill: drill.drill, section: drill.section,
                 classes: drill.classes.map(\.rawValue),
-                cases: drill.cases.map {
-                    .init(
-                        name: $0.name, missing: $0.obstacles.map(\.words), warning: $0.earlierFailures,
-                        warnings: $0.warnings.isEmpty ? nil : $0.warnings,
-                        declared: $0.declared, change: $0.applied?.change)
-                })
+                cases: drill.cases.map(Self.encodable))
         }
-        self.supply = supply
+        supply = nextSteps
         notes = decision.notes.isEmpty ? nil : decision.notes
     }
 
-    /// The answer when the gate cannot decide, with the reason.
+    /// Creates the answer for a gate that cannot decide.
     init(cannotTell reason: String) {
         decision = "cannot tell"
         reasons = [reason]
+    }
+
+    private static func encodable(_ drillCase: RequiredDrill.Case) -> Drill.Case {
+        Drill.Case(
+            name: drillCase.name, missing: drillCase.obstacles.map(\.message),
+            warning: drillCase.earlierFailures,
+            warnings: drillCase.warnings.isEmpty ? nil : drillCase.warnings, declared: drillCase.declared,
+            change: drillCase.applied?.change)
     }
 }

@@ -1,51 +1,66 @@
 import Evidence
 import Runbooks
 
-/// A decision as text, for people.
+/// Formats a decision as text for people.
 enum DecisionText {
-    static func text(of decision: Decision, supply: [String]) -> String {
-        let classes = decision.classes.map(\.rawValue).joined(separator: ", ")
-        let what =
-            "\(decision.files) \(decision.files == 1 ? "file" : "files")"
-            + (classes.isEmpty ? ", of no class that needs a drill" : " of class \(classes)")
-        let flaky = decision.drills.flatMap(\.cases).count { $0.earlierFailures != nil }
-        let caveat =
-            flaky == 0
-            ? "" : "; \(flaky) \(flaky == 1 ? "case has" : "cases have") also failed with these files"
-        var lines = ["\(decision.isAccepted ? "accepted" : "refused"): \(what)\(caveat)"]
+    static func text(of decision: Decision, nextSteps: [String]) -> String {
+        var lines = [headline(of: decision)]
         if !decision.touches.isEmpty { lines.append("") }
         for touch in decision.touches { lines.append("  \(touch.changeClass): \(touch.path) (\(touch.why))") }
         for asked in decision.asked { lines.append("  \(asked): asked for with --class") }
         if !decision.reasons.isEmpty { lines += ["", "running drills cannot fix this:"] }
         lines += decision.reasons.map { "  \($0)" }
         for drill in decision.drills {
-            let classes = drill.classes.map(\.rawValue).joined(separator: ", ")
-            let section = drill.section.map { ", \"\($0)\"" } ?? ""
-            let why =
-                drill.touchedData.isEmpty
-                ? "for \(classes)" : "since the change touches \(drill.touchedData.inWords)"
-            lines += ["", "\(drill.drill), profile \(drill.profile)\(section), \(why):"]
-            for one in drill.cases {
-                lines.append("  \(one.obstacles.isEmpty ? "passed " : "missing") \(one.name)")
-                lines += one.obstacles.map { "            \($0.words)" }
-                if !one.isVariant, let change = one.applied?.change {
-                    lines += account(of: change).map { "            \($0)" }
-                }
-                if let share = one.declared {
-                    lines.append("            allowed by `mayDiffer`, and not shown to be restored: \(share)")
-                }
-                let warnings = [one.earlierFailures].compactMap(\.self) + one.warnings
-                lines += warnings.map { "            warning: \($0)" }
+            lines += ["", heading(of: drill)]
+            for drillCase in drill.cases {
+                let status = drillCase.obstacles.isEmpty ? "passed " : "missing"
+                lines.append("  \(status) \(drillCase.name)")
+                lines += details(of: drillCase).map { "            \($0)" }
             }
         }
         if !decision.notes.isEmpty { lines += [""] + decision.notes.map { "note: \($0)" } }
-        if !supply.isEmpty { lines += ["", "what to do next:"] + supply.map { "  \($0)" } }
+        if !nextSteps.isEmpty { lines += ["", "what to do next:"] + nextSteps.map { "  \($0)" } }
         return lines.map(\.withoutControls).joined(separator: "\n") + "\n"
     }
 
-    /// What an applied change has done, and which of its files could do nothing.
-    private static func account(of change: Verdict.Change) -> [String] {
-        change.lines
-            + change.notApplied.compactMap { file in file.reason.map { "not applied: \(file.path) (\($0))" } }
+    /// Returns the first line, such as "accepted: 2 files of class vault".
+    private static func headline(of decision: Decision) -> String {
+        let result = decision.isAccepted ? "accepted" : "refused"
+        let files = decision.fileCount == 1 ? "file" : "files"
+        let classes = decision.classes.map(\.rawValue).joined(separator: ", ")
+        var line = "\(result): \(decision.fileCount) \(files)"
+        line += classes.isEmpty ? ", of no class that needs a drill" : " of class \(classes)"
+        let flakyCount = decision.drills.flatMap(\.cases).count { $0.earlierFailures != nil }
+        if flakyCount > 0 {
+            line +=
+                "; \(flakyCount) \(flakyCount == 1 ? "case has" : "cases have") also failed with these files"
+        }
+        return line
+    }
+
+    /// Returns the line that names a drill and says why it is required.
+    private static func heading(of drill: RequiredDrill) -> String {
+        let classes = drill.classes.map(\.rawValue).joined(separator: ", ")
+        let section = drill.section.map { ", \"\($0)\"" } ?? ""
+        let why =
+            drill.touchedData.isEmpty
+            ? "for \(classes)" : "since the change touches \(drill.touchedData.inWords)"
+        return "\(drill.drill), profile \(drill.profile)\(section), \(why):"
+    }
+
+    /// Returns the lines below a case: its obstacles, the effects of the change, and warnings.
+    private static func details(of drillCase: RequiredDrill.Case) -> [String] {
+        var lines = drillCase.obstacles.map(\.message)
+        if !drillCase.isVariant, let change = drillCase.applied?.change {
+            lines += change.lines
+            for file in change.notApplied {
+                if let reason = file.reason { lines.append("not applied: \(file.path) (\(reason))") }
+            }
+        }
+        if let share = drillCase.declared {
+            lines.append("allowed by `mayDiffer`, and not shown to be restored: \(share)")
+        }
+        if let failures = drillCase.earlierFailures { lines.append("warning: \(failures)") }
+        return lines + drillCase.warnings.map { "warning: \($0)" }
     }
 }

@@ -1,20 +1,23 @@
 import Evidence
 
-/// A decision as a JUnit file: a test for each case of each drill, and one for the change itself.
+/// Formats a decision as a JUnit file, with a test for each case of each drill, and one for the change itself.
 enum JUnit {
     static func text(of decision: DecisionJSON) -> String {
         var suite = JUnitSuite("gate")
-        suite.add(
-            "the change", of: "gate",
-            decision.decision == "cannot tell" ? .error : decision.reasons.isEmpty ? nil : .failure,
-            reasons: decision.reasons)
+        if decision.decision == "cannot tell" {
+            suite.add("the change", of: "gate", .error, reasons: decision.reasons)
+        } else {
+            suite.add(
+                "the change", of: "gate", decision.reasons.isEmpty ? nil : .failure, reasons: decision.reasons
+            )
+        }
         for drill in decision.drills {
-            for one in drill.cases {
-                let warnings = [one.warning].compactMap(\.self) + (one.warnings ?? [])
+            for drillCase in drill.cases {
+                let warnings = [drillCase.warning].compactMap(\.self) + (drillCase.warnings ?? [])
+                let output = warnings.isEmpty ? nil : warnings.joined(separator: "\n")
                 suite.add(
-                    one.name, of: "gate.\(drill.profile).\(drill.drill)",
-                    one.missing.isEmpty ? nil : .failure,
-                    reasons: one.missing, output: warnings.isEmpty ? nil : warnings.joined(separator: "\n"))
+                    drillCase.name, of: "gate.\(drill.profile).\(drill.drill)",
+                    drillCase.missing.isEmpty ? nil : .failure, reasons: drillCase.missing, output: output)
             }
         }
         return suite.text

@@ -1,26 +1,26 @@
-/// Why there is no verdict that counts for a case.
+/// A reason why no verdict counts for a case.
 struct Obstacle: Sendable, Hashable {
-    /// What would remove the obstacle.
+    /// The action that removes an obstacle.
     enum Remedy: Sendable, Hashable {
-        /// To drill the case again.
+        /// Drill the case again.
         case drill
-        /// To drill the case again with a trusted key to sign it.
-        case sign
-        /// To drill in a lab that has the real thing, or to have a person grant the stand-in in the policy.
-        case faithfulness
-        /// To drill the case with an empty section.
+        /// Drill the case again, and sign the evidence with a trusted key.
+        case signedDrill
+        /// Drill in a lab that has the real component, or add a grant to the policy.
+        case realComponentOrGrant
+        /// Run the control, which drills the case with an empty runbook section.
         case control
-        /// The same, with a trusted key to sign it.
-        case signControl
-        /// To put the controls' evidence back as it was, or to begin it again.
+        /// Run the control, and sign the evidence with a trusted key.
+        case signedControl
+        /// Restore the damaged evidence of the controls, or move it away and run the controls again.
         case restoreControls
-        /// To have a person approve what the applied change has lost, or could not show.
+        /// Have a person approve the results of `Apply`, such as lost data or files that were not applied.
         case approval
     }
 
-    let words: String
+    let message: String
     let remedy: Remedy
 
-    static func drill(_ words: String) -> Obstacle { Obstacle(words: words, remedy: .drill) }
-    static func control(_ words: String) -> Obstacle { Obstacle(words: words, remedy: .control) }
+    static func drill(_ message: String) -> Obstacle { Obstacle(message: message, remedy: .drill) }
+    static func control(_ message: String) -> Obstacle { Obstacle(message: message, remedy: .control) }
 }

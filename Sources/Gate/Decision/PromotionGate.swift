@@ -1,176 +1,236 @@
+import Basics
 import DrillManifest
 import Evidence
 import Foundation
 import Runbooks
 
-/// Decides on a change from the facts below, without reading any file.
+/// Decides whether a change may be promoted, using only its properties and without reading any file.
 struct PromotionGate: Sendable {
     /// The rules, the policy, the map and the stand-ins.
     let configuration: GateConfiguration
     /// All verdicts, the oldest first.
     let verdicts: [ProvenVerdict]
-    /// Everything that is wrong with the evidence, down to a single case; if there is anything, none of it counts.
+    /// The errors from verifying the evidence; a single error refuses every change that needs evidence.
     var evidenceProblems: [String] = []
-    /// The changed runbooks' sections that no drill plays, in words.
-    var unplayed: [String] = []
-    /// Whether only evidence that a trusted key signed counts.
+    /// One message for each section of a changed runbook that no drill runs.
+    var undrilledSections: [String] = []
+    /// Whether evidence counts only if a trusted key signed it.
     let requiresSignature: Bool
-    /// Paths that a person has to decide on, according to the base's configuration or to the change's own.
-    var reserved: [String] = []
-    /// Whether a person has decided on the reserved paths, with exactly the contents that the change gives them.
-    var isDecided = false
-    /// Whether a person has approved the declared losses of the applied change, and the files that were not applied.
+    /// The paths that need a person's approval under the configuration of the base or of the change.
+    var pathsToApprove: [String] = []
+    /// Whether a person has approved these paths, with exactly the contents that the change gives them.
+    var areFilesApproved = false
+    /// Whether a person has approved the results of `Apply`, such as declared losses and files that were not applied.
     var isOutcomeApproved = false
-    /// Classes that are asked for beside those that the change touches.
+    /// The extra change classes that `--class` requires.
     var asked: Set<ChangeClass> = []
     /// The present time, to compute the age of evidence.
     let now: Date
-    /// The digests of the change's own materials, for a row of the map.
+    /// Returns the digests of the materials for a row of the map, with the change included.
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
-    /// The digests for the checks that the policy asks for, by profile.
+    /// The digests of each profile for which the policy requires checks.
     var profiles: [String: ProfileDigests] = [:]
-    /// What looks for each case's control; nil unless the policy asks for them.
+    /// Looks for each case's control; nil unless the policy requires controls.
     var controls: ControlJudge?
-    /// What looks for the variants of each case; nil unless the policy asks for them.
-    var badNight: NightJudge?
-    /// The files that have changed since a verdict, for the words of a refusal.
+    /// Lists the bad-night variants of each case; nil unless the policy requires them.
+    var badNight: BadNightJudge?
+    /// Lists the files that have changed since a verdict, so that a refusal can name them.
     var changedFiles: @Sendable (ProvenVerdict) -> [String] = { _ in [] }
 
     /// Judges a change.
     ///
-    /// - Throws: ``GateError`` if nothing differs from the base, so that a wrong base is never accepted.
-    func decide(_ change: Change) throws(GateError) -> Decision {
+    /// - Throws: ``GateError`` if nothing differs from the base, because the user has probably named the wrong base.
+    func decide(_ change: ChangeDiff) throws(GateError) -> Decision {
         guard !change.files.isEmpty else {
             throw GateError(
                 "nothing differs from the base; use --base to name the revision that it will be merged into")
         }
         let classification = Classification(of: change, by: configuration)
-        let classes = classification.classes.union(asked)
-        let checks = checks(for: classes, touchedBy: classification)
-        let undrilled = classes.sorted().flatMap { wanted in
-            let drilled = Set(
-                configuration.map.rows.filter { $0.changeClasses.contains(wanted) }.map(\.profile)
-            )
-            .union(checks.filter { $0.classes.contains(wanted) }.map(\.profile))
-            return drilled.isEmpty
-                ? ["class \(wanted)"]
-                : classification.profiles(touching: wanted).subtracting(drilled).sorted()
-                    .map { "class \(wanted) of profile \($0)" }
-        }
-        var toDecide = classification.toDecide
-        for path in reserved where !toDecide.contains(path) { toDecide.append(path) }
+        let classes = classification.classes.union(asked).sorted()
+        let checks = requiredChecks(for: classes, in: classification)
+        let drills = requiredDrills(for: classes, in: classification)
+        let paths = (classification.pathsToApprove + pathsToApprove).distinct
+
         var reasons = classification.problems
-        if !toDecide.isEmpty, !isDecided {
+        if !paths.isEmpty, !areFilesApproved {
             reasons.append(
-                "a person has to decide, because the gate relies on: \(toDecide.joined(separator: ", "))")
+                "a person has to decide, because the gate relies on: \(paths.joined(separator: ", "))")
         }
-        reasons += undrilled.map {
-            "\($0) has no drill in \(GateConfiguration.mapFile), so nothing can show that it is safe"
-        }
-        reasons += classes.sorted().flatMap { unrepresented($0, in: classification.profiles(touching: $0)) }
-        reasons += unplayed + uncovered(by: checks, touches: classification.touches)
+        reasons += classes.flatMap { missingDrills(for: $0, in: classification, checks: checks) }
+        reasons += classes.flatMap { missingComponents(for: $0, in: classification) }
+        reasons += undrilledSections
+        reasons += untestedFiles(after: checks, touches: classification.touches)
         if !classes.isEmpty {
             reasons += evidenceProblems.map { "the evidence does not verify (see drillctl verify): \($0)" }
         }
-        let drills = findings(for: classes, touchedBy: classification)
+        let notes =
+            configuration.unappliedClasses(among: classification.classes) + untriedRealBackups(in: checks)
         return Decision(
-            files: change.files.count, touches: classification.touches, asked: asked.sorted(),
-            reasons: reasons, toDecide: toDecide,
-            drills: checks + drills + restoringDrills(after: checks, besides: drills),
-            notes: configuration.unappliedClasses(among: classification.classes)
-                + untriedRealBackups(in: checks))
+            fileCount: change.files.count, touches: classification.touches, asked: asked.sorted(),
+            reasons: reasons, pathsToApprove: paths,
+            drills: checks + drills + restoringDrills(after: checks, besides: drills), notes: notes)
+    }
+
+    /// Judges each case of the drill in a row of the map, with the controls and variants that the policy requires.
+    func state(of row: RecoveryMap.Row, for classes: [ChangeClass]) -> RequiredDrill {
+        var cases: [RequiredDrill.Case] = []
+        for name in row.cases {
+            var drillCase = judge.state(ofCase: name, in: row, for: Set(classes))
+            if let obstacle = controls?.obstacle(forCase: name, in: row) {
+                drillCase.obstacles.append(obstacle)
+            }
+            cases.append(drillCase)
+        }
+        for name in badNight?.variantNames(of: row) ?? [] {
+            var variant = judge.state(ofCase: name, in: row, for: Set(classes))
+            variant.isVariant = true
+            cases.append(variant)
+        }
+        return RequiredDrill(
+            profile: row.profile, drill: row.drill, section: row.section, classes: classes, cases: cases)
     }
 
     private var judge: CaseJudge {
         CaseJudge(
             configuration: configuration, verdicts: verdicts, materials: materials,
-            requiresSignature: requiresSignature, now: now, changedFiles: changedFiles
-        )
+            requiresSignature: requiresSignature, now: now, changedFiles: changedFiles)
     }
 
-    /// Says which of these profiles lack a part of prod that no fault of a class can be shown without.
-    private func unrepresented(_ changeClass: ChangeClass, in profiles: Set<String>) -> [String] {
-        profiles.sorted().flatMap { profile in
-            (configuration.standIns[profile]?.components ?? [])
-                .filter { $0.changeClasses.contains(changeClass) && $0.cannotRepresent.contains("*") }
-                .map {
-                    "class \(changeClass) needs the real \($0.component), which profile \(profile) does not have"
+    /// Returns the rows of the map whose drills cover a change class.
+    private func rows(covering changeClass: ChangeClass) -> [RecoveryMap.Row] {
+        configuration.map.rows.filter { $0.changeClasses.contains(changeClass) }
+    }
+
+    /// Whether a class concerns all profiles, because a shared file touches it or `--class` names it.
+    private func concernsAllProfiles(_ changeClass: ChangeClass, in classification: Classification) -> Bool {
+        classification.sharedFileTouches(changeClass) || asked.contains(changeClass)
+    }
+
+    /// Returns reasons for a refusal if a class has no drill or check, either at all or in a changed profile.
+    private func missingDrills(
+        for changeClass: ChangeClass, in classification: Classification, checks: [RequiredDrill]
+    ) -> [String] {
+        let profilesWithDrill = rows(covering: changeClass).map(\.profile)
+        let profilesWithCheck = checks.filter { $0.classes.contains(changeClass) }.map(\.profile)
+        let covered = Set(profilesWithDrill + profilesWithCheck)
+        let problem = "has no drill in \(GateConfiguration.mapFile), so nothing can show that it is safe"
+        guard !covered.isEmpty else { return ["class \(changeClass) \(problem)"] }
+        let uncovered = classification.profiles(touching: changeClass).subtracting(covered)
+        return uncovered.sorted().map { "class \(changeClass) of profile \($0) \(problem)" }
+    }
+
+    /// Returns a reason for a refusal for each stand-in of a changed profile that cannot represent any fault of a class.
+    private func missingComponents(for changeClass: ChangeClass, in classification: Classification)
+        -> [String]
+    {
+        var reasons: [String] = []
+        for profile in classification.profiles(touching: changeClass).sorted() {
+            for part in configuration.components(of: profile) {
+                guard part.changeClasses.contains(changeClass), part.cannotRepresent.contains("*") else {
+                    continue
                 }
+                reasons.append(
+                    "class \(changeClass) needs the real \(part.component), which profile \(profile) does not have"
+                )
+            }
         }
+        return reasons
     }
 
-    /// The checks that the policy requires for the classes, each with its state.
+    /// Finds and judges the checks that the policy requires for the classes: `Apply` and the fidelity gates.
+    private func requiredChecks(for classes: [ChangeClass], in classification: Classification)
+        -> [RequiredDrill]
+    {
+        var checks: [RequiredDrill] = []
+        for profile in configuration.policy.checks.keys.sorted() {
+            for check in [Verdict.applySuite] + Verdict.gateSuites {
+                let requiringClasses = classes.filter { changeClass in
+                    isRequired(check, of: profile, for: changeClass, in: classification)
+                }
+                guard !requiringClasses.isEmpty else { continue }
+                checks.append(state(ofCheck: check, in: profile, for: requiringClasses))
+            }
+        }
+        return checks
+    }
+
+    /// Whether a change class makes a profile's check required.
     ///
-    /// A profile's checks are required if the change touches a class in that profile's own files. If a class is touched
-    /// or asked for otherwise and has no drill, its fidelity gates stand for it.
-    private func checks(for classes: Set<ChangeClass>, touchedBy change: Classification) -> [DrillFinding] {
-        configuration.policy.checks.sorted { $0.key < $1.key }.flatMap { profile, required in
-            ([Verdict.applySuite] + Verdict.gateSuites).compactMap { name -> DrillFinding? in
-                let wanted = classes.sorted().filter { changeClass in
-                    guard required[changeClass]?.contains(name) == true else { return false }
-                    let isShared = change.sharedFileTouches(changeClass) || asked.contains(changeClass)
-                    let hasDrill = configuration.map.rows.contains { $0.changeClasses.contains(changeClass) }
-                    return change.profiles(touching: changeClass).contains(profile)
-                        || (isShared && !hasDrill && name != Verdict.applySuite)
-                }
-                guard !wanted.isEmpty else { return nil }
-                func finding(_ changeCase: ChangeCase) -> DrillFinding.Case {
-                    judge.finding(
-                        check: name, as: changeCase, of: profile,
-                        with: profiles[profile] ?? ProfileDigests(), for: Set(wanted))
-                }
-                let cases =
-                    name == Verdict.applySuite
-                    ? casesOfApply(in: profile, judgedBy: finding) : [finding(.plain)]
-                return DrillFinding(
-                    profile: profile, drill: name, section: nil, classes: wanted,
-                    cases: cases.map { awaitingApproval($0, in: profile) })
-            }
-        }
+    /// A check that the policy lists is required if a file of that profile touches the class. A listed fidelity gate
+    /// is also required if the class concerns all profiles and has no drill.
+    private func isRequired(
+        _ check: String, of profile: String, for changeClass: ChangeClass, in classification: Classification
+    ) -> Bool {
+        let listedChecks = configuration.policy.checks[profile]?[changeClass] ?? []
+        guard listedChecks.contains(check) else { return false }
+        if classification.profiles(touching: changeClass).contains(profile) { return true }
+        let isFidelityGate = check != Verdict.applySuite
+        let hasDrill = !rows(covering: changeClass).isEmpty
+        return isFidelityGate && !hasDrill && concernsAllProfiles(changeClass, in: classification)
     }
 
-    /// The drills that the classes require, each with the state of its cases.
+    /// Judges each case of `Apply`, or the one case of a fidelity gate.
+    private func state(ofCheck check: String, in profile: String, for classes: [ChangeClass]) -> RequiredDrill
+    {
+        let digests = profiles[profile] ?? ProfileDigests()
+        func judgeCase(_ changeCase: ChangeCase) -> RequiredDrill.Case {
+            judge.state(ofCheck: check, as: changeCase, in: profile, with: digests, for: Set(classes))
+        }
+        let cases =
+            check == Verdict.applySuite ? casesOfApply(in: profile, judgedBy: judgeCase) : [judgeCase(.plain)]
+        return RequiredDrill(
+            profile: profile, drill: check, section: nil, classes: classes,
+            cases: cases.map { addingApprovals(to: $0, in: profile) })
+    }
+
+    /// Finds and judges the drills that the classes require, in the order of the map.
+    private func requiredDrills(for classes: [ChangeClass], in classification: Classification)
+        -> [RequiredDrill]
+    {
+        var required: [(row: RecoveryMap.Row, classes: [ChangeClass])] = []
+        for changeClass in classes {
+            for row in requiredRows(for: changeClass, in: classification) {
+                if let index = required.firstIndex(where: { $0.row == row }) {
+                    required[index].classes.append(changeClass)
+                } else {
+                    required.append((row, [changeClass]))
+                }
+            }
+        }
+        required.sort { $0.row.line < $1.row.line }
+        return required.map { state(of: $0.row, for: $0.classes) }
+    }
+
+    /// Returns the rows of the map that one change class requires.
     ///
-    /// If the change touches a class in a profile's own files, that profile's drills are required. If it
-    /// touches the class in a shared file, or the class was asked for, every drill of the class is required, and one
-    /// profile is enough for each: the one with the fewest missing cases.
-    private func findings(
-        for classes: Set<ChangeClass>, touchedBy change: Classification
-    ) -> [DrillFinding] {
-        var chosen: [(row: RecoveryMap.Row, classes: [ChangeClass])] = []
-        for changeClass in classes.sorted() {
-            let own = change.profiles(touching: changeClass)
-            let isShared = change.sharedFileTouches(changeClass) || asked.contains(changeClass)
-            let rows = configuration.map.rows.filter {
-                $0.changeClasses.contains(changeClass) && (isShared || own.contains($0.profile))
-            }
-            for drill in Set(rows.map(\.drill)) {
-                let profiles = Dictionary(grouping: rows.filter { $0.drill == drill }, by: \.profile).values
-                func missing(_ rows: [RecoveryMap.Row]) -> (cases: Int, line: Int) {
-                    (rows.map { finding($0, for: [changeClass]).missing.count }.reduce(0, +), rows[0].line)
-                }
-                let required = profiles.filter { own.contains($0[0].profile) }
-                let best = profiles.min { missing($0) < missing($1) }
-                for row in required.isEmpty ? best ?? [] : required.flatMap(\.self) {
-                    if let place = chosen.firstIndex(where: { $0.row == row }) {
-                        chosen[place].classes.append(changeClass)
-                    } else {
-                        chosen.append((row, [changeClass]))
-                    }
-                }
+    /// If a profile's file touches the class, that profile's drills for the class are required. If the class concerns
+    /// all profiles, every other drill for the class is required too, but in only one profile.
+    private func requiredRows(for changeClass: ChangeClass, in classification: Classification) -> [RecoveryMap
+        .Row]
+    {
+        let changedProfiles = classification.profiles(touching: changeClass)
+        let needsEveryDrill = concernsAllProfiles(changeClass, in: classification)
+        var required: [RecoveryMap.Row] = []
+        for drillRows in Dictionary(grouping: rows(covering: changeClass), by: \.drill).values {
+            let rowsOfChangedProfiles = drillRows.filter { changedProfiles.contains($0.profile) }
+            if !rowsOfChangedProfiles.isEmpty {
+                required += rowsOfChangedProfiles
+            } else if needsEveryDrill {
+                required += rowsOfBestProfile(among: drillRows, for: changeClass)
             }
         }
-        return chosen.sorted { $0.row.line < $1.row.line }.map(finding)
+        return required
     }
 
-    /// The state of a drill's cases.
-    func finding(_ row: RecoveryMap.Row, for classes: [ChangeClass]) -> DrillFinding {
-        DrillFinding(
-            profile: row.profile, drill: row.drill, section: row.section, classes: classes,
-            cases: row.cases.map { name in
-                var found = judge.finding(row, name, for: Set(classes))
-                if let obstacle = controls?.obstacle(row, name) { found.obstacles.append(obstacle) }
-                return found
-            } + (badNight?.findings(of: row) { judge.finding(row, $0, for: Set(classes)) } ?? []))
+    /// Returns the rows of the profile with the fewest missing cases; in a tie, the profile that is first in the map.
+    private func rowsOfBestProfile(among rows: [RecoveryMap.Row], for changeClass: ChangeClass)
+        -> [RecoveryMap.Row]
+    {
+        func rank(_ profileRows: [RecoveryMap.Row]) -> (missingCases: Int, line: Int) {
+            let missingCases = profileRows.flatMap { state(of: $0, for: [changeClass]).missing }
+            return (missingCases.count, profileRows[0].line)
+        }
+        let rowsByProfile = Dictionary(grouping: rows, by: \.profile)
+        return rowsByProfile.values.min { rank($0) < rank($1) } ?? []
     }
 }

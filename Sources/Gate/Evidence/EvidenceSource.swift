@@ -2,57 +2,76 @@ import DrillManifest
 import Evidence
 import Foundation
 
-/// All evidence that the gate reads: the folders on this machine, and copies of what only the evidence branch has.
+/// The evidence that the gate reads, from folders on this machine and from the evidence branch.
 struct EvidenceSource {
-    /// The evidence folders that are read: the named one, or else those of all the project's worktrees.
+    /// The local evidence folders: the folder that the user named, or else the folder of each worktree.
     let folders: [EvidenceStore]
-    /// One copy for each commit of the branch whose chains no folder and no other commit continues.
+    /// Temporary copies of the branch's commits that have evidence which is found nowhere else.
     private(set) var copies: [EvidenceStore] = []
-    private let scratch = FileManager.default.temporaryDirectory.appending(
+    private let temporaryFolder = FileManager.default.temporaryDirectory.appending(
         path: "drill-evidence-\(UUID().uuidString)")
 
-    /// Finds the evidence; ``close()`` must follow.
+    private init(folders: [EvidenceStore]) { self.folders = folders }
+
+    /// Finds the evidence; the caller must call ``close()`` afterwards.
     ///
-    /// - Parameter prefersBranch: Whether to read only the branch, as CI does, if there is one and no folder is named.
-    init(
+    /// - Parameter prefersBranch: Whether to read only the branch, as CI does. This has no effect if the branch does
+    ///   not exist, or if the user has named a folder.
+    static func open(
         named path: String?, in project: String, branch: EvidenceBranch, trusting keys: Set<PublicKey>,
         prefersBranch: Bool
-    ) throws {
-        if let path, !FileManager.default.fileExists(atPath: path) {
-            throw GateError("there is no evidence folder \(path): name the folder that contains chain.jsonl")
+    ) throws -> EvidenceSource {
+        let readsOnlyBranch = prefersBranch && !branch.tips.isEmpty
+        var source = EvidenceSource(
+            folders: try localFolders(named: path, in: project, readsOnlyBranch: readsOnlyBranch))
+        do {
+            try source.copyMissingEvidence(from: branch, trusting: keys)
+        } catch {
+            source.close()
+            throw error
         }
-        let folder = path.map { EvidenceStore(root: URL(filePath: $0)) } ?? .standard(in: project)
-        if path != nil || folder.root != EvidenceStore.standard(in: project, environment: [:]).root {
-            folders = [folder]
-        } else if prefersBranch, !branch.tips.isEmpty {
-            folders = []
-        } else {
-            folders =
-                [folder]
-                + Git(in: project).worktrees.filter { $0 != project }.map {
-                    EvidenceStore.standard(in: $0, environment: [:])
-                }
-        }
-        var known = Set(folders.flatMap { $0.entryHashes.union($0.mutations.entryHashes) })
-        for seal in branch.seals(by: keys).sorted(by: { $0.entries > $1.entries }) {
-            guard seal.heads.contains(where: { !known.contains($0.hash) }) else { continue }
-            let copy = EvidenceStore(root: scratch.appending(path: seal.tree))
-            do {
-                try branch.unpack(seal, into: copy.root)
-            } catch {
-                close()
-                throw error
-            }
-            copies.append(copy)
-            known.formUnion(copy.entryHashes.union(copy.mutations.entryHashes))
-        }
+        return source
     }
 
-    /// Removes the copies.
-    func close() { try? FileManager.default.removeItem(at: scratch) }
+    /// Removes the temporary copies.
+    func close() { try? FileManager.default.removeItem(at: temporaryFolder) }
+
+    private static func localFolders(named path: String?, in project: String, readsOnlyBranch: Bool) throws
+        -> [EvidenceStore]
+    {
+        if let path {
+            guard FileManager.default.fileExists(atPath: path) else {
+                throw GateError(
+                    "there is no evidence folder \(path): name the folder that contains chain.jsonl")
+            }
+            return [EvidenceStore(root: URL(filePath: path))]
+        }
+        let folder = EvidenceStore.standard(in: project)
+        let isNamedByEnvironment = folder.root != EvidenceStore.standard(in: project, environment: [:]).root
+        if isNamedByEnvironment { return [folder] }
+        if readsOnlyBranch { return [] }
+        let otherWorktrees = Git(in: project).worktrees.filter { $0 != project }
+        return [folder] + otherWorktrees.map { EvidenceStore.standard(in: $0, environment: [:]) }
+    }
+
+    /// Unpacks each sealed commit that has entries which are not yet known.
+    ///
+    /// The longest chains come first, because they usually contain the shorter chains.
+    private mutating func copyMissingEvidence(from branch: EvidenceBranch, trusting keys: Set<PublicKey>)
+        throws
+    {
+        var knownHashes = Set(folders.flatMap { $0.entryHashes.union($0.mutations.entryHashes) })
+        for seal in branch.seals(by: keys).sorted(by: { $0.entries > $1.entries }) {
+            guard seal.heads.contains(where: { !knownHashes.contains($0.hash) }) else { continue }
+            let copy = EvidenceStore(root: temporaryFolder.appending(path: seal.tree))
+            try branch.unpack(seal, into: copy.root)
+            copies.append(copy)
+            knownHashes.formUnion(copy.entryHashes.union(copy.mutations.entryHashes))
+        }
+    }
 }
 
 extension EvidenceSeal {
-    /// How many entries its chains have.
+    /// The total number of entries in the sealed chains.
     fileprivate var entries: Int { heads.map(\.count).reduce(0, +) }
 }

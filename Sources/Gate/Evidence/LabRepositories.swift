@@ -3,106 +3,136 @@ import Evidence
 import Foundation
 import StrictYAML
 
-/// The repositories of a lab: the one with the change as its HEAD has it, and the others as their base branches do.
+/// The git repositories from which a lab is built.
+///
+/// The gate reads the changed repository at its HEAD, and every other repository at its base branch.
 struct LabRepositories {
-    /// One of them, with the commits that stand for it before and after the change.
+    /// One repository, with its commits before and after the change.
     struct Member {
         let repository: Repository
-        /// What messages call its base.
+        /// The name of the base in messages, such as `origin/main`.
         let baseName: String
         let base: String
-        /// For the changed repository, HEAD with the base merged in.
+        /// For the changed repository, HEAD with the base merged in; for any other repository, the base.
         let head: String
 
-        /// Whether a commit is in its history; another one may be on this machine alone, as after an amend.
+        /// Whether a commit is in the history of the head or the base.
+        ///
+        /// Other commits, such as a commit that was amended, may exist on this machine but not in CI.
         func reaches(_ commit: String) -> Bool {
-            commit.allSatisfy(\.isHexDigit)
-                && [head, base].contains { repository.isAncestor(commit, of: $0) }
+            guard commit.allSatisfy(\.isHexDigit) else { return false }
+            return repository.isAncestor(commit, of: head) || repository.isAncestor(commit, of: base)
         }
     }
 
-    /// The one that the gate was started in.
+    /// The repositories that each profile seeds into its lab, by the profile's name and then by the clone's name.
+    typealias ClonesByProfile = [String: [String: Member]]
+
+    /// The repository that contains the change, in which the gate was started.
     let changed: Member
-    /// The one with the profiles and the gate's files.
+    /// The repository that contains the profiles and the gate's files.
     let project: Member
 
     var isProjectChanged: Bool { project.repository.path == changed.repository.path }
 
-    /// Finds the repository around a folder, and the project that its base names.
+    /// Finds the repository that contains a folder, and the project that this repository belongs to.
     ///
-    /// - Parameter revision: Its base; nil for its default branch.
-    init(around folder: String, base revision: String?) throws {
+    /// - Parameter revision: The base of the change; nil for the repository's default branch.
+    static func find(around folder: String, base revision: String?) throws -> LabRepositories {
         let repository = try Repository(around: folder)
-        let base =
-            try revision.map { (name: $0, commit: try repository.commit($0)) }
-            ?? Branches(in: repository.path).base()
-        changed = Member(
-            repository: repository, baseName: base.name, base: base.commit,
-            head: try repository.merging(base, into: repository.commit("HEAD")))
-        guard let link = try repository.text(ProjectLink.file, at: changed.base) else {
-            if try repository.text(GateConfiguration.rulesFile, at: changed.base) == nil,
-                try repository.text(ProjectLink.file, at: changed.head) != nil
-            {
-                throw GateError(
-                    "\(base.name) has no \(ProjectLink.file), and a change cannot choose its "
-                        + "project; merge that file into the base branch first")
-            }
-            project = changed
-            return
+        let base: (name: String, commit: String)
+        if let revision {
+            base = (revision, try repository.commit(revision))
+        } else {
+            base = try Branches(in: repository.path).base()
         }
-        project = try Self.member(at: ProjectLink.path(in: link), from: repository.path, beside: changed)
+        let head = try repository.merging(base, into: repository.commit("HEAD"))
+        let changed = Member(repository: repository, baseName: base.name, base: base.commit, head: head)
+        return LabRepositories(changed: changed, project: try findProject(of: changed))
     }
 
-    /// One digest for the files of a profile's lab, with the changed repository at a commit and the others at their base.
+    /// Returns the project that the base of the changed repository links to, or else that repository itself.
+    private static func findProject(of changed: Member) throws -> Member {
+        let repository = changed.repository
+        if let link = try repository.text(ProjectLink.file, at: changed.base) {
+            return try member(at: ProjectLink.path(in: link), from: repository.path, beside: changed)
+        }
+        let baseHasRules = try repository.text(GateConfiguration.rulesFile, at: changed.base) != nil
+        if !baseHasRules, try repository.text(ProjectLink.file, at: changed.head) != nil {
+            throw GateError(
+                "\(changed.baseName) has no \(ProjectLink.file), and a change cannot choose its "
+                    + "project; merge that file into the base branch first")
+        }
+        return changed
+    }
+
+    /// Computes one digest for all files of a profile's lab.
+    ///
+    /// The changed repository is read at the given commit, and every other repository at its base.
     func digest(ofLab profile: String, at commit: String) throws -> String? {
-        let ofProject = isProjectChanged ? commit : project.base
-        // A clone that the change removes need not be here.
-        let clones = try (try? clones(of: profile, at: ofProject))?.mapValues {
-            try $0.repository.content(at: $0.repository.path == changed.repository.path ? commit : $0.base)
+        let projectCommit = isProjectChanged ? commit : project.base
+        // An error is ignored, because a clone that the change removes may be missing on this machine.
+        let members = try? clones(of: profile, at: projectCommit)
+        let treeIDs = try members?.mapValues { clone in
+            let isChanged = clone.repository.path == changed.repository.path
+            return try clone.repository.treeID(at: isChanged ? commit : clone.base)
         }
-        return Digests.lab(
-            plays: try project.repository.subjects(at: ofProject, profile: profile)[.plays], clones: clones)
+        let plays = try project.repository.subjects(at: projectCommit, profile: profile)[.plays]
+        return Digests.lab(plays: plays, clones: treeIDs)
     }
 
-    /// The clones that each profile seeds at a commit of the project, by their names.
-    func clones(of configuration: GateConfiguration, at commit: String) throws -> [String: [String: Member]] {
-        try configuration.manifestProfiles.reduce(into: [:]) { $0[$1] = try clones(of: $1, at: commit) }
+    /// Finds the repositories that each profile seeds, at a commit of the project.
+    func clones(of configuration: GateConfiguration, at commit: String) throws -> ClonesByProfile {
+        var byProfile: ClonesByProfile = [:]
+        for profile in configuration.manifestProfiles {
+            byProfile[profile] = try clones(of: profile, at: commit)
+        }
+        return byProfile
     }
 
+    /// Finds the repositories that one profile seeds, by the names of the clones.
     private func clones(of profile: String, at commit: String) throws -> [String: Member] {
         let repository = project.repository
-        let materials = project.repository.profile(profile, at: commit)
+        let materials = repository.profile(profile, at: commit)
         let root = materials.path("")
-        let file = "\(materials.folder)/\(ProfileManifest.fileName)"
-        // No drill runs with a manifest that cannot be read, so no verdict could count for it.
-        guard
-            let manifest = try? repository.text(file, at: commit).map({
-                try YAMLNode(parsing: $0, file: file)
-            })
+        let manifestPath = "\(materials.folder)/\(ProfileManifest.fileName)"
+        // No drill can run with an unreadable manifest, so such a profile has no verdicts and needs no clones.
+        guard let text = try? repository.text(manifestPath, at: commit),
+            let manifest = try? YAMLNode(parsing: text, file: manifestPath)
         else { return [:] }
-        // The engine sees the files of a submodule.
-        let own = try repository.files(at: commit).filter { $0.path.hasPrefix(root) }
-            .map { String($0.path.dropFirst(root.count)) + ($0.mode == "160000" ? "/" : "") }
-        return try ((try? SeededClone.all(in: manifest, among: own)) ?? []).reduce(into: [:]) {
-            $0[$1.name] = try Self.member(at: $1.from, from: "\(repository.path)/\(root)", beside: changed)
+        let profileFiles = try repository.files(at: commit).filter { $0.path.hasPrefix(root) }
+        let paths = profileFiles.map { file in
+            let path = String(file.path.dropFirst(root.count))
+            // Git lists a submodule as one file, but the drill engine sees it as a folder.
+            let isSubmodule = file.mode == "160000"
+            return isSubmodule ? path + "/" : path
         }
+        let seededClones = (try? SeededClone.all(in: manifest, among: paths)) ?? []
+        var members: [String: Member] = [:]
+        for clone in seededClones {
+            members[clone.name] = try Self.member(
+                at: clone.from, from: "\(repository.path)/\(root)", beside: changed)
+        }
+        return members
     }
 
-    /// The repository at a written path, or else the one of that name beside the changed one, where CI has it.
+    /// Opens the repository at a path that a manifest or a project link gives.
+    ///
+    /// If no repository is there, this looks for a folder of the same name beside the changed repository, because CI
+    /// clones repositories side by side.
     private static func member(at written: String, from folder: String, beside changed: Member) throws
         -> Member
     {
         let path = SeededClone.repository(written, from: folder)
-        let sibling = SeededClone.folder(
-            "../\(URL(filePath: path).lastPathComponent)", from: changed.repository.path)
-        guard
-            let top = [path, sibling].first(where: { FileManager.default.fileExists(atPath: "\($0)/.git") })
-        else {
+        let name = URL(filePath: path).lastPathComponent
+        let sibling = SeededClone.folder("../\(name)", from: changed.repository.path)
+        let top = [path, sibling].first { FileManager.default.fileExists(atPath: "\($0)/.git") }
+        guard let top else {
             let places = path == sibling ? path : "\(path) or \(sibling)"
             throw GateError("the lab's repository `\(written)` is not at \(places); clone it there")
         }
         let repository = try Repository(around: top)
-        // The change may be in another worktree of it.
+        // The change may be in another worktree of the same repository.
         if Git(in: top).commonFolder == Git(in: changed.repository.path).commonFolder { return changed }
         let base = try Branches(in: repository.path).base()
         return Member(repository: repository, baseName: base.name, base: base.commit, head: base.commit)

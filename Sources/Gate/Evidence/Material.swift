@@ -1,21 +1,23 @@
 import Evidence
 import StrictYAML
 
-/// What a verdict depends on: it counts only for a change that has all of these unchanged.
+/// An input of a drill on which its verdict depends.
+///
+/// A verdict counts for a change only if each material has the same digest in both.
 enum Material: String, CaseIterable {
     /// The text of the runbook's section.
     case section
     /// The files that the runbook's steps may call.
     case runbookFiles
-    /// The row's columns in the map that people edit.
+    /// The drill's row in the map, without the columns that `drillctl map update` writes.
     case mapRow
-    /// The plays, and what else configures the guests; of a profile with a manifest, all its files.
+    /// The plays and other files that configure the machines; for a profile with a manifest, all its files.
     case plays
-    /// Which of the files of a profile with a manifest are executable, which the digest of their contents misses.
+    /// The executable bits of a profile's files, which the digest of their contents does not include.
     case modes
     /// The other repositories that the profile seeds.
     case clones
-    /// What the machines' image is made of.
+    /// The files from which the machines' image is built.
     case image
     /// The parity manifest.
     case parity
@@ -24,17 +26,19 @@ enum Material: String, CaseIterable {
     /// The harness, which runs the drills.
     case harness
 
-    /// The part of a commit whose digest is compared with the change; nil if there is none.
+    /// The group of files in a commit that makes up this material; nil if the material is compared in another way.
     var part: ProfileMaterials.Part? { .init(rawValue: rawValue) }
 
-    /// The values of the materials that have a ``part``, from the digests of the parts.
-    static func ofParts(_ digests: [String: String]) -> [Material: String] {
-        allCases.reduce(into: [:]) { values, material in
-            values[material] = material.part.flatMap { digests[$0.rawValue] }
+    /// Converts digests by the name of a ``part`` into digests by material.
+    static func digests(ofParts partDigests: [String: String]) -> [Material: String] {
+        var digests: [Material: String] = [:]
+        for material in allCases {
+            if let part = material.part { digests[material] = partDigests[part.rawValue] }
         }
+        return digests
     }
 
-    /// The statement's subject whose digest is compared with the change; nil if there is none.
+    /// The subject under which a verdict's statement records this material's digest; nil if it is recorded elsewhere.
     var subject: Statement.Subject? {
         switch self {
         case .section: .section
@@ -45,13 +49,15 @@ enum Material: String, CaseIterable {
         }
     }
 
-    /// The value of ``clones``, from git's id of each clone's files by its name; nil if there are none.
-    static func ofClones(_ contents: [String: String]) -> String? {
-        contents.isEmpty ? nil : SourceDigest.of(contents)
+    /// Computes the digest of ``clones`` from the git tree id of each clone; nil if there are no clones.
+    static func digestOfClones(_ treeIDs: [String: String]) -> String? {
+        treeIDs.isEmpty ? nil : SourceDigest.of(treeIDs)
     }
 
-    /// Whether a file is part of it; false for materials that are a part of a file, or that only the manifest knows.
-    func holds(_ path: String, profile: ProfileMaterials) -> Bool {
+    /// Whether a file belongs to this material.
+    ///
+    /// The answer is always false if the material is only a part of a file, or if only the manifest lists its files.
+    func includes(_ path: String, profile: ProfileMaterials) -> Bool {
         switch self {
         case .plays: profile.contains(path)
         case .parity: path == "\(profile.folder)/parity.yml"
@@ -60,26 +66,27 @@ enum Material: String, CaseIterable {
     }
 
     /// The material's name in a refusal.
-    func inWords(hasManifest: Bool) -> String {
+    func displayName(hasManifest: Bool, isUsersProfile: Bool) -> String {
         switch self {
         case .section: "the section's text"
         case .runbookFiles: "the runbook's `files` (those that git ignores count too)"
         case .mapRow: "the map's row"
+        case .plays where isUsersProfile: "the profile's files"
         case .plays: hasManifest ? "the profile's files or the Ansible collection" : "plays"
         case .modes: "which of the profile's files are executable"
         case .clones: "the files of a seeded clone"
         case .image: "image"
         case .parity: "parity manifest"
         case .drill: "drill"
-        case .harness: "harness"
+        case .harness: isUsersProfile ? "the version of drillctl" : "harness"
         }
     }
 }
 
 extension ProfileMaterials {
-    /// The materials of a profile in `drills/` or else in `Fixtures/`, as its manifest in one revision has them.
+    /// Finds a profile's files in one revision, looking first in `drills/` and then in `Fixtures/`.
     ///
-    /// - Parameter read: The text of a file in that revision; nil if there is none.
+    /// - Parameter read: Returns the text of a file in that revision; nil if there is none.
     init(profile: String, reading read: (String) -> String?) {
         guard let text = read("drills/\(profile)/\(Self.manifest)") else {
             self.init(profile: profile, hasManifest: read("Fixtures/\(profile)/\(Self.manifest)") != nil)

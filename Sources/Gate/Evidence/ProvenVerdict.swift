@@ -1,68 +1,73 @@
 import Evidence
 import Foundation
 
-/// A verdict with everything that the gate needs, so that it decides without reading any evidence.
+/// A verdict with all the facts about its run that the gate needs for a decision.
 ///
-/// By default nothing is proven, and such a verdict never counts.
+/// The default values describe an unproven verdict, which never counts.
 struct ProvenVerdict: Sendable, Equatable {
     /// The run's name.
     var run: String
     /// The lab's profile.
     var profile: String
-    /// The drill's suite.
+    /// The name of the drill or the check.
     var drill: String
-    /// The case within it.
+    /// The name of the case.
     var `case`: String
-    /// What it is of, if not of a drill.
+    /// The kind of check that produced the verdict; nil for a drill.
     var kind: Verdict.Kind?
     /// How a change was applied.
     var changeCase = ChangeCase.plain
-    /// For an applied change, the digest of the lab that it was applied to; nil if that is unknown.
+    /// For an applied change, the digest of the lab before the change; nil if that is unknown.
     var appliedTo: String?
-    /// The result.
     var result = Verdict.Result.unproven
-    /// The verdict's reason.
+    /// The explanation of the result.
     var reason = Verdict.noVerdictYet
-    /// The kind of that reason.
+    /// The category of that explanation.
     var cause: Verdict.Cause?
-    /// What speaks against a pass.
+    /// Problems that the run noticed, but that did not change its result.
     var warnings: [String] = []
     /// The kind of the fault; nil if none was injected.
     var faultKind: String?
-    /// Whether the fault was seen from another vantage than its injector's.
+    /// Whether the fault was confirmed by a check that is independent of the code that injected it.
     var faultConfirmed = false
-    /// How much of what was hit is only declared, such as `1 of 6`; nil if none is.
+    /// The share of the damaged items that `mayDiffer` excuses, such as `1 of 6`; nil if it excuses none.
     var declared: String?
-    /// What an applied change has done.
+    /// The effects of an applied change.
     var change: Verdict.Change?
-    /// How many jobs each crontab, timer and CronJob of its lab has; nil if the lab was not surveyed.
+    /// How many jobs each crontab, timer and CronJob of the lab has; nil if the lab was not surveyed.
     var scheduledJobs: [String: Int]?
-    /// What has made its machines.
+    /// The provider that ran the lab's machines.
     var provider: String?
-    /// The commit that it was made at.
+    /// The commit that was checked out during the run.
     var commit = "unknown"
     /// Whether the checkout differed from that commit.
     var dirty = true
-    /// The digests of what it was made with; nil for an older run whose commit is not in the change's history.
+    /// The digests of the run's materials; nil for an older run whose commit is not in the change's history.
     var materials: [Material: String]?
-    /// Git's id of the files of each seeded clone, by its name.
+    /// The git tree id of each seeded clone, by the clone's name.
     var clones: [String: String] = [:]
-    /// The digest of its case, with the probes and the stores; nil if it has none.
+    /// The digest of the case, the probes and the stores; nil if the run recorded none.
     var caseDigest: String?
-    /// Whether a trusted key signed it.
+    /// Whether a trusted key signed the verdict.
     var isTrusted = false
-    /// The id of the key that signed it, for messages; nil if it is unsigned.
+    /// The id of the key that signed the verdict, for messages; nil if the verdict is unsigned.
     var signer: String?
-    /// What stood in for parts of prod.
+    /// The stand-ins that replaced components of production in the lab.
     var substitutions: [Substitution] = []
     /// The hosts outside the sandbox that the lab could reach.
     var reachableHosts: [String] = []
     /// Components that were not as the parity manifest declares.
     var drift: [String] = []
-    /// Why the wall around the lab was not intact; nil if it was proven to be.
+    /// The reason why the lab's isolation is not proven; nil if it is proven.
     var isolationProblem: String? = "isolation was not proven"
-    /// When it ended; nil when it was cut off.
+    /// When the case ended; nil if it was interrupted.
     var finished: Date?
-    /// How long it took; nil when it was cut off.
+    /// How long the case took; nil if it was interrupted.
     var seconds: Double?
+
+    /// Whether the verdict comes from a drill, rather than from `Apply` or a fidelity gate.
+    var isOfDrill: Bool { kind == nil }
+
+    /// Whether the run used a clean working tree, and has a trusted signature if that is required.
+    func isReliable(requiringSignature: Bool) -> Bool { !dirty && (isTrusted || !requiringSignature) }
 }

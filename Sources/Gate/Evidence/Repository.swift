@@ -2,20 +2,23 @@ import DrillManifest
 import Evidence
 import Foundation
 
-/// A git repository of the lab; deciding changes none of its files and branches.
+/// A git repository of the lab; the gate decides without changing its working tree or its branches.
 struct Repository {
-    /// What git has printed about ids, which never changes.
+    /// Results of git commands, which can be kept because the object with a given id never changes.
     private final class Cache {
+        /// The files of each commit or tree.
         var files: [String: [Git.File]] = [:]
+        /// The blob id of each file, by commit and then by path.
         var ids: [String: [String: String]] = [:]
+        /// The content of each blob, by its id.
         var blobs: [String: Data] = [:]
     }
 
-    /// Its top folder.
+    /// The repository's top folder.
     let path: String
     private let cache = Cache()
 
-    /// Finds the repository around a folder.
+    /// Finds the repository that contains a folder.
     init(around folder: String) throws(GateError) {
         let top = try Repository.git(["rev-parse", "--show-toplevel"], in: folder)
         path = String(decoding: top, as: UTF8.self).trimmingCharacters(in: .newlines)
@@ -33,74 +36,79 @@ struct Repository {
         }
     }
 
-    /// Git's id of all files of a commit.
-    func content(at commit: String) throws(GateError) -> String {
-        try line("rev-parse", "--verify", "--end-of-options", "\(commit)^{tree}")
+    /// The id of a commit's tree, which is the same for two commits with the same files.
+    func treeID(at commit: String) throws(GateError) -> String {
+        try output("rev-parse", "--verify", "--end-of-options", "\(commit)^{tree}")
     }
 
-    /// Whether a commit is another one, or part of its history.
+    /// Whether a commit is equal to another commit or is one of its ancestors.
     func isAncestor(_ commit: String, of other: String) -> Bool {
         (try? git("merge-base", "--is-ancestor", commit, other)) != nil
     }
 
-    /// A commit on no branch that merges a base into a change, as CI does; the change itself if it has the base.
+    /// Merges a base into a change, as CI does, and returns the merge commit without moving any branch.
+    ///
+    /// Returns `head` itself if it already contains the base, or if the two have no common history.
     func merging(_ base: (name: String, commit: String), into head: String) throws(GateError) -> String {
         guard !isAncestor(base.commit, of: head), (try? git("merge-base", base.commit, head)) != nil else {
             return head
         }
-        guard let tree = try? line("merge-tree", "--write-tree", head, base.commit) else {
+        guard let tree = try? output("merge-tree", "--write-tree", head, base.commit) else {
             throw GateError(
                 "\(base.name) cannot be merged into the change automatically; run: git merge \(base.name)")
         }
         return try addCommit(of: tree, parents: [head, base.commit], message: "Merge the base")
     }
 
-    /// Makes a commit on no branch, without the user's name, key and hooks.
+    /// Creates a commit without moving any branch, and without using the user's name, signing key or hooks.
     func addCommit(of tree: String, parents: [String], message: String) throws(GateError) -> String {
-        let author = ["AUTHOR", "COMMITTER"].flatMap {
-            [("GIT_\($0)_NAME", "drillctl"), ("GIT_\($0)_EMAIL", "drillctl@localhost")]
-        }
-        return try line(
-            ["commit-tree", tree] + parents.flatMap { ["-p", $0] }, input: message + "\n",
-            variables: Dictionary(uniqueKeysWithValues: author))
+        let identity = [
+            "GIT_AUTHOR_NAME": "drillctl", "GIT_AUTHOR_EMAIL": "drillctl@localhost",
+            "GIT_COMMITTER_NAME": "drillctl", "GIT_COMMITTER_EMAIL": "drillctl@localhost",
+        ]
+        let parentOptions = parents.flatMap { ["-p", $0] }
+        return try output(["commit-tree", tree] + parentOptions, input: message + "\n", variables: identity)
     }
 
-    /// All files of a commit or a tree, with links and submodules.
+    /// All files of a commit or a tree, including symbolic links and submodules.
     func files(at id: String) throws(GateError) -> [Git.File] {
         if id.allSatisfy(\.isHexDigit), let files = cache.files[id] { return files }
         do throws(Git.Failure) {
             let files = try Git(in: path).files(at: id)
             cache.files[id] = files
-            cache.ids[id] = Dictionary(files.map { ($0.path, $0.id) }) { $1 }
+            cache.ids[id] = Dictionary(files.map { ($0.path, $0.id) }) { _, last in last }
             return files
         } catch {
             throw GateError("git ls-tree failed in \(path): \(error.said)")
         }
     }
 
-    /// Reads all YAML files of a commit in one call, since they are about to be searched one by one.
+    /// Reads all YAML files of a commit into the cache with one git call, which is faster than a call for each file.
     func preloadYAML(at commit: String) throws(GateError) {
-        let ids = try regularFiles(at: commit).filter {
-            $0.path.hasSuffix(".yml") || $0.path.hasSuffix(".yaml")
+        let yamlFiles = try regularFiles(at: commit).filter { file in
+            file.path.hasSuffix(".yml") || file.path.hasSuffix(".yaml")
         }
-        .map(\.id).filter { cache.blobs[$0] == nil }
-        if !ids.isEmpty { cache.blobs.merge(zip(ids, try blobs(ids))) { $1 } }
+        let ids = yamlFiles.map(\.id).filter { cache.blobs[$0] == nil }
+        guard !ids.isEmpty else { return }
+        for (id, content) in zip(ids, try blobs(ids)) { cache.blobs[id] = content }
     }
 
-    /// The contents of files by their ids, in that order.
+    /// Returns the contents of the blobs with these ids, in the same order.
     func blobs(_ ids: [String]) throws(GateError) -> [Data] {
-        var rest = try Self.git(
-            ["cat-file", "--batch=%(objectsize)"], in: path, input: ids.map { "\($0)\n" }.joined()
-        )[...]
-        return try ids.map { id throws(GateError) in
-            // SIZE, a line feed, the content and a line feed
+        let input = ids.map { "\($0)\n" }.joined()
+        var rest = try Self.git(["cat-file", "--batch=%(objectsize)"], in: path, input: input)
+        var contents: [Data] = []
+        for id in ids {
+            // For each blob, git prints the size, a line feed, the content and another line feed.
             let header = rest.prefix { $0 != UInt8(ascii: "\n") }
             guard let size = Int(String(decoding: header, as: UTF8.self)) else {
                 throw GateError("\(path) lacks the object \(id); fetch it")
             }
-            defer { rest = rest.dropFirst(header.count + size + 2) }
-            return Data(rest.dropFirst(header.count + 1).prefix(size))
+            rest = rest.dropFirst(header.count + 1)
+            contents.append(Data(rest.prefix(size)))
+            rest = rest.dropFirst(size + 1)
         }
+        return contents
     }
 
     /// The text of a file at a commit; nil if there is no such file.
@@ -108,8 +116,9 @@ struct Repository {
         try contents(file, at: commit).map { String(decoding: $0, as: UTF8.self) }
     }
 
+    /// The bytes of a file at a commit; nil if there is no such file.
     func contents(_ file: String, at commit: String) throws(GateError) -> Data? {
-        _ = try files(at: commit)
+        _ = try files(at: commit)  // This fills `cache.ids`.
         let plain = file.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
         guard let id = cache.ids[commit]?[plain] else { return nil }
         if cache.blobs[id] == nil { cache.blobs[id] = try git("cat-file", "blob", id) }
@@ -122,19 +131,19 @@ struct Repository {
         return listing.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// What differs between two commits.
+    /// Returns the diff between two commits, regardless of the user's git settings.
     ///
-    /// Whatever git's settings are, a rename counts as a deletion and an addition, so that the diff has the whole file.
-    /// Of an edited file it has all other lines as context, for the rules that look at them.
-    func change(from base: String, to head: String) throws(GateError) -> Change {
+    /// A rename appears as a deletion and an addition, so that the diff shows the whole file. An edited file also
+    /// appears in full, because rules with `wholeFile` read its unchanged lines.
+    func change(from base: String, to head: String) throws(GateError) -> ChangeDiff {
         let diff = try git(
             "diff", "--no-ext-diff", "--no-textconv", "--no-color", "--no-renames", "--full-index",
             "--src-prefix=a/", "--dst-prefix=b/", "--ignore-submodules=none", "--unified=100000000", base,
             head, "--")
-        return try Change(diff: String(decoding: diff, as: UTF8.self))
+        return try ChangeDiff(diff: String(decoding: diff, as: UTF8.self))
     }
 
-    /// The digest of these files at a commit, which a person names to approve exactly these contents.
+    /// The digest of these files at a commit, which identifies the exact contents that a person approves.
     func digest(of files: [String], at commit: String) throws(GateError) -> String {
         var digests: [String: String] = [:]
         for file in files {
@@ -143,22 +152,28 @@ struct Repository {
         return SourceDigest.of(digests)
     }
 
+    /// Runs git in the repository, and returns the bytes that it prints.
     func git(_ arguments: String...) throws(GateError) -> Data {
         try Self.git(arguments, in: path)
     }
 
-    /// What git prints, without the last line feed.
-    func line(_ arguments: String..., input: String? = nil, variables: [String: String] = [:])
+    /// Runs git in the repository, and returns its output without line feeds at the beginning and the end.
+    func output(_ arguments: String..., input: String? = nil, variables: [String: String] = [:])
         throws(GateError) -> String
     {
-        try line(arguments, input: input, variables: variables)
+        try output(arguments, input: input, variables: variables)
     }
 
-    func line(_ arguments: [String], input: String? = nil, variables: [String: String] = [:])
+    func output(_ arguments: [String], input: String? = nil, variables: [String: String] = [:])
         throws(GateError) -> String
     {
         let printed = try Self.git(arguments, in: path, input: input, variables: variables)
         return String(decoding: printed, as: UTF8.self).trimmingCharacters(in: .newlines)
+    }
+
+    /// Runs git in the repository, and returns the lines of its output that are not empty.
+    func outputLines(_ arguments: [String]) throws(GateError) -> [String] {
+        try output(arguments).split(separator: "\n").map(String.init)
     }
 
     private static func git(
@@ -169,8 +184,8 @@ struct Repository {
             return try Git(in: folder).data(
                 arguments, input: input, variables: variables)
         } catch {
-            throw GateError(
-                "git \(arguments.first { !$0.hasPrefix("-") } ?? "") failed in \(folder): \(error.said)")
+            let subcommand = arguments.first { !$0.hasPrefix("-") } ?? ""
+            throw GateError("git \(subcommand) failed in \(folder): \(error.said)")
         }
     }
 }

@@ -3,40 +3,51 @@ import Evidence
 import Foundation
 import Runbooks
 
-/// Computes the digests of a commit's materials, to compare them with those of verdicts.
+/// Computes the digests of a commit's materials, to compare them with the digests that verdicts record.
 extension Repository {
-    /// Digests of the materials that are compared by git's ids instead of a statement's digests.
-    func materials(at commit: String, profile: String) throws(GateError) -> [Material: String] {
-        Material.ofParts(self.profile(profile, at: commit).digests(ofCommit: try files(at: commit)))
+    /// Computes the digests of the materials that are compared by git's object ids, such as the image and the harness.
+    func materials(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
+        let partDigests = profile(name, at: commit).digests(ofCommit: try files(at: commit))
+        return Material.digests(ofParts: partDigests)
     }
 
-    /// Digests of the plays, the parity manifest and the runbook's files, computed as in the evidence of verdicts.
+    /// Computes the digests of the plays, the parity manifest and the runbook's files in the same way as a drill does.
     ///
-    /// A user's own repository does not hold the harness, so there this program's version stands for it.
+    /// A user's repository does not contain the harness, so the version of this program is used as its digest.
     func subjects(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let profile = self.profile(name, at: commit)
-        try preloadYAML(at: commit)
-        let lab = try LabFiles(
-            of: profile, inProject: regularFiles(at: commit).map(\.path), links: links(at: commit)
-        ) {
-            try? text($0, at: commit)
-        }
-        let bound = Set(lab.binding().map(profile.path))
-        let plays = try digests(at: commit) { bound.contains($0) || profile.contains($0) }
+        var subjects: [Material: String] = [:]
+        subjects[.plays] = try digestOfPlays(of: profile, at: commit)
         let parity = try contents("\(profile.folder)/parity.yml", at: commit)
-        var subjects: [Material: String] = [
-            .plays: profile.digest(of: plays),
-            .parity: parity.map { SourceDigest.of(content: $0) } ?? "none",
-        ]
+        subjects[.parity] = parity.map { SourceDigest.of(content: $0) } ?? "none"
         if profile.isUsers { subjects[.harness] = PackageVersion.digest }
         if let runbook = try? runbookSettings(of: name, at: commit), !runbook.files.isEmpty {
-            let places = runbook.filesFromManifest.map(profile.plainPath)
-            let files = try digests(at: commit) { $0.lies(in: places) && !$0.contains("/__pycache__/") }
-            let folder = places[0].dropLast(runbook.files[0].count)
-            let beside = files.map { (String($0.key.dropFirst(folder.count)), $0.value) }
-            subjects[.runbookFiles] = SourceDigest.of(Dictionary(uniqueKeysWithValues: beside))
+            subjects[.runbookFiles] = try digestOfFiles(of: runbook, in: profile, at: commit)
         }
         return subjects
+    }
+
+    private func digestOfPlays(of profile: ProfileMaterials, at commit: String) throws(GateError) -> String {
+        try preloadYAML(at: commit)
+        let paths = try regularFiles(at: commit).map(\.path)
+        let lab = try LabFiles(of: profile, inProject: paths, links: links(at: commit)) { path in
+            try? text(path, at: commit)
+        }
+        let boundPaths = Set(lab.binding().map(profile.path))
+        let plays = try digests(at: commit) { boundPaths.contains($0) || profile.contains($0) }
+        return profile.digest(of: plays)
+    }
+
+    /// Computes the digest of the files that a runbook's steps may call; `runbook.files` must not be empty.
+    private func digestOfFiles(of runbook: RunbookSettings, in profile: ProfileMaterials, at commit: String)
+        throws(GateError) -> String
+    {
+        let places = runbook.filesFromManifest.map(profile.plainPath)
+        let files = try digests(at: commit) { $0.lies(in: places) && !$0.contains("/__pycache__/") }
+        // A drill names these files relative to the runbook's folder, so that folder is removed from each path.
+        let runbookFolder = places[0].dropLast(runbook.files[0].count)
+        let relative = files.map { path, digest in (String(path.dropFirst(runbookFolder.count)), digest) }
+        return SourceDigest.of(Dictionary(uniqueKeysWithValues: relative))
     }
 
     /// The targets of a commit's symbolic links, by their paths.
@@ -48,17 +59,17 @@ extension Repository {
         return links
     }
 
-    /// The regular files of a commit; drills digest no others.
+    /// The regular files of a commit, without symbolic links and submodules, which drills leave out of their digests.
     func regularFiles(at commit: String) throws(GateError) -> [Git.File] {
         try files(at: commit).filter { $0.mode.hasPrefix("100") }
     }
 
     /// The SHA-256 of some regular files, by path.
-    private func digests(at commit: String, where isWanted: (String) -> Bool) throws(GateError) -> [String:
-        String]
+    private func digests(at commit: String, where isWanted: (String) -> Bool) throws(GateError)
+        -> [String: String]
     {
         let wanted = try regularFiles(at: commit).filter { isWanted($0.path) }
         let digests = try blobs(wanted.map(\.id)).map(SourceDigest.of(content:))
-        return Dictionary(zip(wanted.map(\.path), digests)) { $1 }
+        return Dictionary(zip(wanted.map(\.path), digests)) { _, last in last }
     }
 }

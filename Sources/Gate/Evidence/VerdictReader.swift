@@ -1,65 +1,87 @@
 import Evidence
 import Foundation
 
-/// Finds out what each verdict was made with.
+/// Converts cases of the evidence into ``ProvenVerdict`` values, with the digests of their materials.
 ///
-/// A run records that itself. One of version 1.2 or older names only commits, which count if CI has them too.
+/// Newer runs record these digests. Runs of version 1.2 or older record only a commit, so their digests are computed
+/// from git. That is done only if the commit is in the change's history, because CI may not have other commits.
 struct VerdictReader {
     private let lab: LabRepositories
-    /// The digests of sections as git stores them, by those that they have in a checkout with CRLF.
-    private let storedSections: [String: String]
-    /// What has been looked up, by commit and profile.
-    private var parts: [String: [Material: String]?] = [:]
-    private var bases: [String: String?] = [:]
+    /// Maps the digest of a section with CRLF line endings to the digest of the section as git stores it.
+    private let sectionDigestsByCRLFDigest: [String: String]
+    /// The cached results of ``materialsInGit(at:of:)``, by commit and profile.
+    private var cachedMaterials: [String: [Material: String]?] = [:]
+    /// The cached results of ``labDigest(at:of:)``, by commit and profile.
+    private var cachedLabDigests: [String: String?] = [:]
 
-    init(in lab: LabRepositories, storedSections: [String: String]) {
+    init(in lab: LabRepositories, sectionDigestsByCRLFDigest: [String: String]) {
         self.lab = lab
-        self.storedSections = storedSections
+        self.sectionDigestsByCRLFDigest = sectionDigestsByCRLFDigest
     }
 
-    mutating func read(_ one: TrailCase) -> ProvenVerdict {
-        var proven = Self.verdict(of: one)
-        let digests = one.run?.digests
-        proven.clones = digests?.clones ?? [:]
-        if var known = digests?.parts.map(Material.ofParts) ?? parts(at: proven.commit, of: proven.profile) {
-            for material in Material.allCases {
-                if let subject = material.subject { known[material] = one.statement.digest(of: subject) }
-            }
-            known[.section] = known[.section].map { storedSections[$0] ?? $0 }
-            known[.runbookFiles] = digests?.runbookFiles
-            known[.clones] = Material.ofClones(proven.clones)
-            // In a user's repository, the harness is an installed one.
-            if known[.harness] == nil { known[.harness] = one.statement.digest(of: .harness) }
-            proven.materials = known
-        }
-        if let commit = one.verdict.base {
-            proven.appliedTo = base(at: commit, of: proven.profile) ?? digests?.builtFrom
+    /// Converts a case into a verdict with its materials.
+    mutating func read(_ trailCase: TrailCase) -> ProvenVerdict {
+        var proven = Self.verdict(of: trailCase)
+        let recorded = trailCase.run?.digests
+        proven.clones = recorded?.clones ?? [:]
+        proven.materials = materials(of: trailCase, readAs: proven)
+        if let base = trailCase.verdict.base {
+            proven.appliedTo = labDigest(at: base, of: proven.profile) ?? recorded?.builtFrom
         }
         return proven
     }
 
-    private mutating func parts(at commit: String, of profile: String) -> [Material: String]? {
-        if let known = parts["\(commit) \(profile)"] { return known }
-        let found =
-            lab.project.reaches(commit)
-            ? try? lab.project.repository.materials(at: commit, profile: profile) : nil
-        parts["\(commit) \(profile)"] = .some(found)
-        return found
+    /// Collects the digests of a case's materials; nil if they are neither recorded nor available from git.
+    private mutating func materials(of trailCase: TrailCase, readAs proven: ProvenVerdict) -> [Material:
+        String]?
+    {
+        let recorded = trailCase.run?.digests
+        let recordedParts = recorded?.parts.map(Material.digests(ofParts:))
+        guard var materials = recordedParts ?? materialsInGit(at: proven.commit, of: proven.profile) else {
+            return nil
+        }
+        for material in Material.allCases {
+            if let subject = material.subject {
+                materials[material] = trailCase.statement.digest(of: subject)
+            }
+        }
+        materials[.section] = materials[.section].map { sectionDigestsByCRLFDigest[$0] ?? $0 }
+        materials[.runbookFiles] = recorded?.runbookFiles
+        materials[.clones] = Material.digestOfClones(proven.clones)
+        // A user's repository does not contain the harness, so the digest of the installed program is used.
+        if materials[.harness] == nil { materials[.harness] = trailCase.statement.digest(of: .harness) }
+        return materials
     }
 
-    private mutating func base(at commit: String, of profile: String) -> String? {
-        if let known = bases["\(commit) \(profile)"] { return known }
-        let found = lab.changed.reaches(commit) ? try? lab.digest(ofLab: profile, at: commit) : nil
-        bases["\(commit) \(profile)"] = .some(found)
-        return found
+    /// Computes the digests of a profile's materials at a commit; nil if the commit is not in the project's history.
+    private mutating func materialsInGit(at commit: String, of profile: String) -> [Material: String]? {
+        let key = "\(commit) \(profile)"
+        if let cached = cachedMaterials[key] { return cached }
+        var materials: [Material: String]?
+        if lab.project.reaches(commit) {
+            materials = try? lab.project.repository.materials(at: commit, profile: profile)
+        }
+        cachedMaterials.updateValue(materials, forKey: key)
+        return materials
     }
 
-    /// A case's verdict without its materials.
-    static func verdict(of one: TrailCase) -> ProvenVerdict {
-        let verdict = one.verdict
-        let run = one.entry.folder.split(separator: "/").first.map(String.init) ?? "?"
+    /// Computes the digest of a profile's lab at a commit; nil if the commit is not in the change's history.
+    private mutating func labDigest(at commit: String, of profile: String) -> String? {
+        let key = "\(commit) \(profile)"
+        if let cached = cachedLabDigests[key] { return cached }
+        var digest: String?
+        if lab.changed.reaches(commit) { digest = try? lab.digest(ofLab: profile, at: commit) }
+        cachedLabDigests.updateValue(digest, forKey: key)
+        return digest
+    }
+
+    /// Converts a case into a verdict without its materials.
+    static func verdict(of trailCase: TrailCase) -> ProvenVerdict {
+        let verdict = trailCase.verdict
+        let run = trailCase.entry.folder.split(separator: "/").first.map(String.init) ?? "?"
         var proven = ProvenVerdict(
-            run: run, profile: one.entry.profile, drill: one.entry.drill, case: one.entry.case)
+            run: run, profile: trailCase.entry.profile, drill: trailCase.entry.drill,
+            case: trailCase.entry.case)
         proven.kind = verdict.kind
         proven.changeCase = ChangeCase(of: verdict)
         proven.warnings = verdict.warnings ?? []
@@ -72,26 +94,28 @@ struct VerdictReader {
         proven.scheduledJobs = verdict.survey?.scheduledJobs
         proven.provider = verdict.sandbox.provider
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
-        proven.commit = one.statement.digest(of: .commit) ?? "unknown"
-        proven.caseDigest = one.statement.digest(of: .drill)
-        proven.dirty = one.entry.dirty
-        proven.isTrusted = one.isTrusted
-        proven.signer = one.signer?.id
+        proven.commit = trailCase.statement.digest(of: .commit) ?? "unknown"
+        proven.caseDigest = trailCase.statement.digest(of: .drill)
+        proven.dirty = trailCase.entry.dirty
+        proven.isTrusted = trailCase.isTrusted
+        proven.signer = trailCase.signer?.id
         proven.substitutions = verdict.sandbox.substitutions
         proven.reachableHosts = verdict.sandbox.reachableHosts ?? []
         proven.finished = verdict.finished?.date
         proven.seconds = proven.finished?.timeIntervalSince(verdict.started.date)
-        proven.drift = one.run?.observed.filter { $0.comparison == .drift }.map(\.component) ?? []
-        proven.isolationProblem = Self.isolationProblem(one.run, verdict)
+        proven.drift = trailCase.run?.observed.filter { $0.comparison == .drift }.map(\.component) ?? []
+        proven.isolationProblem = Self.isolationProblem(trailCase.run, verdict)
         return proven
     }
 
+    /// Explains why a run's isolation is not proven; nil if all its isolation checks passed.
     private static func isolationProblem(_ run: RunRecord?, _ verdict: Verdict) -> String? {
         guard let run else { return "isolation was not proven: its record is gone" }
         if run.wallLowered || verdict.sandbox.wallLowered == true {
             return "isolation was switched off (DRILL_WALL=lowered)"
         }
         guard !run.boundary.isEmpty else { return "isolation was not proven" }
-        return run.boundary.first { !$0.ok }.map { "an isolation check failed: \($0.check): \($0.seen)" }
+        guard let failed = run.boundary.first(where: { !$0.ok }) else { return nil }
+        return "an isolation check failed: \(failed.check): \(failed.seen)"
     }
 }

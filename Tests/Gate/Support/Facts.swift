@@ -36,7 +36,7 @@ struct Facts {
         for material in Material.allCases {
             let isTouched =
                 paths.contains {
-                    material.holds($0, profile: .init(profile: row.profile, hasManifest: false))
+                    material.includes($0, profile: .init(profile: row.profile, hasManifest: false))
                 }
                 || (material == .section && sections.contains(row.section))
             materials[material] = isTouched ? "changed" : "as before"

@@ -1,0 +1,21 @@
+/// The files that a change touches, read from a git diff.
+struct ChangeDiff: Sendable, Equatable {
+    /// The files, in the diff's order; a file is listed twice if its type changes, as from file to link.
+    private(set) var files: [ChangedFile]
+
+    /// Parses the output of `git diff --no-renames`.
+    ///
+    /// - Throws: ``GateError`` with the line number for any other text, because a change that is not understood must
+    ///   not be judged.
+    init(diff: String) throws(GateError) {
+        var reader = DiffReader(diff)
+        files = try reader.files()
+    }
+
+    /// Returns a copy in which each path begins with a folder.
+    func prefixingPaths(with folder: String) -> ChangeDiff {
+        var copy = self
+        for index in files.indices { copy.files[index].path = folder + files[index].path }
+        return copy
+    }
+}

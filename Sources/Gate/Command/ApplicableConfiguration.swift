@@ -1,0 +1,24 @@
+import Evidence
+
+/// The gate configuration and the keys that apply to a change.
+///
+/// They come from the base, so that a change cannot loosen its own rules. They come from the change itself only
+/// after a person has approved the files that need approval.
+struct ApplicableConfiguration {
+    let configuration: GateConfiguration
+    /// The keys whose evidence counts.
+    let keys: Set<PublicKey>
+    let clones: LabRepositories.ClonesByProfile
+    /// Whether the change has files that need approval, and a person has approved them.
+    let areFilesApproved: Bool
+
+    /// Takes the configuration from the change if its files are approved, and otherwise from the base.
+    static func choose(for change: ProposedChange, areFilesApproved: Bool) throws -> ApplicableConfiguration {
+        let project = change.lab.project
+        let commit = areFilesApproved ? project.head : project.base
+        let configuration = areFilesApproved ? change.configurationOfHead : change.configurationOfBase
+        return ApplicableConfiguration(
+            configuration: configuration, keys: try project.repository.trustedKeys(at: commit),
+            clones: try change.lab.clones(of: configuration, at: commit), areFilesApproved: areFilesApproved)
+    }
+}

@@ -1,0 +1,85 @@
+import Evidence
+import Foundation
+
+/// The change that the gate judges, with the gate configuration before and after it.
+struct ProposedChange {
+    let lab: LabRepositories
+    /// The evidence branch of the repository that contains the change.
+    let branch: EvidenceBranch
+    let diff: ChangeDiff
+    let configurationOfBase: GateConfiguration
+    let configurationOfHead: GateConfiguration
+    /// The changed paths that need a person's approval under the old or the new configuration.
+    let pathsToApprove: [String]
+    /// The public keys that the base trusts.
+    let keysOfBase: Set<PublicKey>
+    /// The digests that a person has approved with `--decided`.
+    let decidedDigests: [String]
+    /// The time against which the age of verdicts and approvals is measured.
+    let now: Date
+
+    /// Reads the change from git.
+    static func read(for request: Promotion.Request) throws -> ProposedChange {
+        let lab = try LabRepositories.find(around: request.repository, base: request.base)
+        let now = Date()
+        let changed = lab.changed
+        let branch = try EvidenceBranch.read(from: changed.repository)
+        if request.isForRun { try branch.requireCompleteClone() }
+        let configurations = try readConfigurations(of: lab)
+        let pathPrefix = configurations.head.clone?.pathPrefix ?? ""
+        let gitDiff = try changed.repository.change(from: changed.base, to: changed.head)
+        let diff = gitDiff.prefixingPaths(with: pathPrefix)
+        let pathsToApprove = [configurations.base, configurations.head].flatMap { configuration in
+            Classification(of: diff, by: configuration).pathsToApprove
+        }
+        return ProposedChange(
+            lab: lab, branch: branch, diff: diff, configurationOfBase: configurations.base,
+            configurationOfHead: configurations.head, pathsToApprove: pathsToApprove,
+            keysOfBase: try lab.project.repository.trustedKeys(at: lab.project.base),
+            decidedDigests: request.decided?.split(separator: ",").map(String.init) ?? [], now: now)
+    }
+
+    /// Reads the gate configuration before and after the change.
+    ///
+    /// The new configuration is read even if the gate does not use it for this decision. If an unreadable
+    /// configuration were merged, the gate could not accept any later change.
+    private static func readConfigurations(of lab: LabRepositories) throws
+        -> (base: GateConfiguration, head: GateConfiguration)
+    {
+        let project = lab.project
+        var head = try project.repository.gateConfiguration(at: project.head)
+        if !lab.isProjectChanged {
+            head.clone = try ChangedClone.find(in: lab, among: lab.clones(of: head, at: project.head))
+        }
+        var base = head
+        if project.base != project.head {
+            base = try project.repository.gateConfiguration(at: project.base)
+        }
+        base.profilesOfOtherRevision = Array(head.profiles.values)
+        head.profilesOfOtherRevision = Array(base.profiles.values)
+        return (base, head)
+    }
+
+    /// Describes the approval that some changed files need; nil if `paths` is empty.
+    func approval(of paths: [String], with outcome: [String] = []) throws -> Approval? {
+        try Approval.describing(paths, with: outcome, in: lab.changed, clone: configurationOfHead.clone)
+    }
+
+    /// Describes the approval that the results of `Apply` need; nil if they need none.
+    func approvalOfOutcome(in decision: Decision) throws -> Approval? {
+        let outcome = decision.drills.flatMap(\.toApprove)
+        guard !outcome.isEmpty else { return nil }
+        // Only files that touch a change class are included, so editing the docs keeps the approval valid.
+        return try approval(of: decision.touches.map(\.path), with: outcome)
+    }
+
+    /// Whether a person has given an approval, either with `--decided` or on the evidence branch.
+    ///
+    /// An approval is bound to the contents of the files, so a later commit that edits them needs a new approval.
+    func isApproved(_ approval: Approval?) -> Bool {
+        guard let approval else { return false }
+        if decidedDigests.contains(approval.digest) { return true }
+        let maxAgeDays = configurationOfBase.policy.maxAgeDays
+        return branch.approves(approval.subject, by: keysOfBase, withinDays: maxAgeDays, of: now)
+    }
+}

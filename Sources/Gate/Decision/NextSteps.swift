@@ -1,0 +1,130 @@
+import Basics
+import Evidence
+
+/// Tells the user what to do so that a change passes, with one command or action on each line.
+enum NextSteps {
+    /// Lists the next steps after a decision.
+    ///
+    /// - Parameters:
+    ///   - digest: The digest of the files that wait for a person's approval; nil if there are none.
+    ///   - outcomeDigest: The digest for approving the results of `Apply`; nil if they need no approval.
+    static func lines(
+        for decision: Decision, under configuration: GateConfiguration, digest: String?,
+        outcomeDigest: String? = nil, base: String = "BASE"
+    ) -> [String] {
+        var lines = commands(for: decision, under: configuration, base: base)
+        if !lines.isEmpty { lines.append("or add --run to `drillctl gate`, which does all of that") }
+        if !decision.drills(needing: [.restoreControls]).isEmpty {
+            lines.append(
+                "restore evidence/mutations; or move it away, and run the controls and the drills again")
+        }
+        if !decision.drills(needing: [.realComponentOrGrant]).isEmpty {
+            lines.append(
+                "drill in a profile that has the real component, or grant the stand-in in "
+                    + "\(GateConfiguration.policyFile) of the base, with reason, owner and expiry")
+        }
+        if let digest { lines.append(approve(digest)) }
+        if let outcomeDigest, !decision.drills(needing: [.approval]).isEmpty {
+            lines.append(approve(outcomeDigest, of: "what the change has done"))
+        }
+        return lines
+    }
+
+    /// Returns the line that asks a person to approve a digest.
+    static func approve(_ digest: String, of subject: String = "these files") -> String {
+        "review \(subject), then sign with: drillctl gate --approve \(digest); "
+            + "without a key, run again with --decided \(digest)"
+    }
+
+    private static let keyHint = ", with a key of \(GateConfiguration.keysFolder) (docs/evidence.md)"
+
+    /// Lists the commands that produce the missing verdicts.
+    private static func commands(for decision: Decision, under configuration: GateConfiguration, base: String)
+        -> [String]
+    {
+        // Controls run first, because the evidence of a drill records which controls existed when it ran.
+        var lines = decision.drills(needing: [.control, .signedControl]).map(controlCommand)
+        let toRun = decision.drills(needing: [.drill, .signedDrill])
+        for profile in Set(toRun.map(\.profile)).sorted() {
+            let drills = toRun.filter { $0.profile == profile }
+            lines += applyCommands(for: drills.filter(\.isApply), in: profile, base: base)
+            lines += drillCommands(for: drills.filter { !$0.isApply }, in: profile, under: configuration)
+        }
+        return lines
+    }
+
+    /// Lists one `drillctl apply` command for each value of `--after` that the missing cases need.
+    private static func applyCommands(for checks: [RequiredDrill], in profile: String, base: String)
+        -> [String]
+    {
+        let changeCases = checks.flatMap { $0.cases(needing: [.drill, .signedDrill]) }.map(\.changeCase)
+        return changeCases.map(\.afterDrill).distinct.map { afterDrill in
+            var line = "commit everything, then: drillctl apply --base \(base) --profile \(profile)"
+            if let afterDrill { line += " --after \(afterDrill)" }
+            let needsBadNight = changeCases.contains { changeCase in
+                changeCase.afterDrill == afterDrill && changeCase.variant != nil
+            }
+            if needsBadNight { line += " --bad-night" }
+            return line
+        }
+    }
+
+    /// Returns the command that runs a profile's missing drills and fidelity gates, and possibly a hint.
+    private static func drillCommands(
+        for drills: [RequiredDrill], in profile: String, under configuration: GateConfiguration
+    ) -> [String] {
+        guard !drills.isEmpty else { return [] }
+        let names = drills.map(\.drill)
+        let needsBadNight = drills.flatMap(\.missing).contains(where: \.isVariant)
+        var command: String
+        if configuration.usersProfiles[profile] != nil {
+            command = "drillctl run \(names.joined(separator: " ")) --profile \(profile)"
+            if needsBadNight { command += " --bad-night" }
+        } else {
+            command = "make drill FILTER='\(names.joined(separator: "|"))'"
+            // If there are other profiles, `drillctl use` may have made one of them the default.
+            if Set(configuration.standIns.keys) != ["lab"] { command += " PROFILE=\(profile)" }
+            if needsBadNight { command += " BAD_NIGHT=1" }
+        }
+        let needsKey = drills.flatMap(\.cases).contains { $0.needs(anyOf: [.signedDrill]) }
+        if needsKey { command += keyHint }
+        var lines = ["commit everything, then: \(command)"]
+        if configuration.manifestProfiles.contains(profile), drills.contains(where: { $0.section != nil }) {
+            lines.append("if that lists a case as not run, also run the command that it names for the case")
+        }
+        return lines
+    }
+
+    /// Returns the command that runs a drill's missing controls.
+    ///
+    /// The command has `--new`, because it could otherwise reuse an earlier control that does not count.
+    private static func controlCommand(for drill: RequiredDrill) -> String {
+        var line =
+            "commit everything, then: drillctl mutate \(drill.drill) --only empty --new --profile \(drill.profile)"
+        let missing = drill.cases(needing: [.control, .signedControl])
+        let plainCaseCount = drill.cases.count { !$0.isVariant }
+        if missing.count != plainCaseCount { line += missing.map(caseOption).joined() }
+        if !drill.cases(needing: [.signedControl]).isEmpty { line += keyHint }
+        return line
+    }
+
+    /// Returns the option `--case`, with the name quoted for a shell.
+    private static func caseOption(for drillCase: RequiredDrill.Case) -> String {
+        let escaped = drillCase.name.replacing("'", with: #"'\''"#)
+        return " --case '\(escaped)'"
+    }
+}
+
+extension Decision {
+    /// Returns the required drills and checks in which a case needs any of these remedies.
+    fileprivate func drills(needing remedies: Set<Obstacle.Remedy>) -> [RequiredDrill] {
+        drills.filter { !$0.cases(needing: remedies).isEmpty }
+    }
+}
+
+extension RequiredDrill {
+    /// Returns the cases that need any of these remedies.
+    fileprivate func cases(needing remedies: Set<Obstacle.Remedy>) -> [Case] {
+        cases.filter { $0.needs(anyOf: remedies) }
+    }
+}
