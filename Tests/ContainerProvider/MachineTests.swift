@@ -67,7 +67,8 @@ import Testing
     /// systemd does this to every process while it shuts down, and a machine cannot end before its commands have.
     @Test func aCommandEndsAlthoughTheMachineStoppedItForAMoment() async throws {
         try await TinyLab.with { _, one, _ async throws in
-            #expect(try await one.shell("(sleep 1; kill -CONT $$) & kill -STOP $$; echo ended") == "ended")
+            let wake = "until grep -q '^State:.T' /proc/$$/status; do sleep 0.05; done; kill -CONT $$"
+            #expect(try await one.shell("(\(wake)) & kill -STOP $$; echo ended") == "ended")
         }
     }
 

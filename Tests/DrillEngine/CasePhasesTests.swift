@@ -34,9 +34,8 @@ struct CasePhasesTests {
         ("rm broken; echo cp /dev/null rows >boot.sh", "does not survive a boot: rows: ", .restart),
     ])
     func `a wrong section fails`(block: String, words: String, cause: Verdict.Cause) async throws {
-        let (verdict, _) = try await FakeLab.drill(block)
-        // Beside hundreds of other tests, the host may really be starved.
-        #expect(verdict.result == .failed && verdict.cause == cause || verdict.cause == .host)
+        let (verdict, _) = try await FakeLab.drill(block, assumesIdleHost: true)
+        #expect(verdict.result == .failed && verdict.cause == cause)
         #expect(verdict.reason.contains(words) && verdict.recoverySeconds == nil)
     }
 

@@ -23,8 +23,10 @@ struct FakeLab: SurveyedSystem, Baseline {
     let hasStore: Bool
 
     /// Runs a case whose section is one block, and checks that its evidence verifies and its recording gives its verdict.
+    ///
+    /// - Parameter assumesIdleHost: Whether the judge gets the recording without the delays that other tests have caused.
     static func drill(
-        _ block: String, hasStore: Bool = true, keepsLab: Bool = false,
+        _ block: String, hasStore: Bool = true, keepsLab: Bool = false, assumesIdleHost: Bool = false,
         quiet: ImaginedLab = ImaginedLab { _ in Churn() },
         adjust: (inout Scenario, FakeLab) -> Void = { _, _ in },
         body: @Sendable (CaseRun, Scenario) async throws -> Void = { try await $0.play($1) }
@@ -52,7 +54,8 @@ struct FakeLab: SurveyedSystem, Baseline {
                 try await body($0, scenario)
             }
             let recording = try Data(contentsOf: folder.appending(path: "Broken, one.json"))
-            var replayed = Ruling.verdict(on: try JSONDecoder().decode(CaseRecord.self, from: recording))
+            var record = try JSONDecoder().decode(CaseRecord.self, from: recording)
+            var replayed = Ruling.verdict(on: record)
             replayed.finished = verdict.finished
             if let full = replayed.explanation { replayed.explain(full.brief) }
             guard replayed == verdict else {
@@ -68,7 +71,10 @@ struct FakeLab: SurveyedSystem, Baseline {
             if let problem = try EvidenceTrail(verifying: store.root).problems.first {
                 throw NotYet("\(problem)")
             }
-            return (verdict, try await lab.shell("paste -sd ' ' done | tr -d '\\n'"))
+            let done = try await lab.shell("paste -sd ' ' done | tr -d '\\n'")
+            guard assumesIdleHost, !record.host.delays.isEmpty else { return (verdict, done) }
+            record.host.delays = []
+            return (Ruling.verdict(on: record), done)
         }
     }
 

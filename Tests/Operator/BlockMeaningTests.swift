@@ -32,7 +32,7 @@ import Testing
         "cat <<E | grep -q nothing # HERE\nfoo\nbar\nE\necho never",
         "echo a | grep b # HERE\necho never",
         "for i in 1 2; do\n  [[ $i != 2 ]] # HERE\ndone\necho never",
-        "while read -r l; do\n  echo $l\n  false # HERE\ndone </etc/hostname",
+        "while read -r l; do\n  echo $l\n  false # HERE\ndone </etc/passwd",
         "true &&\n  true &&\n  false # HERE\necho never",
         "set +e\nfalse\necho on\nset -e\nfalse # HERE\necho never",
         "x=$(\n  false\n) # HERE\necho never",
@@ -120,7 +120,10 @@ import Testing
 
     @Test func runbooksOwnExitTrapIsRun() async throws {
         try await Following.inFolder { folder in
-            let outcome = try await Following()(runbook("trap 'echo gone >\(folder)/trap' EXIT", "echo on"))
+            let following = Following()
+            let outcome = try await following.follow(
+                runbook("trap 'echo gone >\(folder)/trap' EXIT", "echo on"),
+                in: following.launch(folder: folder))
             #expect(outcome.end == .followed)
             #expect(try SharedPath(folder + "/trap").text() == "gone\n")
         }

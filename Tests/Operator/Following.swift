@@ -5,17 +5,27 @@ import Testing
 
 @testable import Operator
 
-/// Follows a runbook's text in a shell, without a sandbox.
+/// Follows a runbook's text in a shell that is isolated like those of Tests/isolation.py.
+///
+/// The shell has an empty root, the host's `/usr` read-only, and only a loopback. Of the host's files, it can change only
+/// its own folder.
 struct Following {
-    /// Where the shell runs.
-    enum Place {
-        /// A bash of this host.
-        case host
-        /// A bash in a pid namespace of its own.
-        case bubble
+    /// Which processes the shell sees.
+    enum Processes {
+        /// Only its own, as in a sandbox.
+        case own
+        /// Also the host's, for tests of processes that outlive the shell.
+        case shared
     }
 
-    var place = Place.host
+    private static let isolation = """
+        /usr/bin/bwrap --unshare-user --unshare-net --unshare-ipc --cap-drop ALL --die-with-parent
+        --dev /dev --proc /proc --dir /tmp --ro-bind /usr /usr --ro-bind /etc/alternatives /etc/alternatives
+        --ro-bind /etc/passwd /etc/passwd --ro-bind /etc/group /etc/group
+        --symlink usr/bin /bin --symlink usr/sbin /sbin --symlink usr/lib /lib --symlink usr/lib64 /lib64
+        """.split(whereSeparator: \.isWhitespace).map(String.init)
+
+    var processes = Processes.own
     var human: SimulatedHuman?
     var bindings: [String: String] = [:]
     /// How long a step may take.
@@ -35,12 +45,9 @@ struct Following {
     }
 
     func launch(folder: String) -> ShellLaunch {
-        let bubble = [
-            "/usr/bin/bwrap", "--unshare-user", "--unshare-pid", "--die-with-parent", "--ro-bind", "/", "/",
-            "--proc", "/proc", "--dev", "/dev", "--bind", folder, folder, "--",
-        ]
+        let options = (processes == .own ? ["--unshare-pid"] : []) + ["--bind", folder, folder, "--"]
         return ShellLaunch(
-            command: (place == .bubble ? bubble : []) + OperatorShell.command(folder: folder), folder: folder,
+            command: Self.isolation + options + OperatorShell.command(folder: folder), folder: folder,
             environment: environment)
     }
 

@@ -136,8 +136,8 @@ import Testing
         let clock = ContinuousClock()
         let start = clock.now
         let ticks = "for i in $(seq 600); do echo tick || exit; sleep 0.1; done"
-        let outcome = try await follow(
-            "echo shown; setsid sh -c '\(ticks)' </dev/null & exec true", human: try human())
+        let outcome = try await Following(processes: .shared, human: try human())(
+            runbook("echo shown; setsid sh -c '\(ticks)' </dev/null & exec true", item: Self.item))
         #expect(outcome.steps.first?.stdout.hasPrefix("shown\n") == true)
         #expect(outcome.message?.contains("exec") == true)
         #expect(clock.now - start < .seconds(45))

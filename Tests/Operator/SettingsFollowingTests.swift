@@ -1,3 +1,4 @@
+import Boundary
 import Foundation
 import Runbooks
 import StrictYAML
@@ -38,8 +39,8 @@ import Testing
     ]
 
     private func follow(
-        _ markdown: String, _ settings: String, files: [String: String] = [:], place: Following.Place = .host,
-        after: (String) throws -> Void = { _ in }
+        _ markdown: String, _ settings: String, files: [String: String] = [:],
+        processes: Following.Processes = .own, after: (String) throws -> Void = { _ in }
     ) async throws -> SectionOutcome {
         try await Following.inFolder { folder in
             let scripts = Self.programs.map { ("bin/\($0)", $1) } + files.map { ("doc/\($0)", $1) }
@@ -57,7 +58,8 @@ import Testing
                 contentsOf: folder + "/doc/R.md",
                 settings: RunbookSettings(YAMLNode(parsing: settings, file: "profile.yml")))
             var launch = Following(
-                place: place, environment: ["PATH": "\(folder)/bin:/usr/bin:/bin", "HOME": folder + "/home"]
+                processes: processes,
+                environment: ["PATH": "\(folder)/bin:/usr/bin:/bin", "HOME": folder + "/home"]
             )
             .launch(folder: folder)
             launch.command = ["/usr/bin/env", "-C", folder + "/home"] + launch.command
@@ -234,7 +236,7 @@ import Testing
 
     @Test func aWatchEndsAndTheBlockGoesOn() async throws {
         let outcome = try await follow(
-            blocks("kubectl get pods -w | grep vault\necho on"), "watch: 3s", place: .bubble)
+            blocks("kubectl get pods -w | grep vault\necho on"), "watch: 3s")
         #expect(outcome.end == .followed && outcome.steps.map(\.stdout) == ["vault-0\non\n"])
     }
 
@@ -272,24 +274,22 @@ import Testing
 
     @Test(arguments: [("", " &"), ("", ""), ("ssh pi1\nPATH=~/../../bin:$PATH\n", " &")])
     func aForwardedPortLivesUntilTheSectionEnds(_ login: String, _ ampersand: String) async throws {
-        let port = Int.random(in: 20_000..<30_000)
         let text = blocks(
-            "\(login)kubectl port-forward svc/a \(port):80\(ampersand)", ": </dev/tcp/127.0.0.1/\(port)")
+            "\(login)kubectl port-forward svc/a 8080:80\(ampersand)", ": </dev/tcp/127.0.0.1/8080")
         var process = ""
-        let outcome = try await follow(text, Self.wide) { home in
+        let outcome = try await follow(text, Self.wide, processes: .shared) { home in
             process = try String(
                 contentsOfFile: home + (login.isEmpty ? "" : "/pi1") + "/forward.pid", encoding: .utf8)
         }
         #expect(outcome.end == .followed && outcome.steps.count == 2)
-        func isAlive() -> Bool {
-            FileManager.default.contents(atPath: "/proc/\(process.dropLast())/cmdline")?.isEmpty == false
+        let commandLine = "/proc/\(process.dropLast())/cmdline"
+        try await eventually("the forwarding has ended", within: .seconds(30)) {
+            FileManager.default.contents(atPath: commandLine)?.isEmpty == false ? nil : true
         }
-        for _ in 0..<600 where isAlive() { try await Task.sleep(for: .milliseconds(50)) }
-        #expect(!isAlive())
     }
 
     @Test func aJobIsNotSweptAwayInTheSandbox() async throws {
-        let outcome = try await follow(blocks("sleep 600 &", "kill -0 $!"), Self.wide, place: .bubble)
+        let outcome = try await follow(blocks("sleep 600 &", "kill -0 $!"), Self.wide)
         #expect(outcome.end == .followed)
     }
 

@@ -1,4 +1,5 @@
 import Boundary
+import Foundation
 import Testing
 
 @testable import Operator
@@ -46,18 +47,18 @@ import Testing
     /// ssh's shared connections may stay for later blocks, but a process that only takes their name may not.
     @Test func keptConnectionOfSSHStays() async throws {
         let kept = "(exec -a 'ssh: /tmp/ssh-pi1 [mux]' /dev/shm/ssh 1000 >/dev/null 2>&1 &)"
-        let stays = try await Following(place: .bubble)(
+        let stays = try await Following()(
             runbook("cp /bin/sleep /dev/shm/ssh\n\(kept)", "pkill -x ssh && echo there"))
         #expect(stays.end == .followed)
         #expect(stays.steps.last?.stdout == "there\n")
-        let posing = try await Following(place: .bubble)(
+        let posing = try await Following()(
             runbook("(exec -a 'ssh: /tmp/ssh-pi1 [mux]' sleep 1000 >/dev/null 2>&1 &)"))
         #expect(posing.message?.contains("left processes behind") == true)
     }
 
     @Test func endedOnesAreNotInTheNextStep() async throws {
         try await Following.inFolder { folder in
-            try await OperatorShell.with(Following(place: .bubble).launch(folder: folder)) { shell in
+            try await OperatorShell.with(Following().launch(folder: folder)) { shell in
                 let first = try await shell.run(
                     ShellStep(
                         file: "R.md", firstLine: 1, lastLine: 1,
@@ -74,7 +75,7 @@ import Testing
     }
 
     @Test func processThatEndsByItselfIsNotLeftBehind() async throws {
-        let outcome = try await Following(place: .bubble)(runbook("echo a > >(sleep 0.05; cat)"))
+        let outcome = try await Following()(runbook("echo a > >(sleep 0.05; cat)"))
         #expect(outcome.message == nil)
         #expect(outcome.steps.first?.stdout == "a\n")
     }
@@ -91,13 +92,14 @@ import Testing
         #expect(outcome.steps.map(\.stdout) == ["\u{1E}\u{FFFD}\0\u{1E}x\u{1E}", "b\n"])
     }
 
-    @Test(arguments: [Following.Place.host, .bubble])
-    func cancellationEndsTheShell(place: Following.Place) async throws {
+    @Test(arguments: [Following.Processes.own, .shared])
+    func cancellationEndsTheShell(processes: Following.Processes) async throws {
         try await Following.inFolder { folder in
-            let launch = Following(place: place).launch(folder: folder)
+            let launch = Following(processes: processes).launch(folder: folder)
+            // No pipe holds so much, so the first line has been read when the file appears.
             let step = ShellStep(
                 file: "R.md", firstLine: 1, lastLine: 1,
-                script: "echo a; sleep 1; >\(folder)/runs; sleep 1000")
+                script: "echo a; head -c 4M /dev/zero; >\(folder)/runs; sleep 1000")
             let task = Task {
                 try await OperatorShell.with(launch) { try await $0.run(step, deadline: .seconds(60)) }
             }
@@ -107,7 +109,7 @@ import Testing
             task.cancel()
             let result = try await task.value
             #expect(result.end == .cancelled)
-            #expect(result.stdout.text == "a\n")
+            #expect(result.stdout.text.hasPrefix("a\n"))
         }
     }
 
@@ -115,9 +117,20 @@ import Testing
     @Test func escapedProcessHoldsNobodyUp() async throws {
         let clock = ContinuousClock()
         let start = clock.now
-        let outcome = try await Following(place: .host)(runbook("setsid sleep 60 &\necho a"))
+        let outcome = try await Following(processes: .shared)(runbook("setsid sleep 60 &\necho a"))
         #expect(outcome.steps.first?.stdout == "a\n")
         #expect(clock.now - start < .seconds(45))
+    }
+
+    @Test(arguments: [Following.Processes.own, .shared])
+    func theHostIsOutOfReach(processes: Following.Processes) async throws {
+        try await Following.inFolder { other in
+            let outcome = try await Following(processes: processes)(
+                runbook("[ ! -e \(other) ]; [ ! -w /usr ]; readlink /proc/self/ns/net"))
+            #expect(outcome.end == .followed)
+            let hostsNetwork = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/ns/net")
+            #expect(outcome.steps.first?.stdout != hostsNetwork + "\n")
+        }
     }
 
     @Test func shellThatCannotStartSaysWhy() async throws {

@@ -51,9 +51,11 @@ GRANT SELECT, INSERT ON ledger TO ledger;
 """
 run(f"{tools}/postgres", "--single", "-D", data, "postgres", text="CREATE DATABASE erp;\n")
 run(f"{tools}/postgres", "--single", "-j", "-D", data, "erp", text=sql.replace("\n", "\n\n"))
-with socket.socket() as free:
-    free.bind(("127.0.0.1", 0))
-    port = free.getsockname()[1]
+# While this socket is bound, the kernel gives its port to nobody else. PostgreSQL can still listen on it.
+reserved = socket.socket()
+reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+reserved.bind(("127.0.0.1", 0))
+port = reserved.getsockname()[1]
 server = subprocess.Popen(
     [f"{tools}/postgres", "-D", data, "-p", str(port), "-c", "listen_addresses=127.0.0.1", "-c", "ssl=on",
      "-c", "ssl_cert_file=ca.pem", "-c", "ssl_key_file=key.pem", "-c", f"unix_socket_directories={data}"],

@@ -5,6 +5,7 @@ import re
 import socket
 from pathlib import Path
 
+import pytest
 from simulated_mac import DEADLINE, wait_for
 
 # Like `drillctl forward`, it takes the first free port of those that it is given.
@@ -29,19 +30,23 @@ def listening(port=0):
         yield server, str(server.getsockname()[1])
 
 
-def free_port():
-    with listening() as (_, port):
-        return port
+@pytest.fixture
+def port():
+    """A port on which a server with SO_REUSEADDR can listen, and which the kernel gives to nobody else."""
+    with socket.socket() as reserved:
+        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reserved.bind(("127.0.0.1", 0))
+        yield str(reserved.getsockname()[1])
 
 
 def listeners(mac, port):
     return [line.split()[3] for line in mac.run("ss", "-Hltn", f"sport = :{port}").stdout.splitlines()]
 
 
-def test_forward_offers_a_free_port_of_the_loopback_and_its_files_until_ctrl_c(any_mac):
+def test_forward_offers_a_free_port_of_the_loopback_and_its_files_until_ctrl_c(any_mac, port):
     mac = any_mac
     mac.in_vm(FORWARDS)
-    with listening() as (_, busy), mac.until_ctrl_c("forward", busy, port := free_port(), cwd=mac.checkout) as log:
+    with listening() as (_, busy), mac.until_ctrl_c("forward", busy, port, cwd=mac.checkout) as log:
         wait_for(log, "ca.crt URL")
         assert listeners(mac, port) == [f"127.0.0.1:{port}"]
         assert mac.run("curl", "-fsS", f"http://127.0.0.1:{port}/page").stdout == "the lab\n"
@@ -52,8 +57,7 @@ def test_forward_offers_a_free_port_of_the_loopback_and_its_files_until_ctrl_c(a
     assert not any(file.exists() for file in files)
 
 
-def test_a_port_that_was_taken_meanwhile_is_not_offered(mac):
-    port = free_port()
+def test_a_port_that_was_taken_meanwhile_is_not_offered(mac, port):
     mac.in_vm('touch "$WORLD/began"; read -r' + FORWARDS)
     with mac.start(mac.drillctl, "forward", port) as forward:
         wait_for(mac.world / "began")

@@ -40,7 +40,7 @@ def test_one_process_answers_until_it_is_killed_and_has_no_file_open(machine):
     assert residents(machine) == [pid]
     opened = machine.run(f"readlink /proc/{pid}/cwd /proc/{pid}/fd/*; ls /dev/shm").splitlines()
     assert {one for one in opened if not one.startswith(("socket:", "/memfd:"))} == {"/", "/dev/null"}
-    machine.run(f"kill -KILL {pid}; sleep 0.1")
+    machine.run(f"kill -KILL {pid}; while [ -e /proc/{pid}/fd/0 ]; do sleep 0.05; done")
     assert machine.read("cron") == first
 
 
@@ -89,7 +89,11 @@ while True:
     mapped[0] = 1 + os.path.exists("/run/again")
     time.sleep(0.05)
 """
-    container.run(f"head -c 1M /dev/zero >/merged/srv/data/index; python3 -c '{writer}' >/dev/null 2>&1 & sleep 2")
+    index = "/merged/srv/data/index"
+    until_written = f"until od -An -N1 -tu1 {index} | grep -w {{}}; do sleep 0.05; done"
+    container.run(f"head -c 1M /dev/zero >{index}; python3 -c '{writer}' >/dev/null 2>&1 &")
+    # Only a file that is older than a second is remembered.
+    container.run(until_written.format(1) + "; sleep 1.1")
     first = container.read("folders", folders=["/srv/data"])
-    container.run("touch /run/again; sleep 0.5")
+    container.run("touch /run/again; " + until_written.format(2))
     assert first.lost_in(container.read("folders", folders=["/srv/data"]))

@@ -65,10 +65,8 @@ def test_the_authors_sections_pass(drilled, name):
 
 def test_junit_has_one_test_for_each_case(drilled):
     suite = ElementTree.parse(drilled.folder / "evidence/latest/junit.xml").getroot()
-    # On a busy host, the wait that is meant to expire leaves the case unproven.
-    part = "error" if drilled.cases()["all machines"]["cause"] == "host" else "failure"
     assert {(test.get("classname"), test.get("name")): [child.tag for child in test] for test in suite} == {
-        ("sandbox.PowerCut", "all machines"): [part],
+        ("sandbox.PowerCut", "all machines"): ["failure"],
         ("sandbox.RedisServerIsDown", "killed"): [],
         ("sandbox.RestoreTheShop", "data deleted"): [],
     }

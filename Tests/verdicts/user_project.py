@@ -23,11 +23,11 @@ class Case:
         return json.loads((self.folder / "verdict.json").read_text())
 
     def __getitem__(self, key):
-        """A field as an idle host gives it. Labs side by side can starve a wait that is meant to expire."""
-        verdict = self.verdict
-        if verdict.get("cause") == "host" and "; last seen: " in verdict["reason"]:
-            verdict |= {"result": "failed", "reason": verdict["reason"].partition("; last seen: ")[2]}
-        return verdict.get(key)
+        return self.verdict.get(key)
+
+    @property
+    def was_starved(self):
+        return self["cause"] == "host" and "busy with other work" in self["reason"]
 
     @property
     def said(self):
@@ -78,7 +78,20 @@ class Project:
         )
 
     def drillctl(self, *arguments, **variables):
-        """Runs a command, and returns all that it has printed."""
+        """Runs a command, and returns all that it has printed.
+
+        Labs side by side can starve a wait that is meant to expire. The command then runs once more, one lab at a time.
+        """
+        earlier = (self.folder / "evidence/latest").resolve()
+        printed = self.run_once(*arguments, **variables)
+        has_drilled = (self.folder / "evidence/latest").resolve() != earlier
+        # A lab that stays up would hold the only slot.
+        keeps_lab = {"KEEP", "DRILL_RUNS"} & variables.keys()
+        if has_drilled and not keeps_lab and any(case.was_starved for case in self.cases().values()):
+            return self.run_once(*arguments, **variables | {"DRILL_SANDBOXES": "1"})
+        return printed
+
+    def run_once(self, *arguments, **variables):
         command = self.start(*arguments, **variables)
         printed, _ = command.communicate()
         print(printed)

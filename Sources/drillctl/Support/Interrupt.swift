@@ -19,11 +19,17 @@ enum Interrupt {
         _ body: @escaping @Sendable () async throws -> Value
     ) async throws -> Value {
         let caught = Caught()
-        let work = Task { try await body() }
+        // The work begins only once the listener is there; until then, a signal ends the process without a teardown.
+        let (untilListening, listening) = AsyncStream.makeStream(of: Void.self)
+        let work = Task {
+            for await _ in untilListening {}
+            return try await body()
+        }
         // The same Ctrl-C may have ended the reader of this output; writing to it must not end this process too.
         signal(SIGPIPE, SIG_IGN)
         let result = await StopSignals.shared.during {
-            await work.result
+            listening.finish()
+            return await work.result
         } listener: { number in
             guard caught.note(number) else {
                 if number == SIGINT { StopSignals.end(by: number) }

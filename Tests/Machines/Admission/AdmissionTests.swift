@@ -105,20 +105,19 @@ import Testing
 
     /// A run of many cases may wait in the queue for longer than any one of them takes.
     @Test func theDeadlineBeginsAgainWheneverTheQueueMoves() async throws {
-        let pools = try (1...3).map { try pool(["DRILL_SANDBOXES": "1"], run: $0) }
-        let first = try await pools[0].acquire(memoryMB: 1)
-        let (waits, isWaiting) = AsyncStream.makeStream(of: Void.self)
-        var waiting = waits.makeAsyncIterator()
-        async let second = pools[1].acquire(memoryMB: 1, deadline: .seconds(60)) { _ in isWaiting.yield() }
-        await waiting.next()
-        async let third = pools[2].acquire(memoryMB: 1, deadline: .seconds(20)) { _ in isWaiting.yield() }
-        await waiting.next()
-        // The queue moves in the third's first twenty seconds, and its turn comes in the next twenty.
-        first.release()
-        let slot = try await second
-        try await Task.sleep(for: .seconds(21))
-        slot.release()
-        try await third.release()
+        let small = try await pool().acquire(memoryMB: 1, cores: 0)
+        let large = try await pool().acquire(memoryMB: 6000, cores: 0)
+        defer { large.release() }
+        // The queue moves at the request's first look at the host, and then stands still.
+        let other = try Admission(runs: runs, environment: [:], process: 2) {
+            small.release()
+            return HostCapacity(memoryMB: 9000, availableMB: 9000, cores: 2)
+        }
+        let start = ContinuousClock.now
+        await #expect(throws: WaitError.self) {
+            try await other.acquire(memoryMB: 3000, cores: 0, deadline: .seconds(1))
+        }
+        #expect(ContinuousClock.now - start >= .seconds(2))
     }
 
     /// A run's own cases wait for one another all the time, and thirty lines about each would hide what the drills
