@@ -1,7 +1,7 @@
 import ArgumentParser
 import Gate
 
-/// `drillctl gate` by itself, for CI: it links neither libcurl nor anything that makes machines.
+/// The command `drillctl gate` as a separate program for CI, without libcurl and the code that starts machines.
 @main
 struct DrillGate: ParsableCommand {
     static let configuration = {

@@ -6,7 +6,7 @@ import Foundation
 import Gate
 import Machines
 
-/// `drillctl gate`: the gate that CI has, and what supplies it on the machine that drills.
+/// The command `drillctl gate`, which decides as CI does, and can also run missing drills and sign approvals.
 struct OperatorsGate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "gate", abstract: GateCommand.configuration.abstract,
@@ -41,7 +41,7 @@ struct OperatorsGate: AsyncParsableCommand {
     func run() async throws {
         guard runs || approve != nil else { return try gate.run() }
         do {
-            try await supplyAndDecide()
+            try await addEvidenceAndDecide()
         } catch {
             // A failed verdict or an approval must reach the server too.
             try? gate.preparePush(isAccepted: false)
@@ -50,25 +50,27 @@ struct OperatorsGate: AsyncParsableCommand {
         try gate.preparePush(isAccepted: true)
     }
 
-    private func supplyAndDecide() async throws {
+    /// Follows `--approve` and `--run`, and then decides.
+    private func addEvidenceAndDecide() async throws {
         let key = try SigningKey.standard()
         if let approve {
-            tell("approved: \(try gate.approve(approve, signedBy: key).joined(separator: ", "))")
+            let files = try gate.approve(approve, signedBy: key)
+            tell("approved: \(files.joined(separator: ", "))")
         }
-        var last = gate
+        var finalGate = gate
         if runs {
             let shortfall = try gate.shortfall(signedBy: key)
-            try await supply(shortfall, signedBy: key)
-            if shortfall.isSigned { last = gate.requiringSignature }
+            try await runAndPublish(shortfall, signedBy: key)
+            if shortfall.isSigned { finalGate = gate.requiringSignature }
         }
-        try last.run()
+        try finalGate.run()
     }
 
-    /// Runs what is missing, and commits the evidence whatever it shows.
-    private func supply(_ shortfall: Shortfall, signedBy key: SigningKey?) async throws {
+    /// Runs the missing drills and checks, and commits their evidence even if they fail.
+    private func runAndPublish(_ shortfall: Shortfall, signedBy key: SigningKey?) async throws {
         guard shortfall.obstacles.isEmpty else {
             answer("refused: nothing was run, because running drills cannot fix this:")
-            for words in shortfall.obstacles { answer("  \(words.withoutControls)") }
+            for obstacle in shortfall.obstacles { answer("  \(obstacle.withoutControls)") }
             throw ExitStatus.no
         }
         try await runAll(shortfall, signedBy: key)
@@ -79,11 +81,13 @@ struct OperatorsGate: AsyncParsableCommand {
         }
     }
 
-    /// Only an applied change shows which data it touches, so the gate is asked again after each `Apply`.
+    /// Runs the missing drills and checks, and asks the gate again after each `Apply`.
+    ///
+    /// `Apply` shows which data the change touches, and the gate may then require more drills.
     private func runAll(_ first: Shortfall, signedBy key: SigningKey?) async throws {
         var shortfall = first
         var applied: Set<String> = []
-        // A pass that does not count would not count a second time either.
+        // No case is applied twice: if the gate did not count the first pass, it would not count the second.
         while shortfall.obstacles.isEmpty, applied.isDisjoint(with: shortfall.casesToApply) {
             guard try await passes(shortfall), !shortfall.casesToApply.isEmpty else { return }
             applied.formUnion(shortfall.casesToApply)
@@ -91,7 +95,7 @@ struct OperatorsGate: AsyncParsableCommand {
         }
     }
 
-    /// Applies the change if that is missing, and else runs all that is.
+    /// Runs `Apply` if it is missing, and otherwise all missing drills and checks; returns whether they passed.
     private func passes(_ shortfall: Shortfall) async throws -> Bool {
         guard !shortfall.items.isEmpty else { return true }
         let plan = try await GateRun(of: shortfall, mayDiffer: losses.mayDiffer)
@@ -100,10 +104,14 @@ struct OperatorsGate: AsyncParsableCommand {
         return try await plan.passes()
     }
 
-    /// Nothing can be taken off a protected branch, so its new files are searched once more.
+    /// Throws if a file contains a secret, because a commit cannot be removed from a protected branch.
     private static func refuseSecrets(in files: [URL]) throws {
         let scan = try SecretSearch.scan(knowing: .standard()) { try SafeKeeping(folder: $0).secrets() }
-        guard let found = try files.flatMap({ try scan.findings(at: $0).1 }).first else { return }
+        let secrets = try files.flatMap { file in
+            let (_, findings) = try scan.findings(at: file)
+            return findings
+        }
+        guard let found = secrets.first else { return }
         throw DrillError(
             "the evidence is not committed, since it contains a secret", lastSeen: found.description,
             next: "fix what prints it, move the evidence folder away, and run this again")
@@ -111,6 +119,7 @@ struct OperatorsGate: AsyncParsableCommand {
 }
 
 extension Shortfall {
+    /// The missing cases of `Apply`, each named together with its profile.
     fileprivate var casesToApply: [String] {
         items.filter { $0.kind == .apply }.map { item in "\(item.profile): \(item.changeCase.name)" }
     }
