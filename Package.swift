@@ -102,7 +102,8 @@ let package = Package(
                     "kubernetes", "vault", "postgres", "mariadb", "sqlite", "redis", "etcd", "roots",
                     "lasting", "dumps", "manifests", "folders", "files", "repositories", "rewritten",
                     "texts", "accounts", "packages", "resident", "layers", "memory", "layouts",
-                    "certificates", "tls", "archiving", "large_tables",
+                    "certificates", "tls", "archiving", "large_tables", "conversions", "copies",
+                    "plain_values",
                 ]
             ]),
         module(

@@ -96,8 +96,10 @@ package enum Ruling {
     private static func ranked(_ objections: [Objection], in judged: JudgedCase) -> [Objection] {
         // A server that does not start after a change only seems to have lost its data.
         let differences = judged.surveys.first?.all.differences ?? []
+        let areServicesUp = !differences.contains { $0.item.kind == .server }
         let isLossCertain =
             !judged.isChange || judged.record.holds
+            || areServicesUp && differences.contains(where: \.hasShrunk)
             || differences.contains { $0.isCertain && $0.item.server == nil }
         func rank(_ objection: Objection) -> Int {
             switch objection.cause {

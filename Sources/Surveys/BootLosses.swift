@@ -10,7 +10,7 @@ package struct BootLosses: Codable, Sendable, Equatable {
     init(from running: LabSurvey, to booted: LabSurvey) {
         let later = booted.itemsByID
         let missing = running.items.filter { old in
-            old.kind.starts
+            old.kind.starts && later[old.id]?.hasEndedByItself != true
                 && later[old.id].map {
                     ItemComparison(old: old, new: $0).changes.contains(where: \.isNotStarted)
                 }

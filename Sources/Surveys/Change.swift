@@ -1,6 +1,8 @@
 /// A part of an item that can change.
 package enum Aspect: Codable, Sendable, Hashable {
     case existence, rows, lines, repeats, position
+    /// The values in all columns of a table's rows. The rows themselves are not included.
+    case values
     case column(String)
     case fact(String)
     case part(String)
@@ -13,6 +15,7 @@ package enum Aspect: Codable, Sendable, Hashable {
         switch self {
         case .existence: "existence"
         case .rows, .lines, .fact("size"): "content"
+        case .values: "values"
         case .repeats: "repeats"
         case .position: "position"
         case .column(let name): "column \(name)"

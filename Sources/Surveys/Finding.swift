@@ -42,6 +42,13 @@ extension SurveyComparison {
         var settings: [String] = []
         /// The machine on which its service runs now.
         var newHome: String?
+        /// For a table, the rows that are still there with other values.
+        var rewrite: RowComparison.Rewrite?
+        /// Whether it is of a unit that has ended by itself, so that no wait brings it back.
+        var hasEnded = false
+
+        /// Whether it is only that rows of a table have other values.
+        var isOnlyRewritten: Bool { rewrite?.missingRows == 0 && isOfRecords && !hasShrunk }
 
         /// It in a sentence, such as `db: table payments had 3000 rows, has 0 (database shop)`.
         package var words: String {
@@ -65,8 +72,9 @@ extension SurveyComparison {
 
         /// Whether it is only that a service does not run, which may still be starting.
         var mayPass: Bool {
-            lapse?.mayPass
-                ?? (item.kind.starts && changes.count == 1 && changes[0].isNotStarted && newHome == nil)
+            if let lapse { return lapse.mayPass }
+            let isNotStarted = item.kind.starts && changes.count == 1 && changes[0].isNotStarted
+            return isNotStarted && newHome == nil && !hasEnded
         }
 
         /// How it no longer protects data, if that is what was found.

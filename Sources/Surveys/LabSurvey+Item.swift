@@ -137,6 +137,10 @@ extension LabSurvey {
         var words: [String: SecretWords]?
         /// For a machine's root folder, the version of each Debian package.
         var packages: [String: String]?
+        /// The numbers, durations and schedules that cannot be secrets, by the names of their settings.
+        var plainValues: [String: String]?
+        /// True for a file that has the same content as a file of an installed program.
+        var isCopy: Bool?
 
         package init(_ kind: Kind, _ name: String, in place: String, states: [State] = []) {
             self.kind = kind
@@ -160,6 +164,9 @@ extension LabSurvey {
         /// Whether it is a server that is read by a command that dumps it.
         var isDumped: Bool { about["owns"] != nil }
 
+        /// Whether it is a unit whose program has exited with status 0, although nobody has stopped it.
+        var hasEndedByItself: Bool { about["ended"] != nil }
+
         var isConfiguration: Bool { name.hasPrefix("/etc/") || name.hasSuffix(".conf") }
 
         /// The name that it shares with the items of its kind beside it, such as the files of one folder.
@@ -179,6 +186,7 @@ extension LabSurvey.Item: Codable {
         case place, kind, name, within, facts, states, parts, position, count, about, rows, columns, cells
         case trace, server, doubt, isWhole, looksLike, isExtra, extras, lines, isJSON, packageFiles, worth
         case columnIDs, requiredColumns, partitionOf, namedFolders, words, packages, settings, certificates
+        case plainValues, isCopy
     }
 
     /// The readers leave out what is empty.
@@ -215,6 +223,8 @@ extension LabSurvey.Item: Codable {
         namedFolders = try value(.namedFolders)
         words = try value(.words)
         packages = try value(.packages)
+        plainValues = try value(.plainValues)
+        isCopy = try value(.isCopy)
         worth = try value(.worth) ?? .data
         isWhole = try value(.isWhole) ?? false
         isExtra = try value(.isExtra) ?? false

@@ -13,6 +13,16 @@ struct RowComparison {
         }
     }
 
+    /// The rows of a table that were found again by their key, and have other values.
+    struct Rewrite: Sendable, Equatable {
+        let rows: Int
+        let columns: [String]
+        /// How many other rows of that table were not found again.
+        let missingRows: Int
+    }
+
+    /// Nil unless single cells are known, and some of them have changed.
+    private(set) var rewrite: Rewrite?
     /// How many are gone or different.
     private(set) var lost = 0
     /// The columns in which those differ, if each is still there.
@@ -53,11 +63,16 @@ struct RowComparison {
         let passing = Self.passingRows(of: old, churn)
         let missing = Set(table.gone).subtracting(passing)
         var different: Set<Int> = []
+        var rewrittenColumns: [String] = []
         for column in compared {
             let updated = table.updated[column, default: []].filter { !passing.contains($0) }
             let rows = unexplained(updated, in: column, of: old, churn)
-            if !rows.isEmpty, missing.isEmpty { columns.append(column) }
+            if !rows.isEmpty { rewrittenColumns.append(column) }
             different.formUnion(rows)
+        }
+        if missing.isEmpty { columns = rewrittenColumns }
+        if !different.isEmpty {
+            rewrite = Rewrite(rows: different.count, columns: rewrittenColumns, missingRows: missing.count)
         }
         lost = min(lost, missing.count + different.count)
     }

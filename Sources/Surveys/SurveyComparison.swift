@@ -211,6 +211,11 @@ package struct SurveyComparison: Sendable {
         let aspects = all.flatMap { $0.aspect == .content ? [.content, .lines] : [$0.aspect] }
         comparison = comparison.alsoIgnoring(
             (aspects + (old.columns ?? []).map(Aspect.column)).filter { allows($0, of: old) })
+        let rewrite = comparison.rows?.rewrite
+        // Only the rewritten columns are left out, so the key still shows each row that is gone.
+        if let rewrite, allows(.values, of: old) {
+            comparison = comparison.alsoIgnoring(rewrite.columns.map(Aspect.column))
+        }
         let left = comparison.changes
         guard left.isEmpty else {
             let changing = (comparison.ignoring.updatedKeys ?? [:]).keys.map { Aspect.column($0.name) }
@@ -224,9 +229,12 @@ package struct SurveyComparison: Sendable {
                         + "but only in the columns that change by themselves.")
                 return account(for: rest, impact)
             }
-            return add(Finding(item: old, changes: left, isInChangingColumns: rest.rows?.lost == 0))
+            var finding = Finding(item: old, changes: left, isInChangingColumns: rest.rows?.lost == 0)
+            finding.rewrite = comparison.rows?.rewrite
+            return add(finding)
         }
-        declared.append(Finding(item: old, changes: all))
+        let undeclared = ItemComparison(old: old, new: new, ignoring: impact.mask(of: old))
+        declared.append(Finding(item: old, changes: all, rewrite: undeclared.rows?.rewrite))
         // A declared mode does not show that the content is back.
         if !all.contains(where: { Self.content.contains($0.aspect) }) { account(for: comparison, impact) }
     }
@@ -319,6 +327,7 @@ package struct SurveyComparison: Sendable {
     ) {
         let moves = differences.isEmpty ? [] : before.movedServices(in: after)
         for (index, item) in differences.map(\.item).enumerated() {
+            differences[index].hasEnded = now[item.id]?.hasEndedByItself == true
             differences[index].newHome = moves.first { $0.from.id == item.id }?.to
             guard let old = item.settings, let new = now[item.id]?.settings else { continue }
             differences[index].settings = Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }.sorted()
@@ -404,7 +413,11 @@ package struct SurveyComparison: Sendable {
 
     private mutating func add(_ finding: Finding) {
         let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
-        if allows(finding.item) || aspects.allSatisfy({ allows($0, of: finding.item) }) {
+        // The count of a large table is compared in a finding of its own.
+        let hasOnlyUnknownValues = finding.doubt == .onlyCounted && finding.item.kind == .table
+        if allows(finding.item) || aspects.allSatisfy({ allows($0, of: finding.item) })
+            || hasOnlyUnknownValues && allows(.values, of: finding.item)
+        {
             declared.append(finding)
         } else if isEphemeral(finding.item) {
             tolerated.append(finding)

@@ -100,7 +100,8 @@ package struct SurveyRequest: Encodable, Sendable {
         "memory": PackageResources.memory_py, "certificates": PackageResources.certificates_py,
         "tls": PackageResources.tls_py, "archiving": PackageResources.archiving_py,
         "large_tables": PackageResources.large_tables_py, "layouts": PackageResources.layouts_py,
-        "layouts.toml": PackageResources.layouts_toml,
+        "layouts.toml": PackageResources.layouts_toml, "conversions": PackageResources.conversions_py,
+        "copies": PackageResources.copies_py, "plain_values": PackageResources.plain_values_py,
     ].mapValues(text)
 
     /// The standard input of ``command``.

@@ -155,6 +155,10 @@ extension Verdict {
 
     /// The store or the probe that has failed for longest, with that time; nil if nothing was measured.
     package var longestOutage: String? {
+        if let judged = change?.judgedOutageSeconds {
+            let longest = judged.sorted(by: <).max { $0.value < $1.value }
+            return longest.map { name, seconds in "\(name) \(seconds.asTime)" } ?? "none"
+        }
         let ofProbes = (probeFailedSeconds ?? [:]).mapValues { withoutWait($0, confirmedAfter: 0) }
         var ofStores = outageSeconds
         // A change may break nothing until its last step, so it is judged by the longest gap between two writes.

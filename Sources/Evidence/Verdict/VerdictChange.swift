@@ -15,6 +15,8 @@ extension Verdict {
             /// Such as `office: table invoices (books)`.
             package let what: String
             package let detail: String
+            /// Absent if it belongs to no service, and in the verdicts of version 1.6.
+            package var grouping: Grouping?
 
             package init(_ kind: Kind, _ what: String, _ detail: String) {
                 self.kind = kind
@@ -29,6 +31,37 @@ extension Verdict {
                 case .changed: "~"
                 case .added: "+"
                 }
+            }
+        }
+
+        /// Says how an effect is summed up with others when they do not all fit on a screen.
+        package struct Grouping: Codable, Sendable, Equatable {
+            /// Its service or its database, such as `club: synapse`.
+            let group: String
+            /// What it has changed, such as `file`, and how many of them.
+            let noun: String
+            let count: Int
+            /// The table in which it has only rewritten values; absent for any other effect.
+            let rewrittenTable: String?
+
+            package init(group: String, noun: String, count: Int, rewrittenTable: String?) {
+                self.group = group
+                self.noun = noun
+                self.count = count
+                self.rewrittenTable = rewrittenTable
+            }
+        }
+
+        /// A database of the base, and how many of its tables are unchanged.
+        package struct Database: Codable, Sendable, Equatable {
+            let name: String
+            let tables: Int
+            let unchanged: Int
+
+            package init(name: String, tables: Int, unchanged: Int) {
+                self.name = name
+                self.tables = tables
+                self.unchanged = unchanged
             }
         }
 
@@ -53,22 +86,16 @@ extension Verdict {
         package var restoringDrills: [String: [String]] = [:]
         /// Those of the base that restore such data from real backups; absent if there are none.
         package var realBackupDrills: [String]?
+        /// Absent if the lab has no tables, or if their names are withheld.
+        package var databases: [Database]?
+        /// The longest outage of each store, page and port that was judged, in seconds; absent if none was judged.
+        package var judgedOutageSeconds: [String: Double]?
 
         package init() {}
 
         package func count(of kind: Effect.Kind) -> Int { effects.count { $0.kind == kind } }
 
         /// Its effects in two columns, as many as fit on a screen; no declared loss is left out.
-        package var lines: [String] {
-            let shown = effects.enumerated().filter { $0 < 20 || $1.kind == .declared }.map(\.element)
-            let width = shown.filter { !$0.detail.isEmpty }.map(\.what.count).filter { $0 <= 60 }.max() ?? 0
-            let lines = shown.map { one in
-                let detail = one.detail + (one.kind == .declared ? " (declared)" : "")
-                return "\(one.sign) "
-                    + (detail.isEmpty ? one.what : "\(one.what.padded(to: width))  \(detail)")
-            }
-            let more = effects.count - shown.count
-            return lines + (more == 0 ? [] : ["`drillctl report` lists \(more.withCommas) more."])
-        }
+        package var lines: [String] { EffectList(of: self, within: EffectList.screen).text }
     }
 }

@@ -3,7 +3,18 @@ extension VerdictList {
     ///
     /// There is one row for each case, then a block for each case that has not passed, the cases that were not run, the
     /// notes, and the counts.
-    public func table(color: Bool = false) -> String {
+    public func table(color: Bool = false) -> String { table(color: color, length: .usual) }
+
+    /// How much of an applied change a table shows.
+    package enum Length: Sendable {
+        /// If the change has passed, its effects and notes are cut so that the whole output of `apply` fits on a screen.
+        case brief
+        case usual
+        /// Each effect has its own line.
+        case full
+    }
+
+    package func table(color: Bool, length: Length) -> String {
         guard !verdicts.isEmpty || !skipped.isEmpty else { return "run \(run): no case was started\n" }
         let header = ["CASE", "VERDICT", "LONGEST OUTAGE", "RECOVERY", "LOST"]
         let rows =
@@ -11,8 +22,7 @@ extension VerdictList {
             + notRun.map { [Self.name($0).withoutControls, "not run", "-", "-", "-"] }
         let widths = Self.widths(of: rows)
         var lines = rows.flatMap { Self.lines($0, widths: widths, color: color) }
-        for paragraph in verdicts.map(Self.effects) + verdicts.map(Self.block) + [remarks, pointerToReport]
-        where !paragraph.isEmpty {
+        for paragraph in paragraphs(length) where !paragraph.isEmpty {
             lines += [""] + paragraph.map(\.withoutControls)
         }
         var counts = Verdict.Result.allCases.map { result in
@@ -42,9 +52,30 @@ extension VerdictList {
         return lines.joined(separator: "\n") + "\n"
     }
 
+    /// In a brief table, effects and remarks have so many lines together, and the remarks take at most so many of them.
+    private static let briefLines = (all: 14, remarks: 5)
+
+    /// All that stands between the rows and the counts.
+    private func paragraphs(_ length: Length) -> [[String]] {
+        guard length == .brief, verdicts.allSatisfy({ $0.result == .passed }) else {
+            let effects = verdicts.map {
+                Self.effects(of: $0, within: length == .full ? nil : EffectList.screen)
+            }
+            return effects + verdicts.map(Self.block) + [remarks, pointerToReport]
+        }
+        var shown = remarks
+        if shown.count > Self.briefLines.remarks {
+            // The warnings come last, so notes are the first to go.
+            let hidden = shown.count - Self.briefLines.remarks + 1
+            shown = shown.dropFirst(hidden) + ["`drillctl report` has \(hidden) more notes or warnings."]
+        }
+        return verdicts.map { Self.effects(of: $0, within: Self.briefLines.all - shown.count) } + [shown]
+    }
+
     /// What an applied change has done; empty for any other verdict.
-    private static func effects(_ verdict: Verdict) -> [String] {
-        guard let lines = verdict.change?.lines else { return [] }
+    private static func effects(of verdict: Verdict, within limit: Int?) -> [String] {
+        guard let change = verdict.change else { return [] }
+        let lines = EffectList(of: change, within: limit).text
         guard verdict.survey != nil else {
             return lines.isEmpty ? [] : ["what the change would do:"] + lines.map { "  \($0)" }
         }

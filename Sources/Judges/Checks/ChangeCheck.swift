@@ -46,20 +46,25 @@ struct ChangeCheck {
         part.effects = (record.draft.change?.effects ?? []) + (summary?.effects ?? [])
         part.restoringDrills = summary?.restoringDrills(among: change.drills) ?? [:]
         part.realBackupDrills = summary?.realBackupDrills(in: record)
+        part.databases = summary?.databases
         verdict.change = part
         for note in surveys.flatMap(\.limits) + (summary?.notes ?? []) { verdict.noteOnce(note) }
         for warning in summary?.warnings ?? [] { verdict.warn(warning) }
         guard change.notApplied.count < change.fileCount else { return }
-        for group in unappliedFiles {
+        // The manifest's probes are used even if production gets nothing from it.
+        let files = change.notApplied.filter { $0.reason != nil || $0.path.fileName != "profile.yml" }
+        for group in Self.groups(of: files) {
             let sentence = "This did not take effect in the lab: \(group.words)."
             if group.isForProduction { verdict.warn(sentence) } else { verdict.note(sentence) }
         }
     }
 
-    /// The files that could not take effect, by their reasons.
-    private var unappliedFiles: [(words: String, isForProduction: Bool)] {
-        change.notApplied.map(\.reason).distinct.map { reason in
-            let paths = change.notApplied.filter { $0.reason == reason }.map(\.path)
+    /// Files that could not take effect, by their reasons.
+    private static func groups(of files: [Verdict.Change.UnappliedFile]) -> [(
+        words: String, isForProduction: Bool
+    )] {
+        files.map(\.reason).distinct.map { reason in
+            let paths = files.filter { $0.reason == reason }.map(\.path)
             return ("\(paths.inWords) (\(reason ?? "only people or drills read it"))", reason != nil)
         }
     }
@@ -67,7 +72,8 @@ struct ChangeCheck {
     var nothingApplied: [Objection] {
         if let missed = MissedPlays.objection(to: change.notApplied) { return [missed] }
         guard change.appliesNothing else { return [] }
-        let facts = ["no changed file can take effect in the lab"] + unappliedFiles.map(\.words)
+        let facts =
+            ["no changed file can take effect in the lab"] + Self.groups(of: change.notApplied).map(\.words)
         let next = "If production gets such a file, say how under `provision` or `changes` in the manifest."
         return [.unproven(.notApplied, Explanation(facts, next: next))]
     }

@@ -8,6 +8,7 @@ struct ChangeSummary {
     private let before: LabSurvey
     private let comparisons: [SurveyComparison]
     private let harmless: HarmlessEffects
+    private let groups: EffectGroups
     /// What the last comparison has found, and one effect for each other item that has changed.
     private let findings: [Effect], others: [Effect]
     private let allowed: Declarations
@@ -21,6 +22,7 @@ struct ChangeSummary {
         self.record = record
         self.comparisons = comparisons
         self.harmless = harmless
+        groups = EffectGroups(of: harmless)
         before = survey.before
         allowed = Declarations(patterns: record.rules?.mayDiffer ?? [])
         func everywhere(_ list: (SurveyComparison) -> [SurveyComparison.Finding]) -> [SurveyComparison
@@ -60,11 +62,25 @@ struct ChangeSummary {
         let ofProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }.map {
             Verdict.Change.Effect(.changed, "probe \($0)", "failed for about \($1.asTime)")
         }
-        let all =
-            (findings + HarmlessEffects.listing(Effect.joiningPrograms(others, besides: harmless.kept.data)))
-            .map(Verdict.Change.Effect.init) + ofBackups
-            + ofProbes
+        let listed = HarmlessEffects.listing(Effect.joiningPrograms(others, besides: harmless.kept.data))
+        let all = (findings + listed).map(grouped) + ofBackups + ofProbes
         return Verdict.Change.Effect.Kind.allCases.flatMap { kind in all.filter { $0.kind == kind } }
+    }
+
+    private func grouped(_ effect: Effect) -> Verdict.Change.Effect {
+        var listed = Verdict.Change.Effect(effect)
+        listed.grouping = .init(
+            group: groups.name(for: effect), noun: groups.noun(for: effect), count: effect.count,
+            rewrittenTable: effect.isRewrite ? effect.item.name : nil)
+        return listed
+    }
+
+    /// Nil if the lab has no tables.
+    var databases: [Verdict.Change.Database]? {
+        let tolerated = Effect.all(.lost, of: comparisons[0].tolerated)
+        let found = groups.databases(after: findings + others + tolerated)
+        return found.isEmpty
+            ? nil : found.map { .init(name: $0.name, tables: $0.tables, unchanged: $0.unchanged) }
     }
 
     /// Its effects as the evidence may have them after a real backup was restored.
@@ -97,6 +113,15 @@ struct ChangeSummary {
 
     var notes: [String] {
         var notes: [String] = []
+        if !harmless.endedUnits.isEmpty {
+            notes.append("These have ended by themselves, with status 0: \(harmless.endedUnits.inWords).")
+        }
+        let remade = before.items.filter { record.survey?.origins?.remadeFiles?.contains($0.id) == true }
+        if !remade.isEmpty {
+            notes.append(
+                "These are no data, since a restart of their service makes them again: \(remade.map(\.label).inWords)."
+            )
+        }
         let databases = emptyTables.filter { !$0.isMigrated }.map(\.database)
         if !databases.isEmpty {
             notes.append(
@@ -108,8 +133,7 @@ struct ChangeSummary {
 
     /// What to do about the objection that decides; nil if its reason says enough.
     func advice(on cause: Verdict.Cause?) -> String? {
-        let entries = (findings.filter { $0.kind != .declared }.flatMap(\.entries) + gaps.map(\.entry))
-            .distinct
+        let entries = (findings.filter { $0.kind != .declared }.entries + gaps.map(\.entry)).distinct
         guard !entries.isEmpty, [.survey, .notSeen, .backup].contains(cause) else { return nil }
         let options = entries.asMayDifferOptions
         return cause == .notSeen

@@ -1,5 +1,5 @@
 import Basics
-import Evidence
+package import Evidence
 
 /// The reasons for an unapplied file with which production may run tasks that the lab has not run.
 ///
@@ -7,6 +7,11 @@ import Evidence
 package enum MissedPlays: String, CaseIterable {
     case noInventory = "it is gone, but `production.inventory` still names it"
     case noHost = "its play matches no host"
+
+    /// Whether one of these files has such a reason.
+    package static func areAmong(_ files: [Verdict.Change.UnappliedFile]) -> Bool {
+        objection(to: files) != nil
+    }
 
     /// Nil if no file has such a reason.
     static func objection(to files: [Verdict.Change.UnappliedFile]) -> Objection? {

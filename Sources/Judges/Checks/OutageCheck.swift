@@ -17,6 +17,7 @@ enum OutageCheck: Check {
         let outages = (change.outages ?? [:]).map { probe, span in
             (probe: probe, span: span, seconds: span.upperBound - span.lowerBound)
         }
+        for outage in outages { verdict.change?.judgedOutageSeconds?[outage.probe] = outage.seconds }
         guard let longest = outages.max(by: { ($0.seconds, $1.probe) < ($1.seconds, $0.probe) }) else {
             return result
         }
@@ -65,5 +66,5 @@ extension CaseRecord {
     var declaredOutage: DeclaredOutage? { rules?.mayDiffer.compactMap(DeclaredOutage.init).last }
 
     /// For how many seconds a change may keep a store, a page or a port down.
-    var allowedOutage: Double { declaredOutage?.seconds ?? ledger.allowedOutage }
+    package var allowedOutage: Double { declaredOutage?.seconds ?? ledger.allowedOutage }
 }

@@ -33,6 +33,7 @@ struct WithheldChange {
             listed.filter { $0.kind == kind }
         }
         verdict.change?.restoringDrills = [:]
+        verdict.change?.databases = nil
         let failed = (verdict.checks ?? []).filter { !$0.holds }.map { "\($0.name): \($0.seen)" }
         return all.map { withheld($0, failedChecks: failed) }
     }

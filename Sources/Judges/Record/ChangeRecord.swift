@@ -18,6 +18,8 @@ package struct ChangeRecord: Codable, Sendable {
     package var savedBefore: SavedData?, savedAfter: SavedData?
     /// The error of each machine that has refused a new login with sudo, before the change and after it.
     package var refusedBefore: [String: String] = [:], refusedAfter: [String: String]?
+    /// Why it could not be applied or has left the lab unhealthy; nil if that is withheld, or has not happened.
+    package var failure: Objection?
     /// The probes and units that have failed after the reboot.
     package var failedAtBoot: Set<String>?
     /// The probes that ask for a page or a port, and that the change has left as they were.

@@ -43,7 +43,7 @@ package struct QuietRun: Codable, Sendable {
     }
 
     package let plan: Plan
-    var churn: Churn
+    package var churn: Churn
     /// What that was learned from; only this project's own recordings have it.
     package var surveys: [LabSurvey]?
     /// What has gone wrong, so that more may change by itself than it shows.
@@ -63,10 +63,13 @@ package struct QuietRun: Codable, Sendable {
         self.doubt = doubt
     }
 
+    /// The id of a run that has shown nothing.
+    package static let idOfFailure = "failed"
+
     /// One that has shown nothing.
     package init(_ plan: Plan, failure: String) {
         self.init(plan, churn: Churn(), doubt: failure)
-        id = "failed"
+        id = Self.idOfFailure
     }
 }
 

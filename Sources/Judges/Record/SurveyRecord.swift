@@ -26,7 +26,7 @@ package struct SurveyRecord: Codable, Sendable {
     /// The lab before the clients started.
     package let before: LabSurvey
     /// The quiet runs that the case has had from its start.
-    var plainRuns: [QuietRun]
+    package var plainRuns: [QuietRun]
     /// What shows which files the fault has hit.
     package var history = CaseHistory()
     /// Around a change, what tells settings from data; nil for a recovery, which must keep both.
@@ -96,6 +96,21 @@ package struct SurveyRecord: Codable, Sendable {
             guard let facts = later[old.id] else { return false }
             return facts["owner"] != old.facts["owner"] || facts["mode"] != old.facts["mode"]
         }
+    }
+
+    /// The trials that may show some changed files to be no data; empty for a recovery, and once they have run.
+    package func remakeTrials(by rules: RecoveryRules) -> [RemakeTrial] {
+        guard let origins, origins.remadeFiles == nil, restored == nil else { return [] }
+        let differences = readings.indices.flatMap {
+            compare(readings[$0].after, at: $0, by: rules).differences
+        }
+        return RemakeTrial.all(for: differences, in: before)
+    }
+
+    /// Records the ids of the files that those trials have brought back.
+    package mutating func add(remadeFiles: Set<String>) {
+        origins?.remadeFiles = remadeFiles
+        for index in readings.indices { readings[index].comparison = nil }
     }
 
     /// When the last survey began, by which time the lab was healthy.

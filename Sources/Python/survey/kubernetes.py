@@ -14,6 +14,7 @@ from collections.abc import Iterator
 
 import layouts
 import manifests
+import plain_values
 from place import KUBERNETES, POD_SUFFIX, Json, Place, TimedOut, Unreadable, predecessors
 
 # These groups and kinds only record what happens, or ask for something to be done once.
@@ -160,14 +161,17 @@ def add_fields(place: Place, one: Json, main: Json | None) -> None:
     parts = manifests.parts(one, place.is_first)
     name = f"of {one['kind']} {manifests.name_of(one)}"
     if not main:
-        place.add("definition", name, place=KUBERNETES, parts=parts, isExtra=True)
+        item = place.add("definition", name, place=KUBERNETES, parts=parts, isExtra=True)
     elif main.get("isExtra"):
+        item = main
         main["parts"] = parts
         # Helm keeps its history in Secrets.
         if place.is_for_change and one["kind"] == "Secret" and not one.get("type", "").startswith("helm.sh/"):
             main["words"] = {path: own for path, own in manifests.words(one.get("data", {})).items() if path in parts}
     else:
-        place.add_within(main, "definition", name, parts=parts, isExtra=True)
+        item = place.add_within(main, "definition", name, parts=parts, isExtra=True)
+    if place.is_for_change and one["kind"] != "Secret":
+        plain_values.add(item, plain_values.of_fields(manifests.fields(one["kind"], "", one)))
 
 
 def claims_by_handle(objects: list[Json], old_names: dict[str, str]) -> dict[str, str]:

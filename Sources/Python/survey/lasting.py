@@ -7,6 +7,7 @@ import stat
 from collections.abc import Iterator
 
 import accounts
+import copies
 import files
 import layers
 import layouts
@@ -184,6 +185,8 @@ def read(place: Place) -> None:
         top.item["packageFiles"] = list(shipped.changes(first, is_cache))
     if place.is_for_change:
         top.item["packages"] = versions()
+        if place.is_first:
+            copies.mark(place)
     if top.has_content:
         # These two show changes that no item has, and that a boot may bring to light.
         count = len(times) + sum(one.files for one in untouched.values())

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 
 import archiving
+import conversions
 from configuration import Configuration
 from large_tables import Table
 from place import Json, Place, Unreadable, label
@@ -93,6 +94,9 @@ WITH relations AS (
         'requiredColumns', ARRAY(SELECT attname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
             WHERE attrelid = c.oid AND attnum > 0 AND attnotnull AND NOT relispartition
                 AND NOT atthasdef AND typdefault IS NULL AND attidentity = '' ORDER BY attnum),
+        'isUnlogged', relpersistence = 'u',
+        'types', ARRAY(SELECT format_type(atttypid, atttypmod) FROM pg_attribute
+            WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum),
         'columnIDs', ARRAY(SELECT c.oid || '.' || attnum FROM pg_attribute
             WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum),
         'columns', ARRAY(SELECT attname FROM pg_attribute
@@ -113,7 +117,7 @@ WITH relations AS (
                 aclexplode(coalesce(lomacl, acldefault('L', lomowner)))
             LEFT JOIN pg_roles r ON r.oid = grantee WHERE {LASTING})),
         '(SELECT oid, md5(lo_get(oid)) FROM pg_largeobject_metadata) r', false)
-SELECT format('SELECT %L', json_build_array(about, source IS NOT NULL)),
+SELECT format('SELECT %L', json_build_array(about, source)),
     CASE WHEN is_sequence THEN 'SELECT last_value, is_called::int FROM ' ELSE 'SELECT count(*) FROM ' END || source,
     CASE WHEN NOT is_sequence THEN $$COPY (SELECT '', * FROM $$ || source
         || ' WHERE (SELECT count(*) FROM ' || source || ') <= ' || :most || ') TO STDOUT' END
@@ -237,6 +241,9 @@ class Schema:
                     add_extras(item, parts={f"the comment on {name}": definition(sql)})
             elif kind == "DATABASE":
                 add_extras(self.database, parts={"its locale and tablespace": definition(sql)})
+                if self.place.is_for_change:
+                    options = re.findall(r"(\w+) = '?([\w.@-]+)", sql)
+                    self.database["plainValues"] = {f"its {key.lower()}": value for key, value in options}
             elif relation and OF_A_RELATION.fullmatch(name.replace("COLUMN", "TABLE") if kind == "ACL" else kind):
                 item, bare = self.relations[relation]
                 self.add_part(item, kind, name.removeprefix(f"{bare} "), sql + (space or ""))
@@ -318,23 +325,44 @@ class Server:
     def text(self, database: str, script: str, *command: str) -> str:
         return b"".join(self.lines(database, script, *command)).decode(errors="replace")
 
+    def converted_rows(
+        self, database: str, table: Table, source: str, types: list[str] | None, printed: Iterator[bytes], most: int
+    ) -> Iterator[bytes] | None:
+        """A table's count and rows in the types of the first survey, in the place of those that `printed` has next."""
+        if not self.place.is_for_change or not types:
+            return None
+        columns = conversions.columns_as_before(
+            table, source, types, self.place.is_first, lambda sql: self.text(database, sql)
+        )
+        if columns is None:
+            return None
+        count = int(next(printed))
+        for _ in range(count if count <= most else 0):
+            next(printed)
+        counting = f"SELECT count(*) FROM {source}"
+        rows = f"COPY (SELECT '', {', '.join(columns)} FROM {source} WHERE ({counting}) <= {most}) TO STDOUT"
+        return self.lines(database, f"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; {counting};\n{rows};")
+
     def read_database(self, name: str, database: Json, leases: set[str], dump: Future[str]) -> None:
         place, most = self.place, self.place.room["rows"]
         output = self.lines(name, f"\\set most {most}\n{RELATIONS}")
         found = []
         for line in output:
-            one, has_content = json.loads(line.decode(errors="replace"))
+            one, source = json.loads(line.decode(errors="replace"))
             keys: Json = {}
-            if has_content and one["kind"] == "table":
+            if source and one["kind"] == "table":
                 table = Table(f"{label(database)} {one['name']}", one["columns"], one.get("columnIDs", []))
-                keys = printed_rows(place, output, table, most, (rb"\N", b""))
-            elif has_content:
+                rows = self.converted_rows(name, table, source, one.get("types"), output, most) or output
+                keys = printed_rows(place, rows, table, most, (rb"\N", b""))
+            elif source:
                 # After RESTART, the last value is the one that comes next.
                 last, is_used = map(int, next(output).split(b"|"))
                 keys["position"] = position((last if one["step"] > 0 else -last) - 1 + is_used)
                 keys["extras"] = ["position"] * (one["step"] < 0)
             if place.is_for_change and one["kind"] == "table":
                 keys |= {key: one[key] for key in ("columnIDs", "requiredColumns", "partitionOf") if one.get(key)}
+                if one.get("isUnlogged"):
+                    keys["about"] = {"unlogged": "yes"}
             found.append((one, keys))
         # All is read before any item is added, since a table without its parts would seem to have lost them.
         schema, definitions = Schema(place, database, leases), dump.result()

@@ -28,7 +28,7 @@ EMPTY = b"\0"
 MOST_CELLS = 200_000
 # MariaDB's reader puts `=` before each value.
 DECIMAL = re.compile(rb"=?-?\d+\.\d+")
-MOMENT = re.compile(rb"(=?\d{4}-\d\d-\d\d[ \d:.]*?)( 00:00:00)?(\.0+)?(\+00)?")
+MOMENT = re.compile(rb"(=?(?:\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d)[ \d:]*?)(?: 00:00:00(?!\.0*[1-9]))?(?:(\.\d*[1-9])0*|\.0+)?(?:\+00)?")
 
 
 def digest(content: bytes) -> str:
@@ -113,7 +113,7 @@ def unpadded(cell: bytes) -> bytes:
         if DECIMAL.fullmatch(cell):
             return cell.rstrip(b"0").rstrip(b".")
         if moment := MOMENT.fullmatch(cell):
-            return moment[1]
+            return moment[1] + (moment[2] or b"")
     return cell.rstrip(b" ")
 
 

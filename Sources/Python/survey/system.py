@@ -7,6 +7,7 @@ import re
 from collections import defaultdict
 
 import files
+import plain_values
 import tls
 from place import Place
 from processes import Process
@@ -35,6 +36,15 @@ def belongings(processes: list[Process], configured: str) -> dict[str, str]:
     return {"users": "\n".join(sorted(users - {"", "root"})), "writes in": "\n".join(sorted(folders))}
 
 
+def has_ended_by_itself(unit: dict[str, str]) -> bool:
+    """Whether its program has exited with 0 unasked. A unit that is stopped stops being active before that exit."""
+    has_succeeded = unit["ActiveState"] == "inactive" and (unit.get("ExecMainCode"), unit.get("ExecMainStatus")) == (
+        str(os.CLD_EXITED),
+        "0",
+    )
+    return has_succeeded and int(unit["ExecMainExitTimestampMonotonic"]) <= int(unit["ActiveExitTimestampMonotonic"])
+
+
 def read_units(place: Place) -> None:
     # A container has its host's boot id, but a first process of its own.
     with open("/proc/sys/kernel/random/boot_id") as boot:
@@ -53,7 +63,8 @@ def read_units(place: Place) -> None:
     processes = defaultdict(list)
     for pid, process in place.processes.items() if place.is_first else ():
         processes[unit_of(pid)].append(process)
-    shown = place.ask("systemctl", "show", "--all", f"{wanted},User", "--", "multi-user.target", *asked)
+    wanted += ",User,ExecMainCode,ExecMainStatus,ExecMainExitTimestampMonotonic,ActiveExitTimestampMonotonic"
+    shown = place.ask("systemctl", "show", "--all", wanted, "--", "multi-user.target", *asked)
     for block in shown.split("\n\n"):
         unit = dict(line.partition("=")[::2] for line in block.splitlines())
         if unit["Id"] == "multi-user.target":
@@ -68,6 +79,8 @@ def read_units(place: Place) -> None:
             states = ["runs" if runs else None, "starts at boot" if is_enabled else None]
             about = {"file": unit["FragmentPath"], "pid": unit.get("MainPID", "0"), "start": unit["InvocationID"]}
             about |= belongings(processes[unit["Id"]], unit.get("User", ""))
+            if has_ended_by_itself(unit):
+                about["ended"] = "by itself"
             place.add("timer" if unit["Id"].endswith(".timer") else "unit", unit["Id"], states, about=about)
 
 
@@ -77,7 +90,9 @@ def read_cron(place: Place) -> None:
         with open(path, "rb") as file:
             jobs = [b" ".join(line.split()) for line in file if re.match(rb"\s*[0-9*@]", line)]
         if jobs:
-            place.add("crontab", path, **checksums(place, len(jobs), jobs))
+            item = place.add("crontab", path, **checksums(place, len(jobs), jobs))
+            if place.is_for_change:
+                plain_values.add(item, plain_values.of_jobs(jobs, has_users=path.startswith("/etc/")))
     for path in glob.glob("/etc/cron.*ly/*"):
         if os.access(path, os.X_OK):
             place.add("cron job", path, ["runs"])

@@ -10,6 +10,7 @@ import time
 import zlib
 from collections.abc import Iterator
 
+import plain_values
 from place import Json, Place
 from processes import Process
 from rows import packed
@@ -68,6 +69,8 @@ def add_lines(place: Place, item: Json, path: str, status: os.stat_result, earli
             item["settings"] = found
     if place.is_for_change and len(text) <= MOST_BYTES_OF_A_SETTING:
         item["namedFolders"] = sorted(one.decode() for one in set(PATH.findall(text)) if os.path.isdir(one))
+        if path.startswith("/etc/") or WITH_SETTINGS.search(path):
+            plain_values.add(item, plain_values.of_settings(text, status))
     size = max(len(text) // BYTES_OF_A_LINE, text.count(b"\n"), 2 * text.count(b",") if LIKE_JSON.match(text) else 1)
     if size > most or not place.take(room, size):
         return

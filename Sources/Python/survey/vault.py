@@ -15,6 +15,7 @@ import urllib.parse
 from collections.abc import Iterator
 from typing import Any
 
+import plain_values
 from place import Json, Place, Unreadable, label
 from rows import digest
 
@@ -181,7 +182,10 @@ def read_records(place: Place, vault: Vault, mount: Json, accessors: dict[str, s
     names = accessors | {record["id"]: path for path, record in records.items() if "id" in record}
     for path, record in records.items():
         if record:
-            place.add_within(mount, "definition", f"of {path}", parts=parts(record, names), isExtra=True)
+            item = place.add_within(mount, "definition", f"of {path}", parts=parts(record, names), isExtra=True)
+            if place.is_for_change:
+                settings = {f"setting {name}": value for name, value in record.items() if not PASSING.fullmatch(name)}
+                plain_values.add(item, plain_values.of_fields(settings))
 
 
 def read_server(place: Place, vault: Vault, server: str) -> None:

@@ -38,6 +38,7 @@ extension Effect {
         self.init(
             .changed, LabSurvey.Item(.folder, shared ?? "/", in: first.place),
             "files and folders: \(counts.joined(separator: ", "))")
+        count = files.count
     }
 
     /// The outermost first, and the path itself last.

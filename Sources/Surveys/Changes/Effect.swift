@@ -13,7 +13,11 @@ package struct Effect: Sendable {
     /// For a loss, the narrowest entries that would declare it.
     package var entries: [String] = []
     /// How many items it is of.
-    var count = 1
+    package internal(set) var count = 1
+    /// Whether it is of one column of its table.
+    private(set) var isOfColumn = false
+    /// Whether it is of values in a table whose rows are still there.
+    package private(set) var isRewrite = false
 
     init(_ kind: Kind, _ item: LabSurvey.Item, _ detail: String = "") {
         self.kind = kind
@@ -25,26 +29,30 @@ package struct Effect: Sendable {
     init(_ kind: Kind, column: String, of table: LabSurvey.Item, _ detail: String = "") {
         self.init(kind, table, detail)
         what = table.label(of: .column(column))
+        isOfColumn = true
     }
 
     /// With more files than this in one folder, they are one effect.
     static let mostFiles = 3
 
-    /// The findings of a comparison, with the files of a folder together.
+    /// The findings of a comparison, with the files of a folder together, and rewritten values last.
     package static func all(_ kind: Kind, of findings: [SurveyComparison.Finding]) -> [Effect] {
-        joiningFiles(findings.map { Effect(kind, of: $0) })
+        let all = joiningFiles(findings.flatMap { effects(kind, of: $0) })
+        return all.filter { !$0.isRewrite } + all.filter(\.isRewrite)
     }
 
     /// The first few differences, after what they come to.
     package static func facts(of differences: [SurveyComparison.Finding]) -> [String] {
         let lines = all(.lost, of: differences).map { "\($0.what): \($0.detail)" }
-        let isOfServices = differences.allSatisfy { $0.item.kind.starts || $0.item.kind == .firewall }
         let more = lines.count > 3 ? ["and \(lines.count - 3) more"] : []
-        let isOfProtection = differences.allSatisfy { $0.lapse != nil }
-        return [
-            isOfProtection
-                ? "the data is less safe than before" : isOfServices ? "a service is missing" : "data is lost"
-        ] + lines.prefix(3) + more
+        return [headline(for: differences)] + lines.prefix(3) + more
+    }
+
+    private static func headline(for differences: [SurveyComparison.Finding]) -> String {
+        if differences.allSatisfy({ $0.lapse != nil }) { return "the data is less safe than before" }
+        if differences.allSatisfy(\.isOnlyRewritten) { return "values are overwritten, but no row is gone" }
+        let isOfServices = differences.allSatisfy { $0.item.kind.starts || $0.item.kind == .firewall }
+        return isOfServices ? "a service is missing" : "data is lost"
     }
 
     static func joiningFiles(_ effects: [Effect]) -> [Effect] {
@@ -65,6 +73,22 @@ package struct Effect: Sendable {
         }
     }
 
+    /// One effect, or two for a table that has both lost rows and got other values.
+    private static func effects(_ kind: Kind, of finding: SurveyComparison.Finding) -> [Effect] {
+        guard let rewrite = finding.rewrite, finding.isOfRecords, let count = finding.item.count else {
+            return [Effect(kind, of: finding)]
+        }
+        func effect(_ change: Change) -> Effect {
+            Effect(kind, of: SurveyComparison.Finding(item: finding.item, changes: [change]))
+        }
+        var values = effect(.otherRows(rewrite.rows, of: count, columns: rewrite.columns))
+        values.isRewrite = true
+        guard rewrite.missingRows > 0 else {
+            return finding.hasShrunk ? [Effect(kind, of: finding)] : [values]
+        }
+        return [effect(.fewer(had: count, has: count - rewrite.missingRows)), values]
+    }
+
     private init(_ kind: Kind, of finding: SurveyComparison.Finding) {
         let item = finding.item
         let details =
@@ -79,7 +103,10 @@ package struct Effect: Sendable {
                 default: [item.label]
                 }
             }.distinct
-        if entries.isEmpty { entries = [item.label] }
+        if entries.isEmpty {
+            let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
+            entries = [isLargeTable ? item.label(of: .values) : item.label]
+        }
         if case .lostColumn = finding.changes.first { what = entries[0] }
     }
 

@@ -4,7 +4,8 @@ import Basics
 package struct HarmlessEffects {
     private typealias Item = LabSurvey.Item
 
-    private let first: LabSurvey, last: LabSurvey
+    let first: LabSurvey
+    let last: LabSurvey
     private let earlier: [String: Item], later: [String: Item]
     package let kept: KeptData
     private let origins: Origins
@@ -30,6 +31,9 @@ package struct HarmlessEffects {
         return kept.tables.flatMap(effects) + packages + old + edited
             + additions.filter { !ofPackages.contains($0.item.label) }
     }
+
+    /// The labels of the units that have ended by themselves, which is no effect of the change.
+    package var endedUnits: [String] { kept.endedUnits.sorted() }
 
     /// The paths of the settings that it has written, by their machines.
     package var writtenFiles: [String: Set<String>] {
@@ -71,7 +75,7 @@ package struct HarmlessEffects {
         first.items.flatMap { root -> [Effect] in
             guard let was = root.packages, let now = later[root.id]?.packages else { return [] }
             return Set(was.keys).union(now.keys).filter { was[$0] != now[$0] }.sorted().map { name in
-                let item = Item(.definition, "package \(name)", in: root.place)
+                let item = Item(.definition, Item.packagePrefix + name, in: root.place)
                 guard let version = now[name] else { return Effect(.removed, item, "removed") }
                 return was[name].map { Effect(.changed, item, "was \($0), is \(version)") }
                     ?? Effect(.added, item, version)
@@ -135,6 +139,7 @@ package struct HarmlessEffects {
         }
         var mask = churn.changes[old.id] ?? .init()
         mask.aspects.insert(.lines)
+        if kept.endedUnits.contains(old.id) { mask.aspects.insert(.state(LabSurvey.State.runs.rawValue)) }
         let changes = ItemComparison(old: settings, new: new, ignoring: mask).changes.compactMap {
             change -> String? in
             switch change {
@@ -151,7 +156,23 @@ package struct HarmlessEffects {
             old.parts[$0] == nil && old.kind != .repository && isShown($0) && !isOfSurvey($0)
         }
         let states = new.states.filter { !old.states.contains($0) && churn.motions[old.id] == nil }
-        return (changes + parts.sorted().map { "\($0) added" } + states.map { "now \($0.rawValue)" }).distinct
+        let all = changes + parts.sorted().map { "\($0) added" } + states.map { "now \($0.rawValue)" }
+        return all.isEmpty ? [] : showingValues(in: all.distinct, from: old, to: new, despite: mask)
+    }
+
+    /// Gives each changed number, duration or schedule its old and its new value.
+    private func showingValues(in edits: [String], from old: Item, to new: Item, despite mask: Churn.Changes)
+        -> [String]
+    {
+        let changed = (new.plainValues ?? [:]).filter { name, value in
+            old.plainValues?[name] != value && !mask.aspects.contains(.part(name))
+        }
+        let repeated = changed.keys.flatMap { ["\($0) changed", "\($0) added"] }
+        let values = changed.sorted(by: <).map { name, value in
+            old.plainValues?[name].map { "\(name) changed from \($0) to \(value)" }
+                ?? "\(name) is now \(value)"
+        }
+        return edits.filter { !repeated.contains($0) } + values
     }
 
     private func growth(of old: Item, as new: Item) -> [String] {

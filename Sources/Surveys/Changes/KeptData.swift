@@ -14,6 +14,8 @@ package struct KeptData: Sendable {
     /// What has another name or place now, by its old id.
     package let moves: [String: LabSurvey.Item]
     private(set) var tables: [AlteredTable] = []
+    /// The ids of the units that the change has not restarted, and that have ended by themselves meanwhile.
+    let endedUnits: Set<String>
     /// The old and the new commits of the repositories that were pushed to.
     private let commits: Set<UInt32>
 
@@ -27,6 +29,7 @@ package struct KeptData: Sendable {
         changedSetting = impact.changedSetting(among: Set(settings.map(\.item.id)))
         let data = DataItems(in: first, origins: origins)
         self.data = data
+        endedUnits = last.unitsThatEnded(since: first)
         let pushed = last.items(.repository).filter { $0.count ?? 0 > earlier[$0.id]?.count ?? .max }
         commits = Set(pushed.flatMap { $0.rows?.values ?? [] })
 
@@ -78,11 +81,11 @@ package struct KeptData: Sendable {
         let kinds: Set<LabSurvey.Kind> = [.unit, .timer, .container, .workload, .port, .firewall]
         let ran = Set(base.items(.unit).filter { $0.states.contains(.runs) }.map(\.id))
         let wereEnabled = Set(base.items.filter { $0.states.contains(.startsAtBoot) }.map(\.id))
+        let endedUnits = changed.unitsThatEnded(since: base)
         for var item in changed.items where kinds.contains(item.kind) {
             guard !churn.boot.late.contains(item.label) else { continue }
-            if item.states == [.startsAtBoot], ran.contains(item.id), wereEnabled.contains(item.id) {
-                item.states.append(.runs)
-            }
+            let isStopped = item.states == [.startsAtBoot] && !endedUnits.contains(item.id)
+            if isStopped, ran.contains(item.id), wereEnabled.contains(item.id) { item.states.append(.runs) }
             before.items.append(item)
         }
         after.items += booted.items.filter { kinds.contains($0.kind) }
@@ -122,7 +125,12 @@ package struct KeptData: Sendable {
             tables.append(table)
             checkAttachment(of: old, as: new)
             new = table.new
-            // A table that has become partitioned or unlogged shows no rows of its own.
+            if new.about["unlogged"] != nil, old.about["unlogged"] == nil {
+                findings.append(
+                    .init(item: old, changes: [.leftBehind("is unlogged now, so a crash empties it")]))
+                return
+            }
+            // A table that has become partitioned shows no rows of its own.
             if table.isOnlyCounted || old.count ?? 0 > 0 && new.count == nil {
                 findings.append(.init(item: old, doubt: .onlyCounted))
                 new.rows = nil
@@ -178,5 +186,17 @@ extension LabSurvey.Item {
         item.within = old.within
         item.server = old.server
         return item
+    }
+}
+
+extension LabSurvey {
+    /// The ids of the units that ran in an earlier survey, and have ended by themselves without a restart in between.
+    fileprivate func unitsThatEnded(since earlier: LabSurvey) -> Set<String> {
+        let running = earlier.items(.unit).filter { $0.states.contains(.runs) }
+        let starts = Set(running.compactMap { $0.about["start"] })
+        let ended = items(.unit).filter {
+            $0.hasEndedByItself && starts.contains($0.about["start", default: ""])
+        }
+        return Set(ended.map(\.id))
     }
 }

@@ -10,6 +10,8 @@ package struct Origins: Codable, Sendable {
     package var backups: [String: Set<String>] = [:]
     /// What the faults of the drills name.
     package var drilled = Targets()
+    /// The ids of the files that a restart of their service brings back, as was tried in the base's lab.
+    package var remadeFiles: Set<String>?
 
     package init() {}
 
@@ -20,13 +22,14 @@ package struct Origins: Codable, Sendable {
         return later
     }
 
-    /// Whether the base's repository can make a file again.
+    /// Whether the base's repository or one of its programs can make a file again.
     ///
     /// A change cannot turn data into a setting by writing to it.
     func isSetting(_ file: LabFile) -> Bool {
         // A checkout is known by a file that each clone writes.
         guard file.item.kind != .repository else { return installed.contains("\(file.path)/HEAD") }
         guard file.item.kind == .file, !file.item.isWhole else { return false }
+        if file.item.isCopy == true || remadeFiles?.contains(file.item.id) == true { return true }
         return installed.contains(file.path) || file.item.facts["content"].map(inRepository.contains) == true
     }
 
