@@ -13,11 +13,12 @@ package struct ScratchLab: Sendable {
     private let journal: Journal
 
     /// Restores one for some work, and deletes it afterwards.
-    package static func with(_ fixture: DrillFixture, _ work: (ScratchLab) async throws -> Void) async throws
+    package static func with<Value>(_ fixture: DrillFixture, _ work: (ScratchLab) async throws -> Value)
+        async throws -> Value
     {
         let sandbox = try await fixture.builder.restore(
             fixture.checkpoint, purpose: "a trial of the runbook's sections")
-        try await with(sandbox, of: fixture.environment.profile, work)
+        return try await with(sandbox, of: fixture.environment.profile, work)
     }
 
     /// Uses a restored sandbox for some work, and deletes it afterwards.

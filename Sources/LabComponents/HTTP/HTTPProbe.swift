@@ -3,26 +3,31 @@ import StrictYAML
 
 /// `http`: a URL answers with one of some statuses.
 struct HTTPProbe: MachineProbe, Component {
-    static let keys = ["url", "method", "status", "tokenFile"]
+    static let keys = ["url", "method", "status", "tokenFile", "on"]
 
     private let url: String
     private let method: String
     private let statuses: [Int]
     private let tokenFile: String?
+    /// The machine that sends the request; nil for the operator's side.
+    private let client: String?
 
     init(_ keys: YAMLMapping, _ components: Components) throws {
         url = try keys.require("url").string()
         method = try keys["method"]?.choice("method", among: ["GET", "POST", "PUT", "DELETE"]) ?? "GET"
         statuses = try keys["status"]?.oneOrMany().map { try $0.int(in: 100...599) } ?? Array(200...299)
         tokenFile = try keys["tokenFile"]?.string()
+        client = try keys["on"].map(components.machine)
     }
 
     var summary: String { "\(method) \(url)" }
 
-    func needs(_ machine: String) -> Bool { url.firstMatch(of: /:\/\/([^:\/]+)/)?.1 == machine[...] }
+    func needs(_ machine: String) -> Bool {
+        machine == client || url.firstMatch(of: /:\/\/([^:\/]+)/)?.1 == machine[...]
+    }
 
     func check(in testbed: Testbed) async throws -> String {
-        let (status, body) = try await testbed.request(method, url, tokenFile: tokenFile)
+        let (status, body) = try await testbed.request(method, url, tokenFile: tokenFile, on: client)
         let words = body.split(whereSeparator: \.isWhitespace).joined(separator: " ").prefix(160)
         let seen = "\(url) answers \(status)\(words.isEmpty ? "" : " \(words)")"
         guard statuses.contains(status) else { throw NotYet(seen) }
@@ -31,14 +36,17 @@ struct HTTPProbe: MachineProbe, Component {
 }
 
 extension Testbed {
-    /// Sends a request from the operator's side; the token goes from its file to `curl` through no argument list.
-    func request(_ method: String, _ url: String, tokenFile: String? = nil) async throws -> (Int, String) {
+    /// Sends a request from the operator's side or from a machine; the token goes from its file to `curl` through no argument list.
+    func request(_ method: String, _ url: String, tokenFile: String? = nil, on machine: String? = nil)
+        async throws -> (Int, String)
+    {
         let curl = [
             "curl", "--silent", "--show-error", "--max-time", "\(5 * slowdown)", "--request", method,
             "--write-out", "%{http_code}", "--url", url,
         ]
         let withToken = #"token=$(<"$0") && exec "$@" --header @- <<<"Authorization: Bearer $token""#
-        let answer = try await run(tokenFile.map { ["bash", "-c", withToken, $0] + curl } ?? curl)
+        let answer = try await run(
+            tokenFile.map { ["bash", "-c", withToken, $0] + curl } ?? curl, on: machine)
         guard answer.exit == 0 else {
             var error = NotYet(answer.lastLine ?? "curl exited with \(answer.exit)")
             error.isTimeout = answer.exit == 28

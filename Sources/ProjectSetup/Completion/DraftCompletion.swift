@@ -68,7 +68,8 @@ struct DraftCompletion {
         Reporter.shared.tell("reading the lab \(lab.id), and trying probes and stores on it …")
         let isFirst = try edit.removeOpenDrill(on: lab.machines) || edit.names(under: "drills") == nil
         let contents =
-            try await hasBase ? readCluster(runbook: found, isFirst: isFirst) : readMachines(isFirst: isFirst)
+            try await hasBase
+            ? readCluster(runbook: found, isFirst: isFirst) : readMachines(isFirst: isFirst, in: environment)
         result.notes += contents.gaps.map { "not covered: \($0)" }
         try fill("probes", with: contents.probes, replacing: [ProjectDraft.openProbe])
         try fill(
@@ -124,10 +125,24 @@ struct DraftCompletion {
         return coverage.table(of: profile, verdicts: verdicts)
     }
 
-    private mutating func readMachines(isFirst: Bool) async throws -> LabContents {
+    /// A lab that has never booted may run units that no boot starts, and no drill could begin with their probes.
+    private mutating func tryLab(in environment: () throws -> DrillEnvironment) async throws -> TriedLab {
         let started = try await PlayCheck(of: profile, cache: .standard()).startedUnits
-        let tried = try await Reporter.shared.preparing("trying the lab") { [lab] in
-            try await TriedLab(lab, started: started)
+        guard !lab.hasBooted else { return try await TriedLab(lab, started: started) }
+        result.notes.append(
+            "\(lab.id) has never been rebooted, so the probes come from a new lab after its boot; "
+                + "what no boot starts has no probe")
+        return try await ScratchLab.with(environment().prepare()) { [profile] scratch in
+            try await TriedLab(
+                RunningLab(profile.testbed(in: scratch.system.sandbox), of: profile), started: started)
+        }
+    }
+
+    private mutating func readMachines(isFirst: Bool, in environment: () throws -> DrillEnvironment)
+        async throws -> LabContents
+    {
+        let tried = try await Reporter.shared.preparing("trying the lab") {
+            try await tryLab(in: environment)
         }
         guard isFirst else { return tried.contents }
         if !tried.notBooted.isEmpty {

@@ -51,6 +51,16 @@ struct FoundService: Sendable, Hashable {
     /// Succeeds once it runs, even if it is not healthy yet.
     var runs: LabCommand { isUnit ? probe : command(inspect("{{.State.Running}}") + " | grep -x true") }
 
+    /// Waits until a unit's program has run for 45 s, and fails if the unit ends before that.
+    var keepsRunning: LabCommand {
+        command(
+            """
+            pid=$(systemctl show --value --property=MainPID \(word))
+            while age=$(ps -o etimes= -p "$pid") && [ "$age" -lt 45 ]; do sleep 1; done
+            [ -n "$age" ] || [ "$(systemctl is-active \(word))" != inactive ]
+            """)
+    }
+
     var start: LabCommand { command("\(manager) start \(word)") }
     var stop: LabCommand { command("\(manager) stop \(word)") }
 

@@ -13,6 +13,8 @@ struct RunningLab: Sendable {
     let machines: [String]
     /// Nil for a lab of another process.
     private(set) var testbed: Testbed?
+    /// False for the machines of a build that has failed and was continued, which have never been rebooted.
+    private(set) var hasBooted = true
     private let execute:
         @Sendable (_ words: [String], _ machine: String?, _ input: String) async throws -> String
 
@@ -24,6 +26,7 @@ struct RunningLab: Sendable {
         guard let entry = labs.first(where: { $0.record?.profile == profile.name }), let way = entry.wayIn
         else { return nil }
         id = entry.id
+        hasBooted = entry.keptLab == nil
         machines = profile.manifest.machines.map(\.name)
         execute = { words, machine, input in
             let command =

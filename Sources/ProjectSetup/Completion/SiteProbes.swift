@@ -26,12 +26,12 @@ struct SiteProbes {
 
     /// The first probe is that of the port itself, if it answers without a site's name.
     mutating func probes(of port: LabSurvey.Item, in lab: RunningLab) async -> [(
-        name: String, command: LabCommand
+        name: String, yaml: String
     )] {
         let isLocal = port.about["reach"] == "local"
         let host = isLocal ? "localhost" : port.place
         let sites = await sites(behind: port, at: host, in: lab)
-        var probes: [(name: String, command: LabCommand)] = []
+        var probes: [(name: String, yaml: String)] = []
         for site in sites {
             let path = site.path == "/" ? "" : site.path
             let name = site.name == host ? "port \(port.name)\(path) on \(port.place)" : site.name + path
@@ -73,12 +73,22 @@ struct SiteProbes {
         return (lines ?? []).compactMap { try? JSONDecoder().decode(Site.self, from: Data($0.utf8)) }
     }
 
+    /// The probe as the component `http`; nil if a plain request gets another status, as with a redirect or a private CA.
+    private func component(for url: String, giving status: Int, on machine: String?, in lab: RunningLab) async
+        -> String?
+    {
+        let request = LabCommand("curl -sS -m 5 -o /dev/null -w %{http_code} \(url.asShellWord)", on: machine)
+        guard (try? await lab.output(of: request)) == "\(status)" else { return nil }
+        let client = machine.map { "on: \($0), " } ?? ""
+        return "{use: http, \(client)url: \(ProjectDraft.quoted(url)), status: \(status)}"
+    }
+
     /// The first way that gets a page, or else the first that gets an answer.
     private func bestAnswer(
         of site: Site, port: String, by ways: [(host: String, machine: String?)], in lab: RunningLab
-    ) async -> (status: Int, probe: LabCommand)? {
+    ) async -> (status: Int, probe: String)? {
         guard let scheme = site.scheme else { return nil }
-        var first: (status: Int, probe: LabCommand)?
+        var first: (status: Int, probe: String)?
         for (host, machine) in ways {
             let route = site.name == host ? "" : "--connect-to \(site.name)::\(host): "
             // A redirect that leads out of the lab is the answer itself.
@@ -90,8 +100,11 @@ struct SiteProbes {
                         Int($0)
                     })
                 else { continue }
-                let probe = LabCommand(
-                    #"status=$(\#(curl)); echo "status $status"; test "$status" = \#(status)"#, on: machine)
+                let script = #"status=$(\#(curl)); echo "status $status"; test "$status" = \#(status)"#
+                let url = "\(scheme)://\(host):\(port)\(site.path)"
+                let component =
+                    route.isEmpty ? await component(for: url, giving: status, on: machine, in: lab) : nil
+                let probe = component ?? LabCommand(script, on: machine).yaml
                 guard status >= 300 else { return (status, probe) }
                 first = first ?? (status, probe)
                 break

@@ -22,9 +22,10 @@ struct TriedLab {
                 contents.gaps.append("\(service.label) does not become healthy")
             }
         }
-        contents.probes = contents.services.map { ($0.label, $0.probe.yaml) }
         // Their ports and databases are open only now.
         let survey = try await lab.survey()
+        try await leaveOutWhatEnds(besidesServersOf: survey)
+        contents.probes = contents.services.map { ($0.label, $0.probe.yaml) }
         for port in survey.items(.port).sorted(by: { $0.label < $1.label }) { try await addProbe(of: port) }
         contents.gaps += sites.gaps
         for machine in lab.machines where !contents.services.contains(where: { $0.machine == machine }) {
@@ -36,12 +37,25 @@ struct TriedLab {
         contents.firstDrills = [powerCut]
     }
 
+    /// Watches each unit that has no port until it has run for a while, since it may only do some work after a boot.
+    private mutating func leaveOutWhatEnds(besidesServersOf survey: LabSurvey) async throws {
+        let servers = survey.items(.port).map {
+            FoundService(unit: $0.about["unit", default: ""], on: $0.place)
+        }
+        for service in contents.services
+        where service.isUnit && !service.isStock && !servers.contains(service) {
+            guard try await !lab.succeeds(service.keepsRunning) else { continue }
+            contents.services.removeAll { $0 == service }
+            contents.gaps.append("\(service.label) ends by itself, so it gets no probe")
+        }
+    }
+
     private mutating func addProbe(of port: LabSurvey.Item) async throws {
         let program = port.about["program", default: ""]
         guard !FoundService.stock.contains(program), !program.hasPrefix("systemd-") else { return }
         let name = "port \(port.name) on \(port.place)"
         let found = await sites.probes(of: port, in: lab)
-        contents.probes += found.map { ($0, $1.yaml) }
+        contents.probes += found
         guard found.first?.name != name else { return }
         let socket = LabCommand("ss -Hltn sport = :\(port.name) | grep LISTEN", on: port.place)
         guard try await lab.succeeds(socket) else {

@@ -107,6 +107,7 @@ struct Init: AsyncParsableCommand {
             }
             if let drafted {
                 show(drafted)
+                answer("to rehearse a change, commit these files, make your edit, and run: drillctl apply")
                 return "run"
             }
         }
