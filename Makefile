@@ -170,7 +170,7 @@ tutorial: dist ## unpack that package into an empty folder, and follow docs/tuto
 debian13: dist ## install that package in a new Debian 13 root, and follow the tutorial with Debian 13 machines
 	@Scripts/test-debian13.sh $(package) $(tarball)
 
-clean: ## remove what was built; evidence and the lab's cache stay (README: to remove it all)
+clean: ## remove what was built; evidence and the lab's cache stay (docs/install.md)
 	@swift package clean
 
 endif # not Darwin

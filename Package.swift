@@ -150,7 +150,7 @@ let package = Package(
                 "Downloads/resolver.sh", "Downloads/haproxy.cfg", "Downloads/tunnel.lua",
                 "Downloads/proxy.sh", "Buckets/buckets.sh", "Buckets/trust.sh", "Operator/introduce.sh",
             ],
-            python: ["components": ["postgres_client", "run_ansible"]]),
+            python: ["plays": ["read_plays"], "components": ["postgres_client", "run_ansible"]]),
         module(
             "LabComponents", engineParts + ["DrillEngine", "LabInfrastructure"],
             python: [
@@ -160,13 +160,17 @@ let package = Package(
             ]),
         module(
             "ManifestRuntime",
-            engineParts + ["DrillEngine", "LabTools", "LabInfrastructure", "LabComponents", "CCrypto"],
-            embedding: ["Provisioning/loop_disk.sh", "OpenTofu/plan.sh"], python: ["components": ["services"]]
+            engineParts + [
+                "DrillEngine", "LabTools", "LabInfrastructure", "LabComponents", "ContainerProvider",
+                "CCrypto",
+            ],
+            embedding: ["Provisioning/loop_disk.sh", "OpenTofu/plan.sh"],
+            python: ["components": ["services", "remake"]]
         ),
         module("DrillComponents", ["LabInfrastructure", "LabComponents", "ManifestRuntime"]),
         module(
             "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams],
-            python: ["plays": ["read_plays"], "components": ["watch_reads", "sites"]]),
+            python: ["components": ["watch_reads", "sites"]]),
         module("HostDoctor", ["DrillEngine", "DrillComponents", "ContainerProvider"]),
         module("DrillRunner", engineParts + ["DrillEngine", "DrillComponents"]),
         module(

@@ -70,7 +70,8 @@ def main(folder: Path) -> int:
         source = file.read_text()
         for assignment in needless_tuples(source):
             line = source.count("\n", 0, assignment.start) + 1
-            print(f"{file}:{line}: error: assign each of {', '.join(assignment.names)} on its own line", file=sys.stderr)
+            names = ", ".join(assignment.names)
+            print(f"{file}:{line}: error: assign each of {names} on its own line", file=sys.stderr)
             status = 1
     return status
 

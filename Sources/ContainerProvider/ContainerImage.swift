@@ -30,6 +30,11 @@ package struct ContainerImage: Sendable {
                 "profile \(builder.plan.profile) builds its own image, which containers cannot boot",
                 next: "use the provider qemu")
         }
+        try await self.init(image, for: builder, progress: builder.progress)
+    }
+
+    /// Finds another image for the builder's machines in the cache, or builds it.
+    package init(_ image: DebianImage, for builder: CheckpointBuilder, progress: BringUp) async throws {
         guard builder.plan.architecture == .host else {
             throw MachineError(
                 "containers cannot run \(builder.plan.architecture.rawValue) on this host",
@@ -37,7 +42,7 @@ package struct ContainerImage: Sendable {
         }
         try image.check()
         let ids = try SubordinateIDs.current()
-        let maker = LayerMaker(cache: builder.cache, progress: builder.progress, ids: ids)
+        let maker = LayerMaker(cache: builder.cache, progress: progress, ids: ids)
         let debian = try await maker.debian(image)
         var entries = debian + [try await maker.user(image.user, over: debian)]
         if image.isStockServer { entries.append(try await maker.server(of: builder.plan, over: debian)) }

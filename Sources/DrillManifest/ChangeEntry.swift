@@ -3,7 +3,7 @@ import Runbooks
 public import StrictYAML
 
 extension ProfileManifest {
-    /// How production takes an edit of some of the profile's files (docs/changes.md).
+    /// How production takes an edit of some of the profile's files (docs/changes-reference.md).
     public struct ChangeEntry: Sendable {
         /// A harmless edit, which `drillctl bench` times.
         public struct Example: Sendable {

@@ -129,7 +129,13 @@ package struct Runner: Sendable {
         let list = try VerdictList(run: folder)
         guard !list.verdicts.isEmpty else { return .nothingRan }
         let takesColor = isatty(STDOUT_FILENO) == 1 && environment.settings.allowsColor
-        print("\n" + list.table(color: takesColor) + "evidence: \(folder.path)")
+        let length: VerdictList.Length =
+            switch Reporter.shared.level {
+            case .brief: .brief
+            case .verbose: .full
+            case .quiet, .normal: .usual
+            }
+        print("\n" + list.table(color: takesColor, length: length) + "evidence: \(folder.path)")
         let missing = expectsAll ? Self.missing(of: chosen, in: list) : []
         try JUnitSuite(list, of: environment.profile.name, missing: missing).write(into: folder)
         let search = try SecretSearch(in: [folder], for: [secrets], readBy: environment.profile.secrets(in:))

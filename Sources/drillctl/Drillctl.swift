@@ -102,4 +102,6 @@ enum ExitStatus {
     static let no = ExitCode(1)
     /// It could not be done.
     static let couldNot = ExitCode(2)
+    /// A change has no file that can take effect in the lab, and nothing is wrong.
+    static let nothingToApply = ExitCode(3)
 }

@@ -117,10 +117,9 @@ struct DraftTests {
             ))
 
         try repository.editManifest("git, htop, ", to: "")
-        #expect(
-            try await repository.check().notes == [
-                "the plays install packages that `image.offers` lacks: git, htop"
-            ])
+        #expect(try await repository.check().notes == [])
+        let offers = try await repository.profile().offeredPackages(cache: .standard())
+        #expect(Set(offers) == Set(image.offers))
     }
 
     @Test func aLibraryThatModulesNeedAndNoPlayInstallsIsOnEveryMachine() async throws {

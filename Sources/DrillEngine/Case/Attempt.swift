@@ -30,10 +30,11 @@ struct Attempt: Sendable {
             logs = await lab.system.lastLogs()
         }
         // A pass without a warning has nothing to explain.
-        guard verdict.result != .passed || verdict.warnings != nil, QuietRunNeed(of: record) != nil else {
-            return
-        }
-        do { try await AskQuietRuns().run(in: lab, &record) } catch {
+        guard verdict.result != .passed || verdict.warnings != nil else { return }
+        do {
+            try await TryRemakingFiles().run(in: lab, &record)
+            try await AskQuietRuns().run(in: lab, &record)
+        } catch {
             record.ending = Objection(OpenSandboxes.areClosing ? CancellationError() : error, cause: .survey)
         }
         verdict = Ruling.verdict(on: record)

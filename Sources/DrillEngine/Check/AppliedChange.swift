@@ -30,11 +30,16 @@ package protocol AppliedChange: Sendable {
 
     /// Checks what production would check before it applies anything.
     func review(in run: CheckRun) async throws
+    /// Lets apt in the base's lab find the packages that only the changed project installs.
+    func offerNewPackages(in sandbox: Sandbox, builtBy builder: CheckpointBuilder, progress: BringUp)
+        async throws
     /// Applies it the way production would, and returns the files that could not take effect.
     ///
     /// - Parameter downloads: Whether it may reach the hosts under `downloads`.
     func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict.Change
         .UnappliedFile]
+    /// Decides whether it is to blame for a failure, or the lab lacks something that only production has.
+    func objection(to failure: ChangeFailure, base: LabSurvey?) async -> Objection
     /// The base's lab, with the probes of the changed project.
     func changedSystem(in sandbox: Sandbox) throws -> any SurveyedSystem
     /// Where the things of the first survey have come from, and what it has installed since.

@@ -11,13 +11,13 @@ package struct ChangeRun: Sendable {
     private let change: any AppliedChange
     private let jobs: any ScheduledJobs
     private let fixture: DrillFixture
-    private let unchanged: UnchangedLab
+    private let study: BaseStudy
     /// The case that comes before the change.
     private let restore: RestoreFirst?
     /// The title of the section that each drill follows.
     private let sections: [String: String]
 
-    /// Builds the base's lab, and sees what it does without a change.
+    /// Builds the base's lab, unless the cache has it.
     package init(
         _ change: some AppliedChange, of project: DrillEnvironment, on base: DrillEnvironment,
         jobs: any ScheduledJobs, after first: DrillCase? = nil
@@ -35,13 +35,22 @@ package struct ChangeRun: Sendable {
             ?? []
         sections = Dictionary(rows.map { ($0.drill, $0.section) }) { $1 }
         let commit = await Commit(of: project.checkout)
-        var fixture = try await base.prepare()
+        var fixture = try await Reporter.shared.showingPreparation(
+            of: "the base", logged: BuildLog(in: base.cache).path
+        ) {
+            try await base.prepare()
+        }
         fixture.subject = project
         fixture.preparedAt = commit
         self.fixture = fixture
-        unchanged = try await UnchangedLab(
-            fixture, jobs: jobs, mayReboot: change.rules.skipRestart == nil,
+        study = try BaseStudy(
+            of: fixture, jobs: jobs, mayReboot: change.rules.skipRestart == nil,
             label: CaseLabel(.apply, drill: Verdict.applySuite, name: Verdict.applyCase, say: project.say))
+    }
+
+    /// Whether this host can run so many sandboxes of the lab at once, beside all that runs now.
+    package func hasRoom(forSandboxes count: Int) async -> Bool {
+        (try? await fixture.builder.hasRoom(for: count, of: fixture.checkpoint)) == true
     }
 
     /// Applies the change, or a variant of it, and writes the verdict.
@@ -51,35 +60,51 @@ package struct ChangeRun: Sendable {
     {
         let one = ChangeCase(afterDrill: restore?.one.drill, variant: variant)
         let label = CaseLabel(one, base: change.base, say: fixture.subject.say)
+        // A drill that comes first needs the base's quiet runs from its start.
+        let studiesBeside = await hasRoom(forSandboxes: 2) && restore == nil
+        let known = try await studiesBeside ? nil : studyBase(in: .queue)
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
             draft.keepsLab = fixture.holdsFailedLabs(of: run)
             return try await CheckRun.run(
                 label, on: fixture.environment.profile.system(in: sandbox), draft: draft,
-                quietRuns: unchanged.quietRuns, recordings: fixture.subject.settings.recordings,
+                quietRuns: study.quietRuns, recordings: fixture.subject.settings.recordings,
                 round: restore == nil ? .only : .second
             ) {
-                try await play(variant, in: $0)
+                try await play(variant, in: $0, knowing: known)
             }
         }.verdict
     }
 
+    private func studyBase(in place: QuietRuns.Place) async throws -> UnchangedLab {
+        try await Reporter.shared.showingPreparation(of: "the base") { try await study.result(in: place) }
+    }
+
     /// A variant judges only its second step, since the plain verdict is on the first.
-    private func play(_ variant: Verdict.ChangeVariant?, in checks: CheckRun) async throws {
+    ///
+    /// - Parameter known: What the base does without the change; if nil, another sandbox finds that out meanwhile.
+    private func play(_ variant: Verdict.ChangeVariant?, in checks: CheckRun, knowing known: UnchangedLab?)
+        async throws
+    {
         try await change.review(in: checks)
         guard await checks.holds else { return await checks.note("Nothing was applied.") }
+        async let studied = known == nil ? studyBase(in: .beside) : known
         try await checks.runner.run([
-            BeginChange(
-                change: change, saved: unchanged.saved, sections: sections,
-                keepsDeclarations: variant != .appliedTwice)
+            BeginChange(change: change, sections: sections, keepsDeclarations: variant != .appliedTwice),
+            OfferPackages(change: change, fixture: fixture),
         ])
-        let base = try await restoreFirst(in: checks) ?? unchanged.specification
+        let afterRestore = try await restoreFirst(in: checks, knowing: known)
         try await checks.runner.run(preparation(for: variant) + [StartClients()])
         let judged = variant == .takenBack ? change.reverted : change
+        let changedLab = try judged.changedSystem(in: checks.system.sandbox)
+        try await checks.runner.run([Apply(change: judged, timings: fixture.subject.timings)], on: changedLab)
+
+        guard let unchanged = try await studied else { return }
+        let base = afterRestore ?? unchanged.specification
         // What was restarted must run for 30 s, and the survey and the login are done in that time.
         var phases: [any Phase] = [
-            Apply(change: judged, timings: fixture.subject.timings), SurveyChange(change: judged),
-            LogIn(change: judged), KeepRunning(change: judged), ReadBack(),
+            AddUnchangedLab(base: unchanged), SurveyChange(change: judged), LogIn(change: judged),
+            KeepRunning(change: judged), ReadBack(),
         ]
         if variant != .appliedTwice {
             phases += [
@@ -87,7 +112,7 @@ package struct ChangeRun: Sendable {
                 Ask(base: base),
             ]
         }
-        try await checks.runner.run(phases, on: judged.changedSystem(in: checks.system.sandbox))
+        try await checks.runner.run(phases, on: changedLab)
     }
 
     /// The phases before the step that is judged.
@@ -102,8 +127,10 @@ package struct ChangeRun: Sendable {
     }
 
     /// Runs the case that comes before the change, if there is one, and asks the lab, which has other pages then.
-    private func restoreFirst(in checks: CheckRun) async throws -> Result<Specification, Objection>? {
-        guard let restore else { return nil }
+    private func restoreFirst(in checks: CheckRun, knowing unchanged: UnchangedLab?) async throws -> Result<
+        Specification, Objection
+    >? {
+        guard let restore, let unchanged else { return nil }
         try await checks.runner.run([SurveyBase(change: change), restore])
         guard let system = checks.system as? any QuestionedSystem else { return nil }
         return try await .ofBase {

@@ -65,10 +65,10 @@ extension Service {
 
 extension [Service] {
     /// How many seconds back deaths count for ``restless``.
-    static let memory = 600.0
+    package static let memory = 600.0
 
     /// The names of those that keep dying; before a fault or a change, that is not its doing.
-    var restless: Set<String> {
+    package var restless: Set<String> {
         Set(filter { $0.secondsUntilTrusted > 0 && ($0.death?.count ?? 0) > 1 }.map(\.name))
     }
 }

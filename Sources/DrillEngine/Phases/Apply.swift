@@ -1,7 +1,9 @@
+import Boundary
 import Evidence
 import Judges
 import Ledger
 import Machines
+import Surveys
 
 /// Applies a change while the clients write, in the place of a drill's fault and section.
 struct Apply: Phase {
@@ -22,15 +24,15 @@ struct Apply: Phase {
                     fault: "the change", target: "the lab of \(change.base.prefix(12))",
                     detail: change.summary)))
         lab.probing.start(in: lab, judging: record.change?.clientProbes ?? [])
-        try await lab.check("applied", &record) { record in
+        try await lab.check("applied", of: change, isAStep: true, &record) { record in
             let left = try await lab.apply(change, timings: timings, record)
             if record.draft.badNight == nil { record.change?.notApplied = left }
             return change.summary
         }
         lab.learnSecrets()
-        try await lab.check("healthy", &record) { record in
+        try await lab.check("healthy", of: change, &record) { record in
             let began = lab.now
-            let seen = try await lab.system.becomesHealthy(within: change.settling).mapValues(record.shown)
+            let seen = try await awaitHealth(of: lab, record).mapValues(record.shown)
             try await lab.clients.getThrough(since: lab.now)
             try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
             return seen.inOneLine
@@ -44,6 +46,24 @@ struct Apply: Phase {
                 .memoryLimit,
                 "the change adds or lowers a memory limit, and these machines enforce none: \(limited.joined(separator: ", "))",
                 next: "drillctl apply --provider qemu"))
+    }
+
+    /// Waits for the probes, unless a service is certain to stay broken.
+    private func awaitHealth(of lab: CaseLab, _ record: CaseRecord) async throws -> [String: String] {
+        guard let system = lab.system as? any ProbedSystem else {
+            return try await lab.system.becomesHealthy(within: change.settling)
+        }
+        let running = record.survey?.before.items(.unit).filter { $0.states.contains(.runs) } ?? []
+        let watch = HopeWatch(
+            of: system, ignoring: record.crashes.restless, calmSeconds: record.allowedOutage,
+            neededUnits: Set(running.map { "unit \($0.name) on \($0.place)" }),
+            earlierSeconds: lab.now - (record.injected ?? lab.now))
+        do {
+            return try await watch.during { try await system.becomesHealthy(within: change.settling) }
+        } catch is Hopeless {
+            // The probes decide, and name all that is wrong.
+            return try await system.becomesHealthy(within: .zero)
+        }
     }
 
     /// The services of a lab whose machines enforce no memory limit; nil for any other lab.
@@ -77,7 +97,7 @@ struct KeepRunning: Phase {
     let change: any AppliedChange
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        try await lab.check("stays healthy", &record) { record in
+        try await lab.check("stays healthy", of: change, &record) { record in
             try await WatchCrashes(watchesNew: true).run(in: lab, &record)
             let dead = record.crashes.dying + record.crashes.down
             guard dead.isEmpty else { throw NotYet("these have died: \(dead.joined(separator: ", "))") }
@@ -104,7 +124,7 @@ extension CaseLab {
     ///
     /// After a check that does not hold, no further one is made.
     fileprivate func check(
-        _ name: String, _ record: inout CaseRecord,
+        _ name: String, of change: any AppliedChange, isAStep: Bool = false, _ record: inout CaseRecord,
         _ body: (inout CaseRecord) async throws -> String
     ) async throws {
         guard record.holds else { return }
@@ -121,6 +141,10 @@ extension CaseLab {
                 .init(
                     name: name, holds: false,
                     seen: record.withholdsOutput ? plain ?? CaseRecord.withheld : "\(error)"), &record)
+            guard !record.withholdsOutput else { return }
+            let failure = await failure(error, isOfAStep: isAStep, since: began, in: record)
+            let objection = await change.objection(to: failure, base: record.survey?.before)
+            record.change?.failure = objection
         }
     }
 }

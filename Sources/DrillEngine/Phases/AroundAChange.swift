@@ -1,13 +1,12 @@
 import Evidence
 import Judges
+import Machines
 import Surveys
 
 /// Records what a change is judged by.
 struct BeginChange: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
-    /// What the base's jobs save.
-    let saved: Result<SavedData, Objection>
     let sections: [String: String]
     /// False if the declared losses come before the first survey, so that they must not come again.
     let keepsDeclarations: Bool
@@ -18,7 +17,33 @@ struct BeginChange: Phase {
         record.change = change.newRecord
         record.change?.sections = sections
         record.change?.realBackupDrills = change.realBackupDrills
-        do { record.change?.savedBefore = try saved.get() } catch { record.doubts.append(error) }
+    }
+}
+
+/// Lets apt find the packages that only the change installs; this comes before the first survey, so it is no effect.
+struct OfferPackages: Phase {
+    let cause = Verdict.Cause.start
+    let change: any AppliedChange
+    let fixture: DrillFixture
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        try await provingNothing(cause, "the lab could not get the new packages") {
+            try await change.offerNewPackages(
+                in: lab.system.sandbox, builtBy: fixture.builder,
+                progress: BringUp(timings: fixture.subject.timings, say: lab.say))
+        }
+    }
+}
+
+/// Records what the base does without the change, which another sandbox has found out meanwhile.
+struct AddUnchangedLab: Phase {
+    let cause = Verdict.Cause.start
+    let explainsFailure = true
+    let base: UnchangedLab
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        record.survey?.plainRuns = base.plainRuns
+        do { record.change?.savedBefore = try base.saved.get() } catch { record.doubts.append(error) }
     }
 }
 
@@ -32,10 +57,9 @@ struct SurveyBase: Phase {
         guard let system = lab.system as? any SurveyedSystem else { return }
         async let refused = change.refusedLogins(in: system.sandbox)
         try await record.doubting(.survey, "the base's lab could not be surveyed") { record in
-            let plainRuns = try await lab.quietRuns?.plain(in: .beside, say: lab.say) ?? []
             let began = lab.now
             let before = try await system.settledSurvey()
-            record.survey = SurveyRecord(before: before, plainRuns: plainRuns)
+            record.survey = SurveyRecord(before: before, plainRuns: [])
             record.survey?.restored = built.map { RestoredData(from: $0, to: before) }
             record.survey?.seconds = lab.now - began
         }

@@ -25,7 +25,7 @@ struct Reboot: Phase {
             seen: record.shown(reason)
         )
         do {
-            try await demanding(of: lab) {
+            try await demanding(of: lab, record) {
                 do { record.rebooted = try await system.restart() } catch let error as FailedBoot {
                     record.change?.failedAtBoot = error.names
                     throw error
@@ -34,7 +34,7 @@ struct Reboot: Phase {
             }
             try await settling?.awaitEndOfFault(in: lab, &record)
             try await lab.run([ReadBack(occasion: .booted)], filling: &record)
-            try await demanding(of: lab) { try await LedgerClients.write(to: system) }
+            try await demanding(of: lab, record) { try await LedgerClients.write(to: system) }
             try await Survey(settling: timeout).run(in: lab, &record)
         } catch let error where !Task.isCancelled && (error as? Objection)?.cause != cause {
             throw Objection(error, cause: .health).afterBoot(in: record)
@@ -42,14 +42,21 @@ struct Reboot: Phase {
     }
 
     /// Does what the lab must be able to do; unlike a reading that goes wrong, an error in it fails the case.
-    private func demanding(of lab: CaseLab, _ body: () async throws -> Void) async throws {
+    private func demanding(of lab: CaseLab, _ record: CaseRecord, _ body: () async throws -> Void)
+        async throws
+    {
         let began = lab.now
         do { try await body() } catch let error
             where
             !(Task.isCancelled || error is DrillEnding || error is BoundaryError || error is EvidenceError)
         {
-            throw Objection.failed(
-                .health, "\(error)", after: error.isExpiredWait ? lab.wait(since: began) : nil)
+            // An error of the boot that is no timeout has the errors of the failed units already.
+            guard record.change != nil, (error as? FailedBoot)?.isTimeout != false else {
+                throw Objection.failed(
+                    .health, "\(error)", after: error.isExpiredWait ? lab.wait(since: began) : nil)
+            }
+            let failure = await lab.failure(error, isOfAStep: false, since: began, in: record)
+            throw Objection.failed(.health, Explanation(failure.facts), after: failure.wait)
         }
     }
 }

@@ -52,12 +52,41 @@ struct AskQuietRuns: Phase {
     let cause = Verdict.Cause.survey
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        try await lab.quietRuns?.explain(
-            &record, in: lab.draft.keepsLab ? .beside : .instead(of: lab.system.sandbox), say: lab.say)
+        try await lab.quietRuns?.explain(&record, in: lab.placeOfNextSandbox, say: lab.say)
+    }
+}
+
+/// Tries in the base's lab whether the files that a change has overwritten are made again by their service.
+struct TryRemakingFiles: Phase {
+    let cause = Verdict.Cause.survey
+
+    func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        guard let rules = record.rules, !Ruling.hasFailedEarly(record),
+            let base = lab.quietRuns?.lab as? RestoredQuietLab,
+            let trials = record.survey?.remakeTrials(by: rules), !trials.isEmpty
+        else { return }
+        lab.say("trying whether a restart makes the changed files again")
+        do {
+            let remade = try await ScratchLab.with(base.restore(in: lab.placeOfNextSandbox), of: base.profile)
+            { scratch in
+                // A service may write its files just after it has become healthy.
+                _ = try await scratch.system.settledSurvey(withData: false)
+                var remade: Set<String> = []
+                for trial in trials { try await remade.formUnion(scratch.system.remadeFiles(in: trial)) }
+                return remade
+            }
+            record.survey?.add(remadeFiles: remade)
+        } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
+            record.note(
+                quoting: "It could not be tried whether a restart makes the changed files again: \(error).")
+        }
     }
 }
 
 extension CaseLab {
+    /// Where a sandbox of the base gets its room once the phases are over.
+    var placeOfNextSandbox: QuietRuns.Place { draft.keepsLab ? .beside : .instead(of: system.sandbox) }
+
     /// Records the traces of the lab's files as they are now, if anything will be made of them.
     func trace(_ moment: WritableKeyPath<CaseHistory, LabSurvey>, _ record: inout CaseRecord) async {
         guard round != .second, record.rules?.areEnforced == true, record.surveysData,

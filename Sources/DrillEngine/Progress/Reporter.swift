@@ -12,6 +12,8 @@ package final class Reporter: Sendable {
     package enum Level: Sendable {
         /// Errors only.
         case quiet
+        /// A case has its live line at a terminal. Elsewhere, it prints a line only every few minutes.
+        case brief
         case normal
         /// Also what each step of the runbook has printed; at a terminal, every line stays.
         case verbose
@@ -21,6 +23,9 @@ package final class Reporter: Sendable {
 
     /// The longest time without a line during a run; the next tick may be a second later.
     static let longestSilence = Duration.seconds(65)
+
+    /// The silences at the level `brief`; the last one repeats. Some CI services end a job that is silent for 10 min.
+    private static let briefSilences: [Duration] = [.seconds(120), .seconds(240), .seconds(480)]
 
     /// The case that a task works for.
     @TaskLocal private static var currentCase: Int?
@@ -34,6 +39,8 @@ package final class Reporter: Sendable {
         /// What the run is doing while no case has begun.
         var preparation: String?
         var lastLine = ContinuousClock.now
+        /// How often a line has ended a long silence.
+        var reminders = 0
         var ticker: (any DispatchSourceTimer)?
     }
 
@@ -59,6 +66,9 @@ package final class Reporter: Sendable {
         }
     }
 
+    /// The level that was asked for.
+    package var level: Level { state.withLock(\.level) }
+
     /// Prints an error or an instruction, at every level.
     package func tell(_ line: String) {
         state.withLock { Self.show(["\($0.program): \(line.withoutControls)"], in: &$0) }
@@ -72,7 +82,8 @@ package final class Reporter: Sendable {
             guard let id = Self.currentCase, let titled = state.board.note(line, of: id, at: .now) else {
                 return Self.show(["\(state.program): \(line)"], in: &state)
             }
-            Self.show(state.screen.size() == nil || state.level == .verbose ? [titled] : [], in: &state)
+            let isKept = state.level == .verbose || state.level == .normal && state.screen.size() == nil
+            Self.show(isKept ? [titled] : [], in: &state)
         }
     }
 
@@ -90,6 +101,19 @@ package final class Reporter: Sendable {
         state.withLock { $0.preparation = words }
         defer { state.withLock { $0.preparation = nil } }
         return try await body()
+    }
+
+    /// Runs work that a case needs; at the level `brief`, it has a live line as a case does.
+    ///
+    /// - Parameter log: The file with the lines that were not kept; it is named if the work fails.
+    nonisolated(nonsending) func showingPreparation<Value>(
+        of title: String, logged log: String? = nil, _ body: () async throws -> Value
+    ) async throws -> Value {
+        guard level == .brief else { return try await body() }
+        do { return try await showingCase(title, body) } catch  where log != nil && !Task.isCancelled {
+            tell("the lab of \(title) could not be built; the details are in \(log ?? "")")
+            throw error
+        }
     }
 
     /// Runs `body` as a case that is shown, until it ends or calls ``endCase(as:)``.
@@ -112,7 +136,7 @@ package final class Reporter: Sendable {
             let line = result.map {
                 "\(title): \(state.screen.painted($0.rawValue, $0.color)) (so far \(state.board.tally))"
             }
-            Self.show([line].compactMap(\.self), in: &state)
+            Self.show(state.level == .brief ? [] : [line].compactMap(\.self), in: &state)
         }
     }
 
@@ -120,16 +144,18 @@ package final class Reporter: Sendable {
     func tick(at now: ContinuousClock.Instant) {
         state.withLock { state in
             guard state.level != .quiet else { return }
-            let isOverdue = state.lastLine.duration(to: now) >= Self.longestSilence
+            let briefSilence = Self.briefSilences[min(state.reminders, Self.briefSilences.count - 1)]
+            let silence = state.level == .brief ? briefSilence : Self.longestSilence
+            let isOverdue = state.lastLine.duration(to: now) >= silence
             guard !state.board.isEmpty else {
                 guard isOverdue, let words = state.preparation else { return }
                 return Self.show(["\(state.program): \(words) …"], in: &state)
             }
             guard state.screen.size() == nil else { return Self.show([], in: &state) }
             guard isOverdue else { return }
-            let lines = state.board.running(at: now).map {
-                "\($0.title): \($0.phase) … \($0.time) so far"
-            }
+            state.reminders += 1
+            let running = state.board.running(at: now).prefix(state.level == .brief ? 1 : .max)
+            let lines = running.map { "\($0.title): \($0.phase) … \($0.time) so far" }
             Self.show(
                 lines.isEmpty ? ["\(state.program): waiting for a slot; \(state.board.tally)"] : lines,
                 in: &state)

@@ -51,18 +51,17 @@ struct QuietRuns: Sendable {
     /// Whether the case may restart its machines after the recovery.
     let mayReboot: Bool
 
+    var plainPlan: QuietRun.Plan { .plain(restarts: mayReboot) }
+
     /// The runs with which the case begins.
     ///
     /// Only these decide what is done in its sandbox, such as whether it is restarted. So that is the same with any cache.
     func plain(in place: Place, say: @Sendable (String) -> Void) async throws -> [QuietRun] {
-        let plan = QuietRun.Plan.plain(restarts: mayReboot)
-        return try await shared.runs(of: plan) {
-            var runs: [QuietRun] = []
-            for stage in plan.stages { if let run = await cached(stage) { runs.append(run) } }
-            guard runs.count < plan.stages.count else { return runs }
+        try await shared.runs(of: plainPlan) {
+            if let runs = await cachedPlainRuns() { return runs }
             say("quiet run: running the lab without a fault, to see what changes by itself")
-            runs = []
-            try await make(plan, in: place) {
+            var runs: [QuietRun] = []
+            try await make(plainPlan, in: place) {
                 runs.append($0)
                 return true
             }
@@ -92,6 +91,28 @@ struct QuietRuns: Sendable {
         }
     }
 
+    /// Nil unless the cache has each of them.
+    func cachedPlainRuns() async -> [QuietRun]? {
+        var runs: [QuietRun] = []
+        for stage in plainPlan.stages {
+            guard let run = await cached(stage) else { return nil }
+            runs.append(run)
+        }
+        return runs
+    }
+
+    /// Gives a new run its id, and caches it unless it has gone wrong.
+    func keep(_ made: QuietRun) async throws -> QuietRun {
+        let key = try lab.key(of: made.plan)
+        var run = made
+        run.id = try String((key.digest.utf8 + JSONEncoder().encode(made)).sha256.prefix(16))
+        if run.doubt == nil {
+            try? await cache.store(JSONEncoder().encode(run), kind: Self.kind, key: key)
+        }
+        run.isFresh = true
+        return run
+    }
+
     private func cached(_ plan: QuietRun.Plan) async -> QuietRun? {
         try? await cache.data(kind: Self.kind, key: lab.key(of: plan)).map {
             try JSONDecoder().decode(QuietRun.self, from: $0)
@@ -103,20 +124,20 @@ struct QuietRuns: Sendable {
         var left = plan.stages[...]
         do {
             try await lab.run(plan, in: place) { made in
-                let key = try lab.key(of: made.plan)
-                var run = made
-                run.id = try String((key.digest.utf8 + JSONEncoder().encode(made)).sha256.prefix(16))
-                if run.doubt == nil {
-                    try? await cache.store(JSONEncoder().encode(run), kind: Self.kind, key: key)
-                }
-                run.isFresh = true
+                let run = try await keep(made)
                 left.removeFirst()
                 return goesOn(run) && run.doubt == nil
             }
         } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
-            var run = QuietRun(left.first ?? plan, failure: "\(error)")
-            run.failedAtBoot = (error as? FailedBoot)?.names
-            _ = goesOn(run)
+            _ = goesOn(QuietRun(left.first ?? plan, endedBy: error))
         }
+    }
+}
+
+extension QuietRun {
+    /// A run that an error has kept from showing anything.
+    init(_ plan: Plan, endedBy error: any Error) {
+        self.init(plan, failure: "\(error)")
+        failedAtBoot = (error as? FailedBoot)?.names
     }
 }

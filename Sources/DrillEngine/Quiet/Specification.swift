@@ -35,16 +35,11 @@ struct Specification: Codable, Sendable {
 }
 
 extension QuietRuns {
+    private static let kindOfAnswers = "answers"
+
     /// The specification of the lab's checkpoint: from the cache, or else from a new sandbox.
     func specification(in place: Place, say: @Sendable (String) -> Void) async throws -> Specification {
-        let kind = "answers"
-        var key = try lab.key(of: .plain(restarts: mayReboot))
-        for (name, source) in QuestionRequest.modules { key.add("question \(name)", string: source) }
-        if let data = try? await cache.data(kind: kind, key: key),
-            let known = try? JSONDecoder().decode(Specification.self, from: data)
-        {
-            return known
-        }
+        if let known = await cachedSpecification() { return known }
         guard let lab = lab as? RestoredQuietLab else { throw NotYet("the lab has no checkpoint") }
         say("asking the healthy lab what its clients get")
         let asked = try await ScratchLab.with(lab.restore(in: place), of: lab.profile, ask)
@@ -52,10 +47,26 @@ extension QuietRuns {
         let churn = try await plain(in: place, say: say).filter { !$0.plan.restarts }.churn
         specification.leavesNoTrace = !SurveyComparison(from: asked.before, to: asked.after, churn: churn)
             .hasFindings
-        if !specification.mayBeChance {
-            try? await cache.store(JSONEncoder().encode(specification), kind: kind, key: key)
-        }
+        await keep(specification)
         return specification
+    }
+
+    func cachedSpecification() async -> Specification? {
+        let data = try? await cache.data(kind: Self.kindOfAnswers, key: keyOfAnswers())
+        return data.flatMap { try? JSONDecoder().decode(Specification.self, from: $0) }
+    }
+
+    /// Caches a specification, unless a busy host may have thinned it out.
+    func keep(_ specification: Specification) async {
+        guard !specification.mayBeChance else { return }
+        try? await cache.store(
+            JSONEncoder().encode(specification), kind: Self.kindOfAnswers, key: keyOfAnswers())
+    }
+
+    private func keyOfAnswers() throws -> CacheKey {
+        var key = try lab.key(of: plainPlan)
+        for (name, source) in QuestionRequest.modules { key.add("question \(name)", string: source) }
+        return key
     }
 
     /// Asks a lab between two surveys, and again after a boot, at which a server may make a new key or certificate.

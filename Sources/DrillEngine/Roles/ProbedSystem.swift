@@ -16,6 +16,8 @@ package protocol ProbedSystem: SystemUnderTest {
     ///
     /// - Parameter onlyDeaths: Whether those may be left out that have not died, which is much faster.
     func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service]
+    /// The services that have broken in the last so many seconds, with what they have printed.
+    func brokenServices(since seconds: Double) async -> [BrokenService]
     /// Why no wait can make it healthy: a probe needs a machine that is off; nil if none does.
     func probeWithoutMachine() async throws -> String?
     /// What may have made a section fail that began so many seconds ago, in sentences.
@@ -25,6 +27,7 @@ package protocol ProbedSystem: SystemUnderTest {
 }
 
 extension ProbedSystem {
+    package func brokenServices(since seconds: Double) async -> [BrokenService] { [] }
     package func lack(shownBy step: StepRecord) async -> Explanation? { nil }
     package func probeWithoutMachine() async throws -> String? { nil }
     package func likelyCauses(of failure: String, since seconds: Double) async -> [String] { [] }

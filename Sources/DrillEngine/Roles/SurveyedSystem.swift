@@ -14,6 +14,12 @@ package protocol SurveyedSystem: ProbedSystem {
     ///
     /// - Returns: The names of those machines.
     func restart() async throws -> [String]
+    /// Runs a trial, which may harm the lab, and returns the ids of the files that its service has made again.
+    func remadeFiles(in trial: RemakeTrial) async throws -> Set<String>
+}
+
+extension SurveyedSystem {
+    package func remadeFiles(in trial: RemakeTrial) async throws -> Set<String> { [] }
 }
 
 /// A profile whose labs are surveyed.

@@ -44,8 +44,14 @@ package struct ShellCommand: Action, Probe, Provisioner, Component {
 
     /// Runs it; a non-zero exit is a result.
     package func run(in testbed: Testbed, timeout usual: Duration) async throws -> Testbed.Output {
-        try await testbed.run(
-            ["bash", "-euo", "pipefail", "-c", script], on: machine, timeout: timeout ?? usual)
+        do {
+            return try await testbed.run(
+                ["bash", "-euo", "pipefail", "-c", script], on: machine, timeout: timeout ?? usual)
+        } catch let error as DrillError where error.isTimeout {
+            var named = DrillError(error.what.replacing(/^bash\b/, with: summary), lastSeen: error.lastSeen)
+            named.isTimeout = true
+            throw named
+        }
     }
 
     private func failure(_ output: Testbed.Output) -> String {
@@ -65,7 +71,9 @@ package struct ShellCommand: Action, Probe, Provisioner, Component {
         let details = lines.count > 1 ? lines.map { "\n\($0.shortened(to: 300))" }.joined() : ""
         let units = await secrets.redact(testbed.failedUnits())
         var error = DrillError(secrets.redact(failure(output)) + details + units)
-        error.withoutOutput = "\(summary) exited with \(output.exit)"
+        let ending = "\(summary) exited with \(output.exit)"
+        error.withoutOutput = ending
+        error.headline = LastError.of(secrets.redact(output.stderr)).map { "\(ending): \($0)" }
         throw error
     }
 

@@ -95,6 +95,7 @@ package struct AnsiblePlaybook: Provisioner {
                 for: details + ownUnits,
                 hasFailedUnits: !units.isEmpty))
         error.withoutOutput = "\(results.failedTask ?? "Ansible exited with \(exit)") (\(playbook))"
+        if results.failedTask != nil { error.headline = cause }
         throw error
     }
 
@@ -138,50 +139,9 @@ package struct AnsiblePlaybook: Provisioner {
 
     /// What to do about an error; some are no mistake of the play, but the sandbox's difference from a server.
     static func remedy(for error: String, hasFailedUnits: Bool = false) -> String {
-        if error.contains(/No package matching|Unable to locate package/) {
-            return "if Debian has the package, add it to `image.offers`"
-        }
-        if error.contains(/permission denied on key|\/proc\/modules|\/lib\/modules|adjtimex|swap(?:on|off):/)
-        {
-            return "a container has no kernel of its own: add the task to `ansible.leaveOut`, "
-                + "or use VMs with `needs: [own-kernel]`"
-        }
-        if error.contains(/(?i)failed to find \w+ cgroup|pids cgroup (controller|support) not found/) {
-            return "k3s needs cgroup controllers: \(ResourceLimits.obstacle?.remedy ?? "set `schema: 3`"), "
-                + "or use VMs with `needs: [own-kernel]`"
-        }
-        if error.contains("while adding custom device") {
-            return "a container machine has no devices of its own: use VMs with `needs: [own-kernel]`, "
-                + "or let the device be a link to /dev/null, by a file in /etc/tmpfiles.d"
-        }
-        if error.contains(
-            /must be installed|You need to install|Unable to encrypt nor hash|resolve module\/action/)
-        {
-            return
-                "the sandbox's Ansible has only what is listed in `ansible.pip` and `ansible.requirements`: add it there"
-        }
-        if error.contains("Failed to import the required Python library") {
-            return "add the library to `image.packages`, or to `ansible.pip` if the task runs on localhost"
-        }
-        if error.contains(
-            /Could not find the requested service|Failed to find required executable|command not found/)
-        {
-            return "if production has this before the plays run, add its Debian package to `image.packages`"
-        }
-        if error.contains(/' is undefined|no vault secrets|Decryption failed|undecryptable/) {
-            return
-                "a sandbox gets no encrypted or ignored variables: if this is one, give it a stand-in under `vars`"
-        }
-        if error.contains("Permission denied (publickey") {
-            return "if a task has removed the sandbox's SSH key, add that task to `ansible.leaveOut`"
-        }
-        if error.contains(/in name resolution|Could not resolve|Name or service not known|no such host/) {
-            return "a sandbox reaches only its machines and the hosts under `downloads`: add the host there"
-        }
-        if error.contains(/certificate verify failed|signed by unknown authority|SSL certificate problem/) {
-            return "if your network or server has its own CA, install that in a `run` step before the plays"
-        }
-        return hasFailedUnits
-            ? "look at the failed units first, since they may be the cause" : "fix the play and run again"
+        TaskObstacle(shownBy: error)?.remedy
+            ?? (hasFailedUnits
+                ? "look at the failed units first, since they may be the cause"
+                : "fix the play and run again")
     }
 }

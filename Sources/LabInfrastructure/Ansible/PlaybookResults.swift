@@ -1,3 +1,4 @@
+import Basics
 package import Evidence
 package import Foundation
 
@@ -20,6 +21,8 @@ package struct PlaybookResults: Decodable {
         let isIgnored: Bool
         let message: String
         let stderr: String
+        /// Over SSH with a terminal, as for a `script` task, it has the errors too.
+        let stdout: String?
         /// The module's whole result.
         let details: String
     }
@@ -90,11 +93,11 @@ package struct PlaybookResults: Decodable {
         var seen: Set<String> = []
         return failures.filter { seen.insert($0.task).inserted }.map { first in
             let hosts = failures.filter { $0.task == first.task }.map(\.host).joined(separator: ", ")
-            // A command's own last line says more than "non-zero return code".
+            // A command's own error says more than "non-zero return code".
             let words = [
-                first.message.split(whereSeparator: \.isNewline).first,
-                first.stderr.split(whereSeparator: \.isNewline).last,
-            ].compactMap(\.self).joined(separator: ": ").prefix(300)
+                first.message.split(whereSeparator: \.isNewline).first?.shortened(to: 300),
+                LastError.of(first.stderr) ?? first.stdout.flatMap(LastError.of),
+            ].compactMap(\.self).joined(separator: ": ")
             return "the task \"\(first.task)\" failed on \(hosts)\(words.isEmpty ? "" : ": \(words)")"
         }
     }

@@ -84,6 +84,16 @@ struct Admission: Sendable {
         }
     }
 
+    /// Whether so many equal sandboxes would all get a slot if they asked now.
+    func hasRoom(for count: Int, of demand: Demand) async throws -> Bool {
+        try await queue.locked(before: .max) { others in
+            let beside = others.map(\.demand) + Array(repeating: demand, count: count - 1)
+            var host = host()
+            host.availableMB -= (count - 1) * demand.memoryMB
+            return rule.obstacle(to: demand, beside: beside, on: host) == nil
+        }
+    }
+
     /// How many sandboxes wait for a slot; one that asked now would come after them all.
     func waiting() async throws -> Int {
         try await queue.locked(before: .max) { others in others.count { !$0.admitted } }

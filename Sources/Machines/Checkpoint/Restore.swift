@@ -35,6 +35,11 @@ extension CheckpointBuilder {
         return try await bringUp(checkpoint, purpose: purpose, use: nil, as: nil, clockOffset: .zero)
     }
 
+    /// Whether so many sandboxes of a checkpoint would all get a slot at once, beside those that run or wait.
+    package func hasRoom(for count: Int, of checkpoint: Checkpoint) async throws -> Bool {
+        try await Admission(runs: runs).hasRoom(for: count, of: demand(of: checkpoint.runtime, use: .drill))
+    }
+
     private func bringUp(
         _ checkpoint: Checkpoint, purpose: String, use: SandboxUse?, as strength: CheckpointStrength?,
         clockOffset: Duration

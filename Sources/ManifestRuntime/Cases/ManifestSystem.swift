@@ -104,6 +104,18 @@ struct ManifestSystem: SurveyedSystem {
         try await testbed.services(since: seconds, onlyDeaths: onlyDeaths)
     }
 
+    func brokenServices(since seconds: Double) async -> [BrokenService] {
+        await testbed.brokenServices(since: seconds).map { service in
+            var service = service
+            service.output = service.output.withoutLoggedPasswords
+            return service
+        }
+    }
+
+    func remadeFiles(in trial: RemakeTrial) async throws -> Set<String> {
+        try await testbed.remadeFiles(in: trial)
+    }
+
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey {
         try await testbed.survey(of: base ?? profile, withData: withData, after: earlier)
     }
@@ -114,19 +126,28 @@ struct ManifestSystem: SurveyedSystem {
 
     func restart() async throws -> [String] {
         let machines = try await sandbox.runningMachines()
-        let isOfChange = (base ?? profile).isBaseOfChange
-        let running = try await isOfChange ? RunningUnits(in: testbed) : nil
-        try await sandbox.restart(machines, slowdown: testbed.slowdown) {
-            try await profile.afterBoot.run(in: testbed)
-        }
         // A boot may take longer than a repair, for which `settle` was chosen.
         let timeout = (profile.manifest.settle + .seconds(30)) * testbed.slowdown
-        if let running {
-            try await running.awaitBoot(of: self, within: timeout)
+        if (base ?? profile).isBaseOfChange {
+            try await restartAroundChange(machines, within: timeout)
         } else {
+            try await sandbox.restart(machines, slowdown: testbed.slowdown) {
+                try await profile.afterBoot.run(in: testbed)
+            }
             _ = try await becomesHealthy(within: timeout)
         }
         return machines
+    }
+
+    /// Somebody waits for the verdict on a change, so this gives up as soon as a service is certain to stay broken.
+    private func restartAroundChange(_ machines: [String], within timeout: Duration) async throws {
+        async let earlier = try? services(since: [Service].memory, onlyDeaths: true)
+        let running = try await RunningUnits(in: testbed)
+        let watch = await HopeWatch(of: self, ignoring: earlier?.restless ?? [])
+        try await sandbox.restart(machines, slowdown: testbed.slowdown) {
+            try await watch.during { try await profile.afterBoot.run(in: testbed) }
+        }
+        try await watch.during { try await running.awaitBoot(of: self, within: timeout) }
     }
 
     func baseline() async throws -> any Baseline {
@@ -154,8 +175,7 @@ struct ManifestSystem: SurveyedSystem {
         async let ofServices = testbed.serviceLogs()
         return await (ownLogs() + refusals() + ofServices + ofMachines).map { log in
             var log = log
-            // PostgreSQL logs a statement that fails, also one that sets a leased password.
-            log.text.replace(/(?i)(password +)'[^']*'/) { "\($0.1)[redacted:password]" }
+            log.text = log.text.withoutLoggedPasswords
             return log
         }
     }
@@ -180,5 +200,12 @@ struct ManifestSystem: SurveyedSystem {
             text: output.map { $0.stdout + $0.stderr } ?? "it gave no answer in time")
         log.of = "The output of \(command.summary)"
         return [log]
+    }
+}
+
+extension String {
+    /// PostgreSQL logs a statement that fails, also one that sets a leased password.
+    fileprivate var withoutLoggedPasswords: String {
+        replacing(/(?i)(password +)'[^']*'/) { "\($0.1)[redacted:password]" }
     }
 }

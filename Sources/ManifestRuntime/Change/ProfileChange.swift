@@ -1,4 +1,5 @@
 import Boundary
+import ContainerProvider
 package import DrillEngine
 package import DrillManifest
 package import Evidence
@@ -21,6 +22,7 @@ package struct ProfileChange: AppliedChange {
     private var after: ManifestProfile
     private var rollout: Rollout
     private let slowdown: Int
+    private let cache: Cache
 
     /// Compares a profile of a project with the one of its name in the base.
     ///
@@ -38,11 +40,8 @@ package struct ProfileChange: AppliedChange {
                 next: "commit the profile first, or name a later commit with --base")
         }
         let own = after.manifest.files.folder
-        before = try ManifestProfile(
-            name: after.name,
-            manifest: ProfileManifest(folder: folder, name: "\(short):\(place)/\(ProfileManifest.fileName)"),
-            collections: revision.checkout.ansibleCollections, original: own
-        ).asBase(of: after)
+        before = try after.counterpart(in: revision.checkout, at: place, called: "\(short):").asBase(
+            of: after)
         func changed(below folder: String) -> [String] {
             revision.changed.compactMap { file in
                 let path = "\(project.path)/\(file)"
@@ -59,6 +58,7 @@ package struct ProfileChange: AppliedChange {
         base = revision.commit
         self.after = after
         slowdown = environment.provider.slowdown
+        cache = environment.cache
         rollout = Rollout(
             of: files, in: after,
             provisions: hasOtherCollections
@@ -85,6 +85,7 @@ package struct ProfileChange: AppliedChange {
         base = revision.commit
         self.after = after
         slowdown = environment.provider.slowdown
+        cache = environment.cache
         rollout = Rollout(of: files, in: after)
     }
 
@@ -128,11 +129,8 @@ package struct ProfileChange: AppliedChange {
     }
 
     package var filesWithLowerMemoryLimits: [String] {
-        func text(_ file: String, of profile: ManifestProfile) -> String {
-            (try? String(contentsOfFile: profile.profileFiles.hostPath(of: file), encoding: .utf8)) ?? ""
-        }
-        return rollout.appliedFiles.filter {
-            MemoryLimits.areLowered(from: text($0, of: before), to: text($0, of: after))
+        rollout.appliedFiles.filter {
+            MemoryLimits.areLowered(from: text(of: $0, in: before), to: text(of: $0, in: after))
         }
     }
 
@@ -150,6 +148,34 @@ package struct ProfileChange: AppliedChange {
         // Only against the base's state does a plan show what the change deletes. A module may read any file.
         guard let plan = after.gateComponents["Plan"] else { return }
         try await plan.check(run, of: after, in: rollout.deliver(to: run.system.sandbox))
+    }
+
+    /// In production, Debian's mirror has had the new packages all along.
+    package func offerNewPackages(in sandbox: Sandbox, builtBy builder: CheckpointBuilder, progress: BringUp)
+        async throws
+    {
+        guard !rollout.isEmpty, var image = builder.image else { return }
+        try await after.operatorSide.ansible.fetch(into: cache, progress: progress)
+        let new = try await after.offeredPackages(cache: cache).filter { !image.offers.contains($0) }
+        guard !new.isEmpty else { return }
+        image.offers += new
+        // The cache keeps these files for as long as this value lives.
+        let files = try await ContainerImage(image, for: builder, progress: progress)
+        defer { withExtendedLifetime(files) {} }
+        guard let offers = files.offers else { return }
+        try await before.testbed(in: sandbox).deliverOffers(from: offers, progress: progress)
+    }
+
+    package func objection(to failure: ChangeFailure, base: LabSurvey?) async -> Objection {
+        let offered = (try? await after.offeredPackages(cache: cache)) ?? []
+        let blame = ChangeBlame(
+            oldTexts: files.map { text(of: $0, in: before) }, newTexts: files.map { text(of: $0, in: after) },
+            base: base, offeredPackages: offered)
+        return blame.objection(to: failure)
+    }
+
+    private func text(of file: String, in profile: ManifestProfile) -> String {
+        HostFiles.text(profile.profileFiles.hostPath(of: file)) ?? ""
     }
 
     package func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict
@@ -201,12 +227,24 @@ package struct ProfileChange: AppliedChange {
 }
 
 extension ManifestProfile {
+    /// The same profile in a copy of its project, or in another revision of it.
+    ///
+    /// - Parameters:
+    ///   - place: The profile's folder, relative to the project.
+    ///   - prefix: Comes before the name of its manifest in errors.
+    package func counterpart(in copy: Checkout, at place: String, called prefix: String = "") throws -> Self {
+        let other = try ProfileManifest(
+            folder: "\(copy.path)/\(place)", name: "\(prefix)\(place)/\(ProfileManifest.fileName)")
+        return try ManifestProfile(
+            name: name, manifest: other, collections: copy.ansibleCollections, original: manifest.files.folder
+        )
+    }
+
     /// The same as the base of a change that leads to another profile.
     fileprivate func asBase(of changed: ManifestProfile) -> ManifestProfile {
         var base = self
         base.isBaseOfChange = true
         base.folderInClone = changed.folder
-        base.furtherOffers = changed.manifest.image.offers
         return base
     }
 }

@@ -44,8 +44,6 @@ package struct ManifestProfile: DownloadingProfile {
     var isBaseOfChange = false
     /// For such a base, the profile's folder in the user's own clone, whose settings name the real backups.
     var folderInClone: String?
-    /// The packages that such a change installs; in production, Debian's mirror has had them all along.
-    var furtherOffers: [String] = []
 
     /// Decodes everything that a manifest names, so that a mistake shows before anything starts.
     ///
@@ -236,7 +234,7 @@ package struct ManifestProfile: DownloadingProfile {
         let snapshot = try await manifest.files.tree?.snapshot(
             in: cache, replacing: manifest.addressesInFiles, with: profileFiles.clones, texts: inventories)
         var image = DebianImage(of: manifest, programs: tools.machines)
-        image.offers += furtherOffers
+        if hasMachines { image.offers = try await offeredPackages(cache: cache) }
         let lab = lab(with: snapshot, progress: progress)
         return CheckpointBuilder(
             profile: hasMachines ? lab : NoMachines.lab(like: lab.plan), provider: provider, image: image,

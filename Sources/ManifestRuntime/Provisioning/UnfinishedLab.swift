@@ -57,20 +57,7 @@ package actor UnfinishedLab {
     /// Gives the machines the packages and the index in a folder of the host, if the profile's `offers` were edited.
     package func deliverOffers(from folder: String, for builder: CheckpointBuilder) async throws {
         guard offered.map({ $0 != folder }) ?? (builder.image != kept.builder.image) else { return }
-        let testbed = try original.testbed(in: sandbox).with {
-            $0.mounts.append(Mount(source: folder, target: "/offers"))
-        }
-        let script = #"""
-            tar -C /offers -c . | ssh "$0" "sudo sh -ec 'rm -f $1/*; tar -C $1 -x --no-same-owner
-                apt-get update --no-list-cleanup -o Dir::Etc::SourceList=sources.list.d/offers.list -o Dir::Etc::SourceParts=/dev/null'"
-            """#
-        try await builder.progress.step("give the machines the new index of packages") { [sandbox] in
-            try await sandbox.everyMachine {
-                try await testbed.output(
-                    of: ["bash", "-o", "pipefail", "-c", script, $0.name, DebianImage.offersFolder],
-                    timeout: .seconds(300))
-            }
-        }
+        try await original.testbed(in: sandbox).deliverOffers(from: folder, progress: builder.progress)
         offered = folder
     }
 

@@ -2,6 +2,7 @@ import DrillEngine
 import Evidence
 import Foundation
 import Machines
+import Surveys
 
 extension Testbed {
     /// The units, containers and pods of the lab, with what has happened to them in the last so many seconds.
@@ -12,6 +13,24 @@ extension Testbed {
             try await ask($0, for: Service.self, onlyDeaths ? "deaths" : "states", "\(seconds)")
         }
         .filter { names.insert($0.name).inserted }
+    }
+
+    /// The services that have broken in the last so many seconds; a place that gives no answer adds none.
+    func brokenServices(since seconds: Double) async -> [BrokenService] {
+        let found = try? await askEverywhere { place in
+            (try? await ask(place, for: BrokenService.self, "errors", "\(seconds)")) ?? []
+        }
+        var names: Set<String> = []
+        return (found ?? []).filter { names.insert($0.name).inserted }
+    }
+
+    /// The files of a trial that are back with the same content after a restart of their service, by their ids.
+    func remadeFiles(in trial: RemakeTrial) async throws -> Set<String> {
+        let program = String(decoding: PackageResources.remake_py, as: UTF8.self)
+        let printed = try await output(
+            of: ["python3", "-IS", "-c", program, "\(15 * slowdown)"], on: trial.machine,
+            input: String(decoding: JSONEncoder().encode(trial), as: UTF8.self), timeout: .seconds(240))
+        return try JSONDecoder().decode(Set<String>.self, from: Data(printed.utf8))
     }
 
     /// The logs of failed units, of Docker's containers and of pods that are not ready or have died, and warning events.

@@ -1,3 +1,4 @@
+import DrillComponents
 import DrillManifest
 
 /// The hosts outside from which tasks download.

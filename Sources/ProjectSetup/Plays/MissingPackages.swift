@@ -1,4 +1,5 @@
 import Boundary
+import DrillComponents
 import Foundation
 
 /// The packages that plays install, and that Debian does not have.
@@ -55,4 +56,11 @@ enum MissingPackages {
             cannotShow: [what only MySQL does, such as its own kinds of login and replication]
 
         """
+}
+
+extension InstalledPackages {
+    /// The packages for which Debian has another one, unless a further source may have them.
+    var withStandIns: [String] {
+        hasSourceOfMySQL ? [] : names.filter { MissingPackages.standIns[$0] != nil }
+    }
 }

@@ -1,3 +1,5 @@
+import DrillComponents
+
 /// What plays need on the operator's side, besides ansible-core and what their repository declares.
 struct OperatorNeeds {
     let collections: [String]

@@ -1,3 +1,5 @@
+import DrillComponents
+
 /// A task that was written for a family of Linux which no machine can be, as its package manager shows.
 struct OtherFamily {
     /// The first such task, what becomes of it on Debian, and what to do.

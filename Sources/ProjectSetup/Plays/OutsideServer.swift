@@ -1,4 +1,5 @@
 import Basics
+import DrillComponents
 
 /// A server that the machines reach by SSH and that the plays do not build, such as that of the backups.
 struct OutsideServer {

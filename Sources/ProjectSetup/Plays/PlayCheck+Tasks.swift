@@ -26,7 +26,6 @@ extension PlayCheck {
         }
         if areAll, idle.count == playbooks.count { problems += idle } else { notes += idle }
 
-        // With `downloads`, apt may reach a mirror.
         let known = manifest.image.packages + manifest.image.offers
         let installed = InstalledPackages(by: tasks)
         for (name, standIn) in MissingPackages.standIns
@@ -38,11 +37,6 @@ extension PlayCheck {
         notes += OutsideServer.all(in: playbooks, besides: machines).filter {
             !$0.host.hasPrefix(LabPlan.subnet)
         }.map { "\($0.finding); give it a machine (docs/ansible.md)" }
-        let packages = installed.names.filter { !known.contains($0) && !installed.withStandIns.contains($0) }
-        if !packages.isEmpty, manifest.downloads == nil, manifest.files.tree != nil {
-            notes.append(
-                "the plays install packages that `image.offers` lacks: \(packages.joined(separator: ", "))")
-        }
     }
 
     private static func kernelChoice(for task: PlayTask) -> String? {

@@ -1,3 +1,5 @@
+import DrillComponents
+
 extension PlayTask {
     /// What it does that only a kernel of the machine's own can do, such as "load the module overlay".
     var kernelWork: String? {

@@ -1,4 +1,5 @@
 import Basics
+import DrillComponents
 
 /// What makes a Debian machine fit for plays that were written for another system; it runs before them.
 struct Preparation {

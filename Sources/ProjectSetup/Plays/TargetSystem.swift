@@ -1,3 +1,4 @@
+import DrillComponents
 import Runbooks
 
 /// The operating system that plays were written for, and the Debian that stands in for it.

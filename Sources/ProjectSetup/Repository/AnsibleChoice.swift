@@ -1,3 +1,5 @@
+import DrillComponents
+
 /// The Ansible that a new profile asks for.
 struct AnsibleChoice {
     /// The version of ansible-core; nil for the host's.

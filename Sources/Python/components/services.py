@@ -1,8 +1,9 @@
-"""services.py PLACE TIMEOUT (states SECONDS | deaths SECONDS | logs): prints JSON about units, containers and pods.
+"""services.py PLACE TIMEOUT (states SECONDS | deaths SECONDS | errors SECONDS | logs): prints JSON about services.
 
 It runs on each machine and on the operator's side. `states` has what has happened to them in the last SECONDS (see
-Service in ProbedSystem.swift). `deaths` may leave out those that have not died. `logs` has what an operator would look
-at after a failure. A container's environment is never printed, since it holds secrets.
+Service in ProbedSystem.swift). `deaths` may leave out those that have not died. `errors` has the own output of those
+that are broken. `logs` has what an operator would look at after a failure. A container's environment is never printed,
+since it holds secrets.
 """
 
 import json
@@ -179,7 +180,8 @@ def machine_logs(place: Place) -> Iterator[tuple[str, str]]:
         yield title, place.log("docker", "logs", "--tail", LINES, one["Id"])
 
 
-def pod_logs(place: Place) -> Iterator[tuple[str, str]]:
+def suspect_containers(place: Place) -> list[tuple[Json, Json, bool]]:
+    """The containers of pods that are not ready or have died: the pod's metadata, their status, and if they died."""
     suspects = []
     for pod in place.pods():
         statuses = pod["status"].get("initContainerStatuses", []) + pod["status"].get("containerStatuses", [])
@@ -188,12 +190,17 @@ def pod_logs(place: Place) -> Iterator[tuple[str, str]]:
             has_died = end is not None and "Unknown" not in end.get("reason", "")
             if has_died or not status.get("ready"):
                 suspects.append((pod["metadata"], status, has_died))
+    suspects.sort(key=lambda one: (one[1].get("ready", False), -one[1]["restartCount"]))
+    return suspects[:MOST_LOGS]
+
+
+def pod_logs(place: Place) -> Iterator[tuple[str, str]]:
+    suspects = suspect_containers(place)
     if place.kubectl:
         yield "Pods", place.log(*place.kubectl, "get", "pods", "--all-namespaces", "--output=wide")
         warnings = ["--all-namespaces", "--field-selector=type=Warning", "--sort-by=.lastTimestamp"]
         yield "Warning events", place.log(*place.kubectl, "get", "events", *warnings)
-    suspects.sort(key=lambda one: (one[1].get("ready", False), -one[1]["restartCount"]))
-    for meta, status, has_died in suspects[:MOST_LOGS]:
+    for meta, status, has_died in suspects:
         title = f"Container {status['name']} of pod {meta['namespace']}/{meta['name']}"
         command = [*place.kubectl, "logs", "-n", meta["namespace"], meta["name"], "-c", status["name"], "--tail", LINES]
         yield title, place.log(*command)
@@ -210,10 +217,36 @@ def logs(place: Place) -> Iterator[Json]:
             yield {"machine": place.name, "of": title, "text": f"{error.cmd[0]} gave no answer in time"}
 
 
+def own_output(place: Place, unit: str, since: float) -> str:
+    """What a unit's programs have printed. If they were silent, what systemd has said of it."""
+    lines = place.ask("journalctl", "--output=json", "--all", "-n", LINES, f"--since=@{since:.3f}", "--unit", unit)
+    entries = [one for one in map(json.loads, lines.splitlines()) if isinstance(one.get("MESSAGE"), str)]
+    own = [one for one in entries if one.get("_PID") != "1"]
+    return "\n".join(one["MESSAGE"] for one in own or entries)
+
+
+def errors(place: Place, since: float) -> Iterator[Json]:
+    """The services that have died and are not well again, and the pods that are not ready, each with its output."""
+    for state in [*unit_states(place, since, only_deaths=True), *container_states(place, since)]:
+        if state["death"] and (state["uptime"] is None or state["death"]["count"] > 1):
+            kind, name = state["name"].split()[:2]
+            is_unit = kind == "unit"
+            output = own_output(place, name, since) if is_unit else place.log("docker", "logs", "--tail", LINES, name)
+            yield {"name": state["name"], "hasDied": True, "output": output}
+    for meta, status, has_died in suspect_containers(place):
+        if not status.get("ready"):
+            command = [*place.kubectl, "logs", "-n", meta["namespace"], meta["name"], "-c", status["name"]]
+            waiting = status["state"].get("waiting", {})
+            output = place.ask(*command, "--tail", LINES) or waiting.get("message") or waiting.get("reason", "")
+            name = f"container {status['name']} of pod {meta['namespace']}/{meta['name']}"
+            yield {"name": name, "hasDied": has_died and "running" not in status["state"], "output": output}
+
+
 def main(name: str, timeout: str, verb: str, seconds: str = "0") -> None:
     place, since = Place(name, float(timeout)), time.time() - float(seconds)
     states = (unit_states(place, since, verb == "deaths"), container_states(place, since), pod_states(place, since))
-    print(json.dumps(list(logs(place)) if verb == "logs" else [one for found in states for one in found]))
+    sources = {"logs": [logs(place)], "errors": [errors(place, since)]}.get(verb, list(states))
+    print(json.dumps([one for found in sources for one in found]))
 
 
 if __name__ == "__main__":

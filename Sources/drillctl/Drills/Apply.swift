@@ -20,7 +20,11 @@ struct Apply: AsyncParsableCommand {
 
             The gate counts the verdict if everything was committed, and the gate uses the same base.
 
-            Exits 0 when the change passed, 1 when it did not, 2 when it could not be applied.
+            The lab with your change is built in the background, so that it is ready as the base of your next \
+            change. That does not happen if the variable CI is set.
+
+            Exits 0 when the change passed, 1 when it did not, 2 when it could not be applied, and 3 when no \
+            changed file can take effect in the lab.
 
             Examples:
               $ drillctl apply                      what is not committed yet
@@ -49,13 +53,19 @@ struct Apply: AsyncParsableCommand {
     @OptionGroup var output: OutputChoice
 
     func run() async throws {
+        if Reporter.shared.level == .normal { Reporter.shared.showCases(.brief) }
         var environment = try choice.environment()
         environment.settings.recordings = record
         var rehearsal = try Rehearsal(in: environment, since: base, mayDiffer: losses.mayDiffer)
         defer { rehearsal.remove() }
         rehearsal.firstDrill = after
         if badNight { rehearsal.variants += Verdict.ChangeVariant.allCases }
-        if try await rehearsal.run() != .passed { throw ExitStatus.no }
+        rehearsal.buildsNextBase = !environment.settings.isCI
+        switch try await rehearsal.run() {
+        case .passed: return
+        case .nothingToApply: throw ExitStatus.nothingToApply
+        case .notPassed, .notApplied: throw ExitStatus.no
+        }
     }
 }
 

@@ -3,6 +3,7 @@ import DrillKit
 import DrillRunner
 import Evidence
 import Foundation
+import Judges
 import Machines
 import ProjectSetup
 
@@ -11,7 +12,19 @@ struct Rehearsal {
     enum Outcome {
         case passed, notPassed
         /// No changed file could take effect, and nothing else is wrong.
+        case nothingToApply
+        /// The plays have not run as in production, and nothing else is wrong.
         case notApplied
+
+        init(of verdict: Verdict) {
+            let hasMissedPlays = MissedPlays.areAmong(verdict.change?.notApplied ?? [])
+            self =
+                switch verdict.cause {
+                case nil: .passed
+                case .notApplied: hasMissedPlays ? .notApplied : .nothingToApply
+                default: .notPassed
+                }
+        }
     }
 
     let environment: DrillEnvironment
@@ -20,6 +33,8 @@ struct Rehearsal {
     var firstDrill: String?
     /// What is run, in this order; nil stands for the plain change.
     var variants: [Verdict.ChangeVariant?] = [nil]
+    /// Whether the lab with the change is built in the background, as the base of the next change.
+    var buildsNextBase = false
     private let revision: BaseRevision
     /// The project whose lab the change is applied to.
     private let projectBefore: Checkout
@@ -81,29 +96,51 @@ struct Rehearsal {
         let lab = try base()
         let first = try firstDrill.map { try Self.firstCase(of: $0, in: lab) }
         let runner = Runner(Selection.Chosen(), in: environment)
-        let cause = try await Interrupt.guarding("the run") {
-            [environment, change, planned, variants] () -> Verdict.Cause? in
-            try await change.checkFiles()
-            async let other: Void = beside()
-            let verdict: (Verdict.ChangeVariant?) async throws -> Verdict
-            if let planned {
-                let run = try await ReviewRun(of: environment, on: lab, at: change.base)
-                verdict = { try await run.verdict(on: $0, in: runner.run, by: planned.review) }
+        let nextBase = buildsNextBase && planned == nil ? NextBase(of: environment) : nil
+        do {
+            let outcome = try await Interrupt.guarding("the run") { [self] in
+                try await change.checkFiles()
+                async let other: Void = beside()
+                let outcome = try await runVariants(on: lab, after: first, in: runner.run, building: nextBase)
+                if outcome == .passed { await other }
+                return outcome
+            }
+            let hasPassed = try runner.hasPassed()
+            if hasPassed || outcome == .nothingToApply {
+                await nextBase?.leave()
             } else {
-                let run = try await ChangeRun(
-                    change, of: environment, on: lab, jobs: LabJobs(of: change.before), after: first)
-                verdict = { try await run.verdict(on: $0, in: runner.run) }
+                await nextBase?.stop()
             }
-            var cause: Verdict.Cause?
-            for variant in variants {
-                cause = try await verdict(variant).cause ?? cause
-                // Each variant begins with the plain change.
-                if variant == nil, cause != nil { break }
-            }
-            if cause == nil { await other }
-            return cause
+            return !hasPassed && outcome == .passed ? .notPassed : outcome
+        } catch {
+            await nextBase?.stop()
+            throw error
         }
-        return try runner.hasPassed() ? .passed : cause == .notApplied ? .notApplied : .notPassed
+    }
+
+    private func runVariants(
+        on lab: DrillEnvironment, after first: DrillCase?, in evidence: CurrentRun,
+        building nextBase: NextBase?
+    ) async throws -> Outcome {
+        let verdict: (Verdict.ChangeVariant?) async throws -> Verdict
+        if let planned {
+            let run = try await ReviewRun(of: environment, on: lab, at: change.base)
+            verdict = { try await run.verdict(on: $0, in: evidence, by: planned.review) }
+        } else {
+            let run = try await ChangeRun(
+                change, of: environment, on: lab, jobs: LabJobs(of: change.before), after: first)
+            // The change and its base come first. On a smaller host, the build would lengthen the outage that is judged.
+            if await run.hasRoom(forSandboxes: 3) { await nextBase?.start() }
+            verdict = { try await run.verdict(on: $0, in: evidence) }
+        }
+        var outcome = Outcome.passed
+        for variant in variants {
+            let own = try await Outcome(of: verdict(variant))
+            if own != .passed { outcome = own }
+            // Each variant begins with the plain change.
+            if variant == nil, own != .passed { break }
+        }
+        return outcome
     }
 
     /// A drill's case with real backups, or else its first.

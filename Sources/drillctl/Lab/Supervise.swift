@@ -13,8 +13,14 @@ struct Supervise: AsyncParsableCommand {
 
     @OptionGroup var choice: ProfileChoice
     @Flag(help: "Build the checkpoint, and keep its sandbox only if that fails.") var onlyBuild = false
+    @Flag(help: "Build the checkpoint from a copy of the project, at the lowest priority.") var nextBase =
+        false
 
     func run() async throws {
+        if nextBase {
+            let environment = try choice.environment()
+            return try await Interrupt.guarding("the build") { try await NextBase.build(environment) }
+        }
         let profile = choice.profile
         let provider = choice.provider
         let onlyBuild = onlyBuild

@@ -83,7 +83,8 @@ struct Validate: AsyncParsableCommand {
                 problems.append("\(error)")
             }
         }
-        var (loaded, described): ((any Profile)?, ManifestProfile?) = (nil, nil)
+        var loaded: (any Profile)?
+        var described: ManifestProfile?
         try await attempt {
             described = try checkout.manifestProfile(named: name, as: Settings(variables: [:]))
             loaded = try described ?? checkout.profile(named: name, environment: [:])

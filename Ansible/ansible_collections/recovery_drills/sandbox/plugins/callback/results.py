@@ -129,7 +129,8 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
                 "host": result._host.name,
                 "isIgnored": bool(ignore_errors),
                 "message": str(failed[0].get("msg", "")),
-                "stderr": str(failed[0].get("stderr", "")),
+                "stderr": str(failed[0].get("stderr") or failed[0].get("module_stderr") or ""),
+                "stdout": str(failed[0].get("stdout") or failed[0].get("module_stdout") or ""),
                 "details": "\n".join(self._dump_results(item) for item in failed),
             }
         )

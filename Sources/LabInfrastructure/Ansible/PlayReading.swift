@@ -1,113 +1,113 @@
-import DrillComponents
+import Basics
 import Foundation
 
 /// What `read_plays.py` has found in some playbooks.
 ///
 /// A value that only a run can tell still holds its `{{ template }}`.
-struct PlayReading: Decodable {
+package struct PlayReading: Decodable {
     /// The major and minor version of the Python that has read them.
-    let python: [Int]
-    let playbooks: [Playbook]
+    package let python: [Int]
+    package let playbooks: [Playbook]
 
     /// One playbook, with all that it imports and includes.
-    struct Playbook: Decodable {
-        let path: String
-        let plays: [Play]
-        let imports: [String]
+    package struct Playbook: Decodable {
+        package let path: String
+        package let plays: [Play]
+        package let imports: [String]
         /// The YAML files that it reads, itself included.
-        let files: [String]
+        package let files: [String]
         /// The users as whom its plays log in.
-        let users: [String]
-        let tasks: [PlayTask]
-        let obstacles: [Obstacle]
+        package let users: [String]
+        package let tasks: [PlayTask]
+        package let obstacles: [Obstacle]
         /// The short names of the filters in its templates.
-        let filters: [String]
+        package let filters: [String]
         /// The container images in the files that it copies or fills in.
-        let images: [String]
-        let missingVariables: [MissingVariable]
-        let servers: [RemoteFolder]
+        package let images: [String]
+        package let missingVariables: [MissingVariable]
+        package let servers: [RemoteFolder]
         /// The places of the tasks that read `ansible_port`.
-        let portReaders: [String]
+        package let portReaders: [String]
     }
 
     /// A folder that a machine reaches by SSH, at the first task that names it.
-    struct RemoteFolder: Decodable {
-        let file: String
-        let line: Int
-        let user: String
-        let host: String
-        let path: String
+    package struct RemoteFolder: Decodable {
+        package let file: String
+        package let line: Int
+        package let user: String
+        package let host: String
+        package let path: String
     }
 
     /// A variable that has no value in a sandbox, at the first task that needs it.
-    struct MissingVariable: Decodable {
-        let file: String
-        let line: Int
-        let name: String
+    package struct MissingVariable: Decodable {
+        package let file: String
+        package let line: Int
+        package let name: String
         /// Whether it is defined, with a value of Ansible Vault.
-        let isEncrypted: Bool
+        package let isEncrypted: Bool
     }
 
-    struct Play: Decodable {
-        let file: String
+    package struct Play: Decodable {
+        package let file: String
         /// Its pattern of hosts, and whether that can match one.
-        let hosts: String
-        let hasHosts: Bool
+        package let hosts: String
+        package let hasHosts: Bool
         /// Whether one of these is not the operator's own computer.
-        let isRemote: Bool
+        package let isRemote: Bool
     }
 
     /// A file that could not be read.
-    struct Obstacle: Decodable {
-        enum Kind: String, Decodable {
+    package struct Obstacle: Decodable {
+        package enum Kind: String, Decodable {
             /// What is missing; a source is what a task copies or fills in.
             case playbook, role, tasks, variables, source
             /// It is no YAML, and `name` says why.
             case broken
         }
 
-        let file: String
-        let line: Int
-        let kind: Kind
-        let name: String
+        package let file: String
+        package let line: Int
+        package let kind: Kind
+        package let name: String
         /// Where Ansible would look for it; empty if only a run can tell its name.
-        let candidates: [String]
+        package let candidates: [String]
         /// Whether a run needs it under any condition.
-        let isCertain: Bool
+        package let isCertain: Bool
 
-        var place: String { "\(file):\(line)" }
-        var hidesTasks: Bool { kind != .variables && kind != .source }
+        package var place: String { "\(file):\(line)" }
+        package var hidesTasks: Bool { kind != .variables && kind != .source }
     }
 }
 
 /// A task, with what it does for all hosts and items together.
-struct PlayTask: Decodable {
-    let file: String
-    let line: Int
+package struct PlayTask: Decodable {
+    package let file: String
+    package let line: Int
     /// Its name: filled in, as it is written, and after its role's; empty if it has none.
-    let names: [String]
+    package let names: [String]
     /// Its module as it is written.
-    let module: String
+    package let module: String
     /// The collection with that module; empty if ansible-core or the repository has it.
-    let collection: String
+    package let collection: String
     /// Whether the Ansible that has read it has that module from anywhere.
-    let isInstalled: Bool
+    package let isInstalled: Bool
     /// Whether it may run on a machine with Debian.
-    let runs: Bool
+    package let runs: Bool
     /// The values of its arguments where it does; free text is under `_`.
-    let arguments: [String: [String]]
+    package let arguments: [String: [String]]
 
-    var place: String { "\(file):\(line)" }
-    var shortModule: String { Self.short(module) }
+    package var place: String { "\(file):\(line)" }
+    package var shortModule: String { Self.short(module) }
 
     /// The values of all its arguments, each with a space after it.
-    var text: String { arguments.values.joined().map { $0 + " " }.joined() }
+    package var text: String { arguments.values.joined().map { $0 + " " }.joined() }
 
     /// How `ansible.leaveOut` can name it.
-    var label: String { names.first ?? shortModule }
+    package var label: String { names.first ?? shortModule }
 
     /// The units that it brings into a state, without `.service`; `started` includes `restarted`.
-    func units(made state: String) -> [String] {
+    package func units(made state: String) -> [String] {
         guard ["service", "systemd", "systemd_service"].contains(shortModule),
             self["state"].contains(where: { $0.hasSuffix(state) })
         else { return [] }
@@ -115,17 +115,17 @@ struct PlayTask: Decodable {
     }
 
     /// Whether it removes all other SSH keys of one of these users, and so the operator's.
-    func locksOut(_ users: [String]) -> Bool {
+    package func locksOut(_ users: [String]) -> Bool {
         shortModule == "authorized_key"
             && self["exclusive"].contains { ["true", "yes"].contains($0.lowercased()) }
             && self["user"].contains { users.contains($0) || $0.contains("{") }
     }
 
     /// The values of an argument that has several spellings.
-    subscript(keys: String...) -> [String] { keys.flatMap { arguments[$0] ?? [] } }
+    package subscript(keys: String...) -> [String] { keys.flatMap { arguments[$0] ?? [] } }
 
     /// Whether an entry of `ansible.leaveOut` means it; the callback `leave_out` decides in the same way.
-    func isMeant(by entry: String) -> Bool {
+    package func isMeant(by entry: String) -> Bool {
         names.contains(entry) || [module, shortModule].contains(entry) || Self.short(entry) == module
     }
 
@@ -134,7 +134,7 @@ struct PlayTask: Decodable {
 
 extension IsolatedAnsible {
     /// What playbooks would do on a release of Debian; `arguments` are those of `ansible-playbook`.
-    func plays(_ arguments: [String], on release: String) async throws -> PlayReading {
+    package func plays(_ arguments: [String], on release: String) async throws -> PlayReading {
         let reader = String(decoding: PackageResources.read_plays_py, as: UTF8.self)
         // With -P, no file of the repository can take the place of a module.
         let json = try await output(

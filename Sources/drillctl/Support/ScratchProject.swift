@@ -16,7 +16,7 @@ struct ScratchProject {
 
     init(copying project: Checkout) async throws {
         let files = FileManager.default
-        folder = files.temporaryDirectory.appending(path: "drill-bench-\(UUID().uuidString)").path
+        folder = files.temporaryDirectory.appending(path: "drill-copy-\(UUID().uuidString)").path
         let copy = "\(folder)/project"
         try files.createDirectory(
             atPath: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])

@@ -2,16 +2,17 @@ import Basics
 import Foundation
 
 /// The packages that tasks install with apt.
-struct InstalledPackages {
+package struct InstalledPackages {
     /// Their names, sorted and without versions.
-    let names: [String]
+    package let names: [String]
     /// What cannot be told before a run, or is no package's name, each with its place.
-    let unresolved: [String]
+    package let unresolved: [String]
     /// The places of the tasks that add a source of packages besides Debian.
-    let otherSources: [String]
+    package let otherSources: [String]
     /// The Python libraries that modules import on a machine and that no task installs, so production has them already.
-    let presumed: [String]
-    private let hasSourceOfMySQL: Bool
+    package let presumed: [String]
+    /// Whether a task adds the source that has MySQL's own packages.
+    package let hasSourceOfMySQL: Bool
 
     /// These libraries, by the beginnings of the modules' names.
     private static let libraries = [
@@ -21,7 +22,7 @@ struct InstalledPackages {
         "deb822_repository": "python3-debian", "expect": "python3-pexpect", "xml": "python3-lxml",
     ]
 
-    init(by all: [PlayTask]) {
+    package init(by all: [PlayTask]) {
         let tasks = all.filter(\.runs)
         var names = Set<String>()
         var unresolved = [String]()
@@ -44,11 +45,6 @@ struct InstalledPackages {
         presumed = Set(imported.values).subtracting(names).sorted()
         hasSourceOfMySQL = tasks.contains { $0.text.contains(".mysql.com") }
         otherSources = tasks.filter(\.addsPackageSource).map(\.place).distinct
-    }
-
-    /// Those for which Debian has another, unless a further source may have them.
-    var withStandIns: [String] {
-        hasSourceOfMySQL ? [] : names.filter { MissingPackages.standIns[$0] != nil }
     }
 
     private static func written(in task: PlayTask) -> [String] {
@@ -78,7 +74,7 @@ struct InstalledPackages {
 
 extension PlayTask {
     /// Whether it tells apt of a source of packages.
-    var addsPackageSource: Bool {
+    package var addsPackageSource: Bool {
         !self["state"].contains("absent")
             && (["apt_repository", "deb822_repository"].contains(shortModule)
                 || self["dest", "_", "cmd"].contains { $0.contains("sources.list.d/") })

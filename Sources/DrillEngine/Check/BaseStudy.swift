@@ -1,0 +1,112 @@
+import Evidence
+import Foundation
+import Judges
+import Machines
+import Surveys
+
+/// Finds out what the base's lab does without a change. One sandbox usually shows all of it, and the cache keeps it.
+struct BaseStudy: Sendable {
+    /// The parts that are known so far.
+    private struct Known {
+        var plainRuns: [QuietRun]?
+        var saved: SavedData?
+        var specification: Specification?
+    }
+
+    let quietRuns: QuietRuns
+    private let lab: RestoredQuietLab
+    private let jobs: any ScheduledJobs
+    private let say: @Sendable (String) -> Void
+
+    init(of fixture: DrillFixture, jobs: any ScheduledJobs, mayReboot: Bool, label: CaseLabel) throws {
+        guard let profile = fixture.environment.profile as? any SurveyedProfile else {
+            throw DrillError("a change can only be applied to a profile with a manifest")
+        }
+        self.jobs = jobs
+        say = { label.say("\(label.title): \($0)") }
+        lab = RestoredQuietLab(fixture: fixture, profile: profile, title: label.title, jobs: jobs)
+        quietRuns = QuietRuns(
+            lab: lab, cache: fixture.environment.cache, shared: fixture.plainQuietRuns, mayReboot: mayReboot)
+    }
+
+    /// Whatever the cache lacks and the shared sandbox has not shown gets a sandbox of its own.
+    func result(in place: QuietRuns.Place) async throws -> UnchangedLab {
+        var known = try await Known(
+            plainRuns: quietRuns.cachedPlainRuns(), saved: lab.cachedData(savedBy: jobs),
+            specification: quietRuns.cachedSpecification())
+        if known.plainRuns == nil {
+            say("running the base without the change, to see what it does by itself, answers and saves")
+            do {
+                try await ScratchLab.with(lab.restore(in: place), of: lab.profile) { scratch in
+                    try await learn(&known, in: scratch)
+                }
+            } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
+                Reporter.shared.quote("one sandbox has not shown all of the base", of: lab.title)
+            }
+        }
+        let plainRuns =
+            if let runs = known.plainRuns { runs } else { try await quietRuns.plain(in: place, say: say) }
+        let specification = try await Result.ofBase {
+            if let specification = known.specification { return specification }
+            return try await quietRuns.specification(in: place, say: say)
+        }
+        return try await UnchangedLab(
+            plainRuns: plainRuns, saved: savedData(known.saved, in: place), specification: specification)
+    }
+
+    /// The jobs come last, and so change nothing that the quiet run or the questions see.
+    private func learn(_ known: inout Known, in scratch: ScratchLab) async throws {
+        guard let system = scratch.system as? any QuestionedSystem else { return }
+        let stages = quietRuns.plainPlan.stages
+        var sandbox = try await QuietSandbox(scratch, of: lab, plan: quietRuns.plainPlan)
+        let firstRun = try await quietRuns.keep(sandbox.complete(stages[0]))
+
+        var specification = try await Specification(of: system, surveyedAs: sandbox.first)
+        let asked = try await scratch.survey(after: sandbox.first)
+        specification.leavesNoTrace = !SurveyComparison(
+            from: sandbox.running, to: asked, churn: firstRun.churn
+        ).hasFindings
+
+        var hasBooted = true
+        if let boot = stages.dropFirst().first {
+            let run = try await survivingErrors(boot) { try await sandbox.complete(boot) }
+            hasBooted = run.id != QuietRun.idOfFailure
+            // What the questions have changed would count as changing by itself. A failed boot shows nothing anyway.
+            if !hasBooted {
+                known.plainRuns = [firstRun, run]
+            } else if specification.leavesNoTrace {
+                known.plainRuns = try await [firstRun, quietRuns.keep(run)]
+            }
+            // At a boot, a server may make a new key or certificate.
+            if hasBooted { try await specification.confirm(in: system) }
+        } else {
+            known.plainRuns = [firstRun]
+        }
+        await quietRuns.keep(specification)
+        known.specification = specification
+        if hasBooted, known.saved == nil { known.saved = try await lab.run(jobs, in: scratch) }
+    }
+
+    private func survivingErrors(_ stage: QuietRun.Plan, _ body: () async throws -> QuietRun) async throws
+        -> QuietRun
+    {
+        do { return try await body() } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
+            return QuietRun(stage, endedBy: error)
+        }
+    }
+
+    private func savedData(_ known: SavedData?, in place: QuietRuns.Place) async throws -> Result<
+        SavedData, Objection
+    > {
+        if let known { return .success(known) }
+        do {
+            let saved = try await lab.savedData(by: jobs, in: place) {
+                say("running the scheduled jobs without the change, to see what they save")
+            }
+            return .success(saved)
+        } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
+            return .failure(
+                .unproven(.backup, "it is not known what the jobs save without the change: \(error)"))
+        }
+    }
+}

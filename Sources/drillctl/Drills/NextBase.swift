@@ -1,0 +1,54 @@
+import DrillComponents
+import DrillKit
+import Foundation
+import Machines
+
+/// Builds the lab with a change in the background, so that it is in the cache when the next change needs it as its base.
+///
+/// Another process builds it from a copy of the project. So it goes on after the verdict, and while you edit again.
+actor NextBase {
+    private let environment: DrillEnvironment
+    private var process: DetachedProcess?
+
+    init(of environment: DrillEnvironment) { self.environment = environment }
+
+    /// The build only saves time, so nothing depends on whether it can start.
+    func start() {
+        guard process == nil else { return }
+        let options = ["--profile", environment.profile.name, "--provider", environment.provider.name]
+        process = try? DetachedProcess.start(
+            ["supervise", "--next-base"] + options, log: "\(environment.runs.root)/next-base.log")
+    }
+
+    /// Lets the build go on after this command has ended, unless the cache has that lab already.
+    func leave() async {
+        let silent = BringUp(timings: environment.timings) { _ in }
+        guard (try? await environment.builder(reportingTo: silent).hasCheckpoint()) == false else { return }
+        start()
+        guard let process else { return }
+        environment.say(
+            "process \(process.pid) builds the lab with this change, as the base of your next one")
+    }
+
+    /// Ends the build, and waits until its sandbox is gone.
+    func stop() async {
+        guard let process = process.take() else { return }
+        kill(process.pid, SIGTERM)
+        await Task { for await _ in process.lines {} }.value
+    }
+
+    /// The work of the other process.
+    static func build(_ environment: DrillEnvironment) async throws {
+        guard let profile = environment.manifestProfile else { return }
+        // The lab that is being judged comes first. A session has a priority of its own on a kernel with autogroups.
+        setpriority(__priority_which_t(PRIO_PGRP.rawValue), 0, 19)
+        try? "19".write(toFile: "/proc/self/autogroup", atomically: false, encoding: .utf8)
+        let copy = try await ScratchProject(copying: environment.checkout)
+        defer { copy.remove() }
+        let place = environment.checkout.relativePath(of: profile.folder)
+        let later = try DrillEnvironment(
+            checkout: copy.checkout, profile: profile.counterpart(in: copy.checkout, at: place),
+            provider: environment.provider, say: tell)
+        _ = try await later.builder().checkpoint()
+    }
+}
