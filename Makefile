@@ -65,6 +65,7 @@ help: ## print this list
 	@printf '  make drill TRACE=../trace.txt  record all sockets, and check that none outside a sandbox uses IP\n'
 	@printf '  make controls FILTER=DoNothing CASES='"'"'folder lost'"'"'           only these cases, with no recovery step\n'
 	@printf '  make controls FILTER=NodeKillControls STEP='"'"'Unseal each'"'"'       only the controls that remove or move the step with these words\n'
+	@printf '  make bench AGAINST=1.6.0       time three commits in a row with that release and with this checkout\n'
 	@printf '  make drill KEEP=1              keep the lab at the step that failed\n'
 	@printf '  make drill CLUSTER_RECOVERY=path/to/your/CLUSTER_RECOVERY.md\n'
 
@@ -134,8 +135,12 @@ fmt: ## format the Swift code
 	@swift format --in-place --parallel --recursive Sources Tests Drills Scripts/mac Package.swift
 
 bench: build ## measure restores, cases and changes; DRILLS='A B' chooses the drills, AGAINST=lab compares, CHANGES=1 only changes
+ifneq ($(filter $(AGAINST),$(file <Scripts/releases.txt)),)
+	@Scripts/bench-commits.py $(AGAINST) $(RUNS)
+else
 	@$(drillctl) bench $(addprefix --drill ,$(DRILLS)) $(addprefix --against ,$(AGAINST)) \
 	  $(if $(filter 1,$(CHANGES)),--changes)
+endif
 
 doctor: ## check this host, and print the command that fixes what is missing
 	@Scripts/setup.sh --check $(for)

@@ -70,6 +70,63 @@ struct KeptDataTests {
         }
     }
 
+    private func findings(from before: [Item], to after: [Item], allowing entries: [String] = []) -> [Effect]
+    {
+        let kept = KeptData(
+            from: LabSurvey(items: before), to: LabSurvey(items: after), origins: Origins(), churn: Churn())
+        let found = SurveyComparison(of: kept, churn: Churn(), allowing: entries)
+        return Effect.all(.lost, of: found.differences + found.unseen)
+    }
+
+    @Test func `rows that are gone are told apart from rewritten values, and their entry excuses none`() {
+        let old = [table("t", ["id": { $0 }, "a": { 100 + $0 }])]
+        let rewritten = [table("t", ["id": { $0 }, "a": { 200 + $0 }])]
+        // As many rows as before, but three of them are new.
+        let shifted = [table("t", ["id": { $0 }, "a": { 200 + $0 }], ids: 3..<23)]
+        #expect(
+            findings(from: old, to: shifted).map(\.detail) == [
+                "3 of 20 rows are gone", "17 of 20 rows are overwritten in a",
+            ])
+        let entries = ["box: only values of table t"]
+        #expect(findings(from: old, to: rewritten, allowing: entries).isEmpty)
+        #expect(
+            findings(from: old, to: shifted, allowing: entries).map(\.detail) == [
+                "3 of 20 rows are gone or overwritten"
+            ])
+        #expect(findings(from: old, to: [table("t", ["id": { $0 }])], allowing: entries).count == 1)
+    }
+
+    @Test func `many rewritten tables with one prefix share an entry`() {
+        let names = ["ir_a", "ir_b", "ir_c", "party"]
+        let old = names.map { table($0, ["id": { $0 }, "a": { 100 + $0 }]) }
+        let new = names.map { table($0, ["id": { $0 }, "a": { 200 + $0 }]) }
+        let entries = findings(from: old, to: new).entries
+        #expect(entries == ["box: only values of table ir_*", "box: column party.a"])
+        #expect(findings(from: old, to: new, allowing: entries).isEmpty)
+    }
+
+    @Test func `the entry for a table that was only counted excuses no lost row`() {
+        func counted(_ count: Int, _ columns: [String]) -> [Item] {
+            var item = Item(.table, "t", in: "box")
+            item.server = "box: server PostgreSQL"
+            item.count = count
+            item.columns = columns
+            return [item]
+        }
+        let old = counted(2_000_000, ["id"])
+        let entries = findings(from: old, to: counted(2_000_000, ["id", "note"])).entries
+        #expect(entries == ["box: only values of table t"])
+        #expect(findings(from: old, to: counted(2_000_000, ["id", "note"]), allowing: entries).isEmpty)
+        #expect(!findings(from: old, to: counted(1_999_999, ["id", "note"]), allowing: entries).isEmpty)
+    }
+
+    @Test func `a table that has become unlogged fails`() {
+        let old = table("t", ["id": { $0 }])
+        var new = Item(.table, "t", in: "box")
+        new.about = ["unlogged": "yes"]
+        #expect(losses(from: [old], to: [new]) == ["box: table t: is unlogged now, so a crash empties it"])
+    }
+
     @Test func `a renamed column must keep each value in its row`() {
         let old = [table("t", ["id": { $0 }, "a": { 100 + $0 }])]
         #expect(losses(from: old, to: [table("t", ["id": { $0 }, "b": { 100 + $0 }])]) == [])

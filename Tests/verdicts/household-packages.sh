@@ -1,5 +1,5 @@
 #!/bin/bash
-# Downloads both versions of each app of the lab `household`
+# Downloads both versions of each app of the labs `household` and `apps`
 # into the folder $1. It needs Debian 12 on x86-64, with pip and micromamba. It starts none of the apps.
 # Serve that folder while you record: python3 -m http.server --bind 127.0.0.1 --directory FOLDER 8471
 set -euo pipefail
@@ -7,9 +7,14 @@ mkdir -p "$1"/{wheels,debs}; cd "$1"
 scratch=$(mktemp -d); trap 'rm -rf "$scratch"' EXIT
 
 # The old releases get libraries of their own time.
-printf '%s\n' 'python-dateutil<3' 'passlib<1.8' >"$scratch/limits"
+printf '%s\n' 'python-dateutil<3' 'passlib<1.8' 'pillow<12' 'pillow-heif<1.2' 'gunicorn<24' 'soupsieve<2.9' 'twisted<26.5' \
+  'prometheus-client<0.26' >"$scratch/limits"
 wheels() { python3 -m pip wheel --quiet --prefer-binary --constraint "$scratch/limits" --wheel-dir wheels "$@"; }
 wheels radicale==3.1.9; wheels radicale==3.5.10
+wheels matrix-synapse==1.153.0; wheels matrix-synapse==1.163.2
+wheels wagtail==6.3.8 gunicorn; wheels wagtail==7.4.5
+for v in 7.0 7.2; do wheels "trytond==$v.*" "trytond-party==$v.*" "proteus==$v.*" psycopg2-binary; done
+wheels python-sql==1.8.1; wheels python-sql==1.5.2
 
 for v in 1.25.4 1.25.5; do
   micromamba create --quiet --yes --no-deps --prefix "$scratch/$v" --channel conda-forge "gitea=$v"

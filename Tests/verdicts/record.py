@@ -74,7 +74,7 @@ def quiet_runs(recording):
 
 def source_of(lab, scratch):
     """The folder with a lab's project."""
-    if lab == "household":
+    if lab in ("household", "apps"):
         with socket.socket() as probe:
             assert probe.connect_ex(("127.0.0.1", 8471)) == 0, "serve its packages first, as household-packages.sh says"
     if lab != "cluster":
@@ -102,8 +102,12 @@ def test_record(name, new_project, tmp_path):
     if "SOON" in str(entry):
         time.sleep(max(0, soon - time.time()))
     if "change" in entry:
-        office_changes.make(entry["change"], project, importlib.import_module(f"{entry['lab']}_changes").CHANGES)
-        project.drillctl("apply", "--record", tmp_path)
+        changes = importlib.import_module(f"{entry['lab']}_changes").CHANGES
+        if "base" in entry:
+            office_changes.make(entry["base"], project, changes)
+            project.commit()
+        office_changes.make(entry["change"], project, changes)
+        project.drillctl("apply", "--record", tmp_path, *(f"--may-differ={one}" for one in entry.get("mayDiffer", [])))
     else:
         project.drillctl("run", entry["drill"], *choice, "--record", tmp_path, **runbook, **entry.get("variables", {}))
 

@@ -95,7 +95,7 @@ class Project:
         command = self.start(*arguments, **variables)
         printed, _ = command.communicate()
         print(printed)
-        assert command.returncode in (0, 1), printed
+        assert command.returncode in (0, 1, 3), printed
         return printed
 
     @contextmanager

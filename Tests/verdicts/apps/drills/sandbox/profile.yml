@@ -1,0 +1,73 @@
+# A sandbox of this repository's lab. `drillctl validate` lists each TODO that is left, and any mistake.
+schema: 4
+root: ../..  # Paths start at the top of the repository. A sandbox sees all of it that git does not ignore.
+
+# What no sandbox may reach. An address here that is no machine's, such as a virtual one, gets a free one of the sandbox.
+production:
+  inventory: hosts.ini
+  networks: [198.51.100.61]
+  names: []
+
+# They get the addresses 10.77.0.1, .2 and so on. Names of production among their aliases lead to them,
+# and the address that a machine replaces is replaced in the sandbox's copy of your files.
+# Remove those that you do not drill, and run `drillctl init --refresh`.
+machines:
+  club: {replaces: 198.51.100.61}
+
+image:
+  debian: bookworm  # If you change it, change parity.yml too.
+  user: ops
+  # Debian packages that apt finds in the sandbox. They are installed where and when a play does so.
+  offers: [jq, postgresql, python3-packaging, python3-setuptools, python3-venv, sqlite3]
+
+# Plays reach nothing outside the sandbox, unless you list it here.
+downloads:
+  mirrors: ["host.internal:8471"]
+
+ansible:
+  version: 2.19.15  # Of ansible-core. Without it the host's is used.
+  pip: []  # Python packages that your plays need on the operator's side.
+  config: ansible.cfg
+  # requirements: requirements.yml
+
+provision:
+  - ansible:
+      inventory: drills/sandbox/inventory.yml
+      playbook: [site.yml]
+      # vars: drills/sandbox/stand-ins.yml  # Values in place of the secrets that Ansible Vault holds.
+
+runbook:
+  path: drills/sandbox/RECOVERY.md
+  reading: wide  # Whatever a person would type is a step, and not only fences marked `sh`.
+
+# The lab is healthy when all of these exit with 0. They run on the operator's side, or with `on:` on a machine.
+probes:
+  postgresql@15-main on club: {on: club, run: 'systemctl is-active postgresql@15-main'}
+  synapse on club: {on: club, run: 'systemctl is-active synapse'}
+  tryton on club: {on: club, run: 'systemctl is-active tryton'}
+  wagtail on club: {on: club, run: 'systemctl is-active wagtail'}
+  port 5432 on club: {on: club, run: 'ss -Hltn sport = :5432 | grep LISTEN'}
+  port 8000 on club: {run: 'status=$(curl -ksSL -m 10 -o /dev/null -w %{http_code} http://club:8000/); echo "status $status"; test "$status" = 405'}
+  port 8008 on club: {run: 'status=$(curl -ksSL -m 10 -o /dev/null -w %{http_code} http://club:8008/); echo "status $status"; test "$status" = 200'}
+  port 8080 on club: {run: 'status=$(curl -ksSL -m 10 -o /dev/null -w %{http_code} http://club:8080/); echo "status $status"; test "$status" = 200'}
+
+# Clients write numbered records to each store throughout a drill, and read them back at its end. For example:
+#   uploads: {use: folder, on: club, path: /srv/uploads}
+stores:
+  erp: {use: postgres, on: club, database: erp}
+  homeserver-db: {use: sqlite, on: club, path: /var/lib/synapse/homeserver.db}
+  site-db: {use: sqlite, on: club, path: /var/lib/wagtail/site.db}
+
+# RECOVERY_MAP.md says which section each drill follows, and repeats the names of its cases.
+drills:
+  PowerCut:
+    cases:
+      - name: 'all machines'
+        inject: {use: machine.power-cut, target: all}
+        confirm: {use: machine.unreachable, target: all}
+  PostgresqlIsDown:
+    cases:
+      - name: killed
+        # The section starts postgresql@15-main on club.
+        inject: {on: club, run: 'systemctl kill --signal=KILL postgresql@15-main; systemctl stop postgresql@15-main'}
+        confirm: {on: club, run: '! systemctl is-active postgresql@15-main'}
