@@ -1,6 +1,6 @@
 /// The losses among the files that are judged by their names alone: logs, caches and backups.
 extension Impact {
-    typealias Loss = (finding: SurveyComparison.Finding, fails: Bool)
+    typealias Loss = (finding: SurveyComparison.ItemFinding, fails: Bool)
 
     /// Only a backup that the section has destroyed fails a case.
     ///
@@ -21,7 +21,7 @@ extension Impact {
             let top = names.filter { name in
                 name.dropLast().lastIndex(of: "/").map { !names.contains(String(name[...$0])) } ?? true
             }
-            let change = last[item.id] == nil ? Change.gone : .lostFiles(top.sorted())
+            let change = last[item.id] == nil ? ItemChange.gone : .lostFiles(top.sorted())
             return names.isEmpty ? [] : [(.init(item: item, changes: [change]), fails)]
         }
         let had = item.trace?.names ?? []

@@ -26,7 +26,7 @@ struct ItemComparison {
         return more == ignoring ? self : ItemComparison(old: old, new: new, ignoring: more)
     }
 
-    var changes: [Change] {
+    var changes: [ItemChange] {
         var found = lostRows.map { [$0] } ?? []
         if let lines, lines.lost > 0 { found.append(otherLines(lines.lost)) }
         if let repeats = new.rows.flatMap({ old.rows?.count(repeatedIn: $0) }), repeats > 0,
@@ -45,7 +45,7 @@ struct ItemComparison {
         }
         // What could not be read has no parts and states, and has not lost them.
         if new.doubt == nil || new.isOnlyCounted {
-            found += old.states.filter { !new.states.contains($0) }.map(Change.lostState)
+            found += old.states.filter { !new.states.contains($0) }.map(ItemChange.lostState)
             for (name, was) in old.parts.sorted(by: <) where new.parts[name] != was {
                 found.append(new.parts[name] == nil ? .lostPart(name) : .otherPart(name))
             }
@@ -54,7 +54,7 @@ struct ItemComparison {
     }
 
     /// The rows or lines that are gone, including those that also go in a quiet run.
-    var goneRows: Change? {
+    var goneRows: ItemChange? {
         if let lines, lines.gone > 0 { return otherLines(lines.gone) }
         guard let had = old.count, let has = new.count else { return nil }
         guard has >= had else { return .fewer(had: had, has: has) }
@@ -75,7 +75,7 @@ struct ItemComparison {
     /// So many may change by themselves even if they are the greater part, as in a status file.
     private static let fewLines = 5
 
-    private var lostRows: Change? {
+    private var lostRows: ItemChange? {
         guard let had = old.count, let has = new.count else { return nil }
         let lost = rows?.lost ?? had - has
         guard lost > 0 else { return nil }
@@ -83,7 +83,7 @@ struct ItemComparison {
         return .otherRows(min(lost, had), of: had, columns: rows?.columns ?? [])
     }
 
-    private func otherLines(_ count: Int) -> Change {
+    private func otherLines(_ count: Int) -> ItemChange {
         .otherLines(
             count, had: old.lines?.values.count ?? 0, has: new.lines?.values.count ?? 0,
             isJSON: old.isJSON == true)

@@ -47,7 +47,7 @@ extension ItemComparison {
 
 extension Impact {
     /// The highest folders of which most files were hit and differ, and are among those that come and go.
-    var maskedFolders: [SurveyComparison.Finding] {
+    var maskedFolders: [SurveyComparison.ItemFinding] {
         let files = first.values.filter { $0.kind == .file && $0.looksLike == nil }
         let differing = files.filter {
             last[$0.id]?.facts["content"] != $0.facts["content"] && churn.isPassing($0) && !excuses($0)
@@ -58,7 +58,7 @@ extension Impact {
             Dictionary(some.flatMap(folders).map { ($0, 1) }, uniquingKeysWith: +)
         }
         let totals = counts(files)
-        let found = counts(differing).sorted(by: <).compactMap { id, count -> SurveyComparison.Finding? in
+        let found = counts(differing).sorted(by: <).compactMap { id, count -> SurveyComparison.ItemFinding? in
             guard let folder = first[id], let masked = Masked(count, of: totals[id, default: 0], "file")
             else { return nil }
             return .init(item: folder, doubt: .masked(masked))
@@ -75,7 +75,7 @@ extension Impact {
     }
 }
 
-extension SurveyComparison.Finding {
+extension SurveyComparison.ItemFinding {
     /// How many cells, rows or lines differ; a file that is lost or emptied is more than a few.
     var extent: Int {
         changes.map { change in

@@ -9,7 +9,7 @@ struct PackageFile: Codable, Sendable, Equatable {
 
 extension LabSurvey.Item {
     /// What has become of the files of packages, if this is a machine's root folder.
-    var packageFindings: [SurveyComparison.Finding] {
+    var packageFindings: [SurveyComparison.ItemFinding] {
         (packageFiles ?? []).map { file in
             var old = Self(.file, file.path, in: place)
             old.facts = file.was

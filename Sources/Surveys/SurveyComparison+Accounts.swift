@@ -13,7 +13,7 @@ extension SurveyComparison {
 
     /// One account for each thing that was hit or has changed, in the state of its worst part.
     package var accounts: [Account] {
-        func accounts(_ findings: [Finding], _ state: Account.State) -> [Account] {
+        func accounts(_ findings: [ItemFinding], _ state: Account.State) -> [Account] {
             findings.map { Account(subject: $0.item.subject, state: state, detail: $0.words) }
         }
         let byCommand = checked.map {

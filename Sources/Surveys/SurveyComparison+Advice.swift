@@ -8,7 +8,7 @@ extension SurveyComparison {
     /// One note for all that is lost, one for all that may be intended, and one for each thing that was not seen.
     package var advice: [String] {
         let losses = differences.filter { !$0.mayBeIntended }
-        let isService = { (one: Finding) in
+        let isService = { (one: ItemFinding) in
             one.lapse != nil || one.changes.allSatisfy { if case .state = $0.aspect { true } else { false } }
         }
         // A server that cannot start needs a repair, and no other reader.
@@ -25,13 +25,13 @@ extension SurveyComparison {
         return notes.prefix(Self.mostNotes) + ["Begin with these. The report lists all other findings."]
     }
 
-    private static func note(on findings: [Finding], _ words: String) -> [String] {
+    private static func note(on findings: [ItemFinding], _ words: String) -> [String] {
         let names = findings.prefix(3).map { "`\($0.item.label)`" }.joined(separator: ", ")
         let more = findings.count > 3 ? " and \(findings.count - 3) more" : ""
         return findings.isEmpty ? [] : ["\(words) \(names)\(more)."]
     }
 
-    private static func advice(onChanged findings: [Finding]) -> [String] {
+    private static func advice(onChanged findings: [ItemFinding]) -> [String] {
         guard let first = findings.first else { return [] }
         // Nobody means to change so many things, and would not read their entries.
         guard findings.count <= MaskLimit.few else { return note(on: findings, "Have the runbook restore") }
@@ -50,7 +50,7 @@ extension SurveyComparison {
         ]
     }
 
-    private static func aspects(of finding: Finding) -> [Aspect] {
+    private static func aspects(of finding: ItemFinding) -> [Aspect] {
         var names: Set<String> = []
         return finding.changes.flatMap { change -> [Aspect] in
             if case .otherRows(_, _, let columns) = change, !columns.isEmpty {
@@ -61,7 +61,7 @@ extension SurveyComparison {
         }.filter { names.insert($0.name).inserted }
     }
 
-    private func advice(onUnseen finding: Finding) -> String {
+    private func advice(onUnseen finding: ItemFinding) -> String {
         let item = finding.item
         guard item.kind != .machine else {
             return "Run the case again, since the files of \(item.name) could not be read."

@@ -1,15 +1,15 @@
 /// What a lab has lost between two surveys, and what became of all that a case has hit.
 package struct SurveyComparison: Sendable {
     /// What is not as it was, the most telling first.
-    package private(set) var differences: [Finding] = []
+    package private(set) var differences: [ItemFinding] = []
     /// What was hit, and is neither shown to be back nor shown to be different.
-    package private(set) var unseen: [Finding] = []
+    package private(set) var unseen: [ItemFinding] = []
     /// What is not as it was or was not seen, and the case has declared.
-    package private(set) var declared: [Finding] = []
+    package private(set) var declared: [ItemFinding] = []
     /// The logs, caches, backups and data of an `emptyDir` that are gone, and do not fail the case.
-    package private(set) var tolerated: [Finding] = []
+    package private(set) var tolerated: [ItemFinding] = []
     /// What was hit and is gone, and does not fail the case since it also goes in a quiet run.
-    package private(set) var excused: [Finding] = []
+    package private(set) var excused: [ItemFinding] = []
     /// A sentence for each place where changed rows have passed only by their number.
     package private(set) var allowances: [String] = []
     /// Whether the section's requests have changed more than a few cells, and so explain nothing.
@@ -22,7 +22,7 @@ package struct SurveyComparison: Sendable {
     package var reasonToRestart: String? { changeOnAMachine ?? changedSetting }
     private var changeOnAMachine: String?, changedSetting: String?
     /// What was not seen, and has a `baseline` command.
-    private(set) var checked: [Finding] = []
+    private(set) var checked: [ItemFinding] = []
     /// What was hit, and is as it was.
     private(set) var back: [LabSurvey.Item] = []
     /// The files that are as they were, but for their time.
@@ -86,7 +86,7 @@ package struct SurveyComparison: Sendable {
             } else if churn.isPassing(old) || churn.boot.excuses(old) && impact.hasBooted(under: old) {
                 churning.append(old.id)
                 if now[old.id] == nil, !impact.isGoneWithItsFolder(old) {
-                    excuse(Change(missing: old), of: old, impact)
+                    excuse(ItemChange(missing: old), of: old, impact)
                 }
             } else if old.isWhole, let server = old.server, then[server] != nil {
                 compare(ofServer: old, with: now[old.id], isRead: now[server] != nil, impact)
@@ -100,7 +100,7 @@ package struct SurveyComparison: Sendable {
             {
                 // The folder has grown too large for its files to be named.
                 if !unseen.contains(where: { $0.item == parent }) {
-                    add(Finding(item: parent, doubt: .onlyCounted))
+                    add(ItemFinding(item: parent, doubt: .onlyCounted))
                 }
             } else if !impact.isGoneWithItsFolder(old) {
                 // A mail queue names each message after its inode, and so renames it after a restore.
@@ -108,8 +108,8 @@ package struct SurveyComparison: Sendable {
                     old.facts["content"] != nil && newContents.contains([old.family, old.facts["content"]])
                 add(
                     isRenamed
-                        ? Finding(item: old, doubt: .renamed)
-                        : Finding(item: old, changes: [Change(missing: old)]))
+                        ? ItemFinding(item: old, doubt: .renamed)
+                        : ItemFinding(item: old, changes: [ItemChange(missing: old)]))
             }
         }
         churning += before.items.filter { $0.about["managed"] != nil }.map(\.id)
@@ -229,12 +229,12 @@ package struct SurveyComparison: Sendable {
                         + "but only in the columns that change by themselves.")
                 return account(for: rest, impact)
             }
-            var finding = Finding(item: old, changes: left, isInChangingColumns: rest.rows?.lost == 0)
+            var finding = ItemFinding(item: old, changes: left, isInChangingColumns: rest.rows?.lost == 0)
             finding.rewrite = comparison.rows?.rewrite
             return add(finding)
         }
         let undeclared = ItemComparison(old: old, new: new, ignoring: impact.mask(of: old))
-        declared.append(Finding(item: old, changes: all, rewrite: undeclared.rows?.rewrite))
+        declared.append(ItemFinding(item: old, changes: all, rewrite: undeclared.rows?.rewrite))
         // A declared mode does not show that the content is back.
         if !all.contains(where: { Self.content.contains($0.aspect) }) { account(for: comparison, impact) }
     }
@@ -263,9 +263,10 @@ package struct SurveyComparison: Sendable {
             return
         }
         if isPartial {
-            return add(Finding(item: old, doubt: (old.doubt ?? new.doubt).map(Doubt.unread) ?? .onlyCounted))
+            return add(
+                ItemFinding(item: old, doubt: (old.doubt ?? new.doubt).map(Doubt.unread) ?? .onlyCounted))
         }
-        guard comparison.showsContent else { return add(Finding(item: old, doubt: .rewritten)) }
+        guard comparison.showsContent else { return add(ItemFinding(item: old, doubt: .rewritten)) }
         // A folder that is there again shows nothing by itself.
         if old.kind != .folder || old.isWhole || old.count != nil { back.append(old) }
         if old.facts["content"] != nil, !old.isConfiguration, !impact.isWrittenByItself(old),
@@ -279,14 +280,14 @@ package struct SurveyComparison: Sendable {
     }
 
     private mutating func add(_ masked: Masked, in item: LabSurvey.Item) {
-        let finding = Finding(item: item, doubt: .masked(masked))
+        let finding = ItemFinding(item: item, doubt: .masked(masked))
         let isDeclared =
             !masked.columns.isEmpty && masked.columns.allSatisfy { allows(.column($0), of: item) }
         if isDeclared { declared.append(finding) } else { add(finding) }
     }
 
-    private mutating func excuse(_ loss: Change, of item: LabSurvey.Item, _ impact: Impact) {
-        if impact.hasHit(item), !allows(item) { excused.append(Finding(item: item, changes: [loss])) }
+    private mutating func excuse(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
+        if impact.hasHit(item), !allows(item) { excused.append(ItemFinding(item: item, changes: [loss])) }
     }
 
     /// A server's reader answers for its files, which count only if they are gone while the server has lost something.
@@ -301,9 +302,9 @@ package struct SurveyComparison: Sendable {
         if let new {
             let changes = ItemComparison(old: old, new: new, ignoring: churn.changes[old.id] ?? .init())
                 .changes
-            if !changes.isEmpty { add(Finding(item: old, changes: changes)) }
+            if !changes.isEmpty { add(ItemFinding(item: old, changes: changes)) }
         } else if !isRead || differences.contains(where: { $0.item.server == old.server }) {
-            add(Finding(item: old, changes: [.gone]))
+            add(ItemFinding(item: old, changes: [.gone]))
         }
     }
 
@@ -344,7 +345,7 @@ package struct SurveyComparison: Sendable {
                 primaries.contains(where: { $0.id == standby.id })
             else { continue }
             let others = primaries.filter { $0.id != standby.id }.map(\.place)
-            add(Finding(item: standby, changes: [.secondPrimary(beside: others)]))
+            add(ItemFinding(item: standby, changes: [.secondPrimary(beside: others)]))
         }
     }
 
@@ -361,7 +362,7 @@ package struct SurveyComparison: Sendable {
     /// Without a machine's files before the fault, it is not known what was hit there.
     private mutating func findUnreadFiles(in before: LabSurvey) {
         for one in before.unread where one.kinds.contains(.file) && !one.kinds.contains(.workload) {
-            add(Finding(item: .init(.machine, one.place, in: one.place), doubt: .unknown(one.reason)))
+            add(ItemFinding(item: .init(.machine, one.place, in: one.place), doubt: .unknown(one.reason)))
         }
     }
 
@@ -411,7 +412,7 @@ package struct SurveyComparison: Sendable {
         return !ephemeral.isDisjoint(with: ids.compactMap(\.self))
     }
 
-    private mutating func add(_ finding: Finding) {
+    private mutating func add(_ finding: ItemFinding) {
         let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
         // The count of a large table is compared in a finding of its own.
         let hasOnlyUnknownValues = finding.doubt == .onlyCounted && finding.item.kind == .table

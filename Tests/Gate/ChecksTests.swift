@@ -122,7 +122,7 @@ struct ChecksTests {
 
     @Test func `a loss that is declared only on restored data waits for an approval`() throws {
         let declared = Self.passed("Apply", as: Self.onRealData) {
-            $0.change = Verdict.Change()
+            $0.change = Verdict.ChangeReport()
             $0.change?.mayDiffer = ["db: table old"]
         }
         let decision = try decide(Self.passed("Apply"), declared)
@@ -136,7 +136,7 @@ struct ChecksTests {
     @Test func `a policy can require real backups for a change that touches their data`() throws {
         let policy = "realBackupsMustPass: true"
         let touching = Self.passed("Apply") {
-            $0.change = Verdict.Change()
+            $0.change = Verdict.ChangeReport()
             $0.change?.realBackupDrills = ["RealBackup"]
         }
         let refused = try decide(touching, policy: policy)
@@ -162,7 +162,7 @@ struct ChecksTests {
     @Test func `a file that was not applied waits for an approval although others were`() throws {
         let decision = try decide(
             Self.passed("Apply") {
-                $0.change = Verdict.Change()
+                $0.change = Verdict.ChangeReport()
                 $0.change?.notApplied = [
                     .init("clean-up.yml", because: "unread"), .init("README.md", because: nil),
                 ]
@@ -179,7 +179,7 @@ struct ChecksTests {
         let decision = try decide(
             drilled,
             Self.passed("Apply") {
-                $0.change = Verdict.Change()
+                $0.change = Verdict.ChangeReport()
                 $0.scheduledJobs = ["db: crontab root": 1]
             })
         #expect(decision.isAccepted == (jobsOfNewLab > 0))
@@ -226,7 +226,7 @@ struct ChecksTests {
         let usual = try decide(Self.play, by: configuration, checks: [Self.passed("Apply")]).drills.map(
             \.drill)
         let other = try #require(configuration.map.rows.first { !usual.contains($0.drill) }).drill
-        var change = Verdict.Change()
+        var change = Verdict.ChangeReport()
         change.restoringDrills = [other: ["db: database shop"]]
         change.effects = [.init(.added, "db: column users.email", "")]
         let decision = try decide(
@@ -240,7 +240,7 @@ struct ChecksTests {
 
     @Test(arguments: ["Apply", "Plan"])
     func `a declared loss waits for an approval`(check: String) throws {
-        var change = Verdict.Change()
+        var change = Verdict.ChangeReport()
         change.mayDiffer = ["db: table old"]
         change.effects = [.init(.declared, "db: table old", "dropped")]
         let decision = try decide(
@@ -258,7 +258,7 @@ struct ChecksTests {
         let verdict = Self.passed("Apply") {
             $0.result = .unproven
             $0.cause = .notApplied
-            $0.change = Verdict.Change()
+            $0.change = Verdict.ChangeReport()
             $0.change?.notApplied = [.init("plays/vault.yml", because: reason)]
         }
         let decision = try decide(
@@ -273,7 +273,7 @@ struct ChecksTests {
         throws
     {
         let verdict = Self.passed("Apply") {
-            $0.change = Verdict.Change()
+            $0.change = Verdict.ChangeReport()
             $0.change?.notApplied = isApplied ? [] : [.init("dns/home.zone", because: "no step has read it")]
         }
         let decision = try decide(

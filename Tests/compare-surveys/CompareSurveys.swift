@@ -26,7 +26,7 @@ import Surveys
         }
     }
 
-    private static func name(of change: Change) -> String {
+    private static func name(of change: ItemChange) -> String {
         switch change {
         case .gone: "all"
         case .fewer(let had, let has): "\(had - has) rows"

@@ -36,7 +36,7 @@ package protocol AppliedChange: Sendable {
     /// Applies it the way production would, and returns the files that could not take effect.
     ///
     /// - Parameter downloads: Whether it may reach the hosts under `downloads`.
-    func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict.Change
+    func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict.ChangeReport
         .UnappliedFile]
     /// Decides whether it is to blame for a failure, or the lab lacks something that only production has.
     func objection(to failure: ChangeFailure, base: LabSurvey?) async -> Objection

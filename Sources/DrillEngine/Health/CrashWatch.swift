@@ -5,7 +5,7 @@ import Machines
 /// Watches the units and containers that may be in a crash loop, since probes can catch a good moment between two deaths.
 struct CrashWatch: Sendable {
     /// What a watch has found.
-    struct Finding: Sendable, Equatable {
+    struct Outcome: Sendable, Equatable {
         /// The services that died while they were watched.
         var dying: [Service] = []
         /// The services that had not been started again when the time was over.
@@ -25,9 +25,9 @@ struct CrashWatch: Sendable {
     var sleep: @Sendable (Double) async throws -> Void = { try await Task.sleep(for: .seconds($0)) }
 
     /// Returns at once if all is calm, and otherwise when each suspect has run for long enough or one has died.
-    func run() async throws -> Finding {
+    func run() async throws -> Outcome {
         var suspects = try await services().filter { secondsLeft(for: $0) > 0 }
-        guard !suspects.isEmpty else { return Finding() }
+        guard !suspects.isEmpty else { return Outcome() }
         say("watching whether these keep running: \(suspects.map(\.name).joined(separator: ", ").brief)")
         let deaths = Dictionary(suspects.map { ($0.name, $0.death?.id) }) { first, _ in first }
         var waited = 0.0
@@ -38,10 +38,10 @@ struct CrashWatch: Sendable {
             let watched = try await services().filter { deaths[$0.name] != nil }
             waited += pause + began.duration(to: .now).seconds
             let dying = watched.filter { $0.death != nil && $0.death?.id != deaths[$0.name] }
-            guard dying.isEmpty else { return Finding(dying: dying, didWait: true) }
+            guard dying.isEmpty else { return Outcome(dying: dying, didWait: true) }
             suspects = watched.filter { secondsLeft(for: $0) > 0 }
         }
-        return Finding(down: suspects.filter(\.isRestarting), didWait: true)
+        return Outcome(down: suspects.filter(\.isRestarting), didWait: true)
     }
 
     private func secondsLeft(for service: Service) -> Double {

@@ -111,7 +111,7 @@ struct KeepRunning: Phase {
 extension CaseLab {
     /// Production's data must have no way out: neither through a download, nor through a line of progress.
     fileprivate func apply(_ change: any AppliedChange, timings: Timings, _ record: CaseRecord) async throws
-        -> [Verdict.Change.UnappliedFile]
+        -> [Verdict.ChangeReport.UnappliedFile]
     {
         let isWithheld = record.withholdsOutput
         if isWithheld { say("\(change.summary) …") }

@@ -34,7 +34,7 @@ private actor JobWatch {
     }
 
     /// If the lab cannot be read now, the next survey finds the same damage.
-    private func newDifferences() async -> [SurveyComparison.Finding] {
+    private func newDifferences() async -> [SurveyComparison.ItemFinding] {
         guard let survey = record.survey, let rules = record.rules,
             let system = system as? any SurveyedSystem,
             let now = try? await system.survey(withData: true, after: survey.before)

@@ -5,7 +5,7 @@ import Basics
 /// Losses come first, and the other effects follow by service. If there are too many, the service with the most effects
 /// gets a single line, and then the next one, until the list fits.
 struct EffectList {
-    private typealias Effect = Verdict.Change.Effect
+    private typealias Effect = Verdict.ChangeReport.Effect
 
     private struct Line {
         let sign: String
@@ -20,7 +20,7 @@ struct EffectList {
         /// Nil for the effects that belong to no service.
         let name: String?
         let effects: [Effect]
-        let database: Verdict.Change.Database?
+        let database: Verdict.ChangeReport.Database?
         var isSummedUp = false
     }
 
@@ -33,7 +33,7 @@ struct EffectList {
     private var leftOut = 0
 
     /// - Parameter limit: The most lines; nil lists each effect by itself.
-    init(of change: Verdict.Change, within limit: Int?) {
+    init(of change: Verdict.ChangeReport, within limit: Int?) {
         guard !change.effects.isEmpty else { return }
         let serious = change.effects.filter { [.lost, .notSeen, .declared].contains($0.kind) }
         let losses = limit == nil ? serious.map(Self.line) : Self.joiningRewrites(serious)
@@ -84,7 +84,7 @@ struct EffectList {
     }
 
     /// The groups in the order of their first effects; a database that has only losses is a group too.
-    private static func groups(of change: Verdict.Change, besides serious: [Effect]) -> [Group] {
+    private static func groups(of change: Verdict.ChangeReport, besides serious: [Effect]) -> [Group] {
         let harmless = change.effects.dropFirst(serious.count)
         let names = change.effects.compactMap(\.grouping?.group).distinct.map(Optional.some) + [nil]
         return names.map { name in
@@ -115,7 +115,7 @@ struct EffectList {
         return [Line(sign: "~", what: name, detail: detail, mustStay: group.database != nil)]
     }
 
-    private static func line(forUntouched databases: [Verdict.Change.Database]) -> [Line] {
+    private static func line(forUntouched databases: [Verdict.ChangeReport.Database]) -> [Line] {
         guard !databases.isEmpty else { return [] }
         let detail = unchangedTables(
             databases.map(\.unchanged).reduce(0, +), of: databases.map(\.tables).reduce(0, +))

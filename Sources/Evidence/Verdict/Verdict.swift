@@ -107,7 +107,7 @@ public struct Verdict: Codable, Sendable, Equatable {
     /// How the lab after the recovery compares with the lab before the fault; absent if it was not surveyed twice.
     package var survey: Survey?
     /// What an applied change has done; absent in other verdicts.
-    package var change: Change?
+    package var change: ChangeReport?
     /// True if the lab has no store, so that no loss was measured; absent otherwise.
     package var hasNoStore: Bool?
     /// What the drill ran in.

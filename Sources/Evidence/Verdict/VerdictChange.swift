@@ -2,7 +2,7 @@ import Basics
 
 extension Verdict {
     /// What an applied change has done: names and counts, never content.
-    package struct Change: Codable, Sendable, Equatable {
+    package struct ChangeReport: Codable, Sendable, Equatable {
         package struct Effect: Codable, Sendable, Equatable {
             /// In the order in which they are listed.
             package enum Kind: String, Codable, Sendable, CaseIterable {

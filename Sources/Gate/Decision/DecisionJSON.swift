@@ -20,7 +20,7 @@ struct DecisionJSON: Encodable {
             /// The warnings of the verdict that counts.
             var warnings: [String]?
             var declared: String?
-            var change: Verdict.Change?
+            var change: Verdict.ChangeReport?
         }
 
         var profile: String

@@ -186,7 +186,7 @@ extension RequiredDrill.Case {
     }
 }
 
-extension Verdict.Change {
+extension Verdict.ChangeReport {
     /// The changed files that will reach production, but that had no effect in the lab.
     fileprivate var unappliedFiles: [String] { notApplied.filter { $0.reason != nil }.map(\.path) }
 }

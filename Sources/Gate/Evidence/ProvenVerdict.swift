@@ -33,7 +33,7 @@ struct ProvenVerdict: Sendable, Equatable {
     /// The share of the damaged items that `mayDiffer` excuses, such as `1 of 6`; nil if it excuses none.
     var declared: String?
     /// The effects of an applied change.
-    var change: Verdict.Change?
+    var change: Verdict.ChangeReport?
     /// How many jobs each crontab, timer and CronJob of the lab has; nil if the lab was not surveyed.
     var scheduledJobs: [String: Int]?
     /// The provider that ran the lab's machines.

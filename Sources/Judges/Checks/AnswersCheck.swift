@@ -102,7 +102,7 @@ struct AnswersCheck: Check {
             if difference.weight == .warning, !isDeclared(difference) {
                 verdict.warn("\(difference.sentence).")
             }
-            let failing: Verdict.Change.Effect.Kind = isDeclared(difference) ? .declared : .lost
+            let failing: Verdict.ChangeReport.Effect.Kind = isDeclared(difference) ? .declared : .lost
             // The survey lists the ports that open and close, and a line of a log is no effect.
             guard difference.isFailure || ![.port, .error].contains(difference.answer.kind) else { continue }
             verdict.change?.insert(
@@ -123,7 +123,7 @@ struct AnswersCheck: Check {
     }
 }
 
-extension Verdict.Change {
+extension Verdict.ChangeReport {
     /// Adds an effect after those of its kind.
     mutating func insert(_ effect: Effect) {
         let all = effects + [effect]

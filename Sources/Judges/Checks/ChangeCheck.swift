@@ -40,7 +40,7 @@ struct ChangeCheck {
     }
 
     func fill(_ verdict: inout Verdict) {
-        var part = Verdict.Change()
+        var part = Verdict.ChangeReport()
         part.mayDiffer = record.rules?.mayDiffer ?? []
         part.notApplied = change.notApplied
         part.effects = (record.draft.change?.effects ?? []) + (summary?.effects ?? [])
@@ -60,7 +60,7 @@ struct ChangeCheck {
     }
 
     /// Files that could not take effect, by their reasons.
-    private static func groups(of files: [Verdict.Change.UnappliedFile]) -> [(
+    private static func groups(of files: [Verdict.ChangeReport.UnappliedFile]) -> [(
         words: String, isForProduction: Bool
     )] {
         files.map(\.reason).distinct.map { reason in

@@ -25,8 +25,8 @@ struct ChangeSummary {
         groups = EffectGroups(of: harmless)
         before = survey.before
         allowed = Declarations(patterns: record.rules?.mayDiffer ?? [])
-        func everywhere(_ list: (SurveyComparison) -> [SurveyComparison.Finding]) -> [SurveyComparison
-            .Finding]
+        func everywhere(_ list: (SurveyComparison) -> [SurveyComparison.ItemFinding]) -> [SurveyComparison
+            .ItemFinding]
         {
             let ids = Set(list(last).map(\.item.id))
             return list(last) + comparisons.dropLast().flatMap(list).filter { !ids.contains($0.item.id) }
@@ -55,20 +55,21 @@ struct ChangeSummary {
         return isDeclared ? "nothing is lost but what is declared" : "nothing was lost before the reboot"
     }
 
-    var effects: [Verdict.Change.Effect] {
+    var effects: [Verdict.ChangeReport.Effect] {
         let ofBackups = (backups?.gaps ?? []).map {
-            Verdict.Change.Effect(allowed.matching($0.entry).isEmpty ? .lost : .declared, $0.what, $0.words)
+            Verdict.ChangeReport.Effect(
+                allowed.matching($0.entry).isEmpty ? .lost : .declared, $0.what, $0.words)
         }
         let ofProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }.map {
-            Verdict.Change.Effect(.changed, "probe \($0)", "failed for about \($1.asTime)")
+            Verdict.ChangeReport.Effect(.changed, "probe \($0)", "failed for about \($1.asTime)")
         }
         let listed = HarmlessEffects.listing(Effect.joiningPrograms(others, besides: harmless.kept.data))
         let all = (findings + listed).map(grouped) + ofBackups + ofProbes
-        return Verdict.Change.Effect.Kind.allCases.flatMap { kind in all.filter { $0.kind == kind } }
+        return Verdict.ChangeReport.Effect.Kind.allCases.flatMap { kind in all.filter { $0.kind == kind } }
     }
 
-    private func grouped(_ effect: Effect) -> Verdict.Change.Effect {
-        var listed = Verdict.Change.Effect(effect)
+    private func grouped(_ effect: Effect) -> Verdict.ChangeReport.Effect {
+        var listed = Verdict.ChangeReport.Effect(effect)
         listed.grouping = .init(
             group: groups.name(for: effect), noun: groups.noun(for: effect), count: effect.count,
             rewrittenTable: effect.isRewrite ? effect.item.name : nil)
@@ -76,7 +77,7 @@ struct ChangeSummary {
     }
 
     /// Nil if the lab has no tables.
-    var databases: [Verdict.Change.Database]? {
+    var databases: [Verdict.ChangeReport.Database]? {
         let tolerated = Effect.all(.lost, of: comparisons[0].tolerated)
         let found = groups.databases(after: findings + others + tolerated)
         return found.isEmpty
@@ -167,7 +168,7 @@ extension EmptyTables {
     }
 }
 
-extension Verdict.Change.Effect {
+extension Verdict.ChangeReport.Effect {
     init(_ effect: Effect) {
         let kind: Kind =
             switch effect.kind {

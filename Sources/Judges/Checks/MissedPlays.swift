@@ -9,12 +9,12 @@ package enum MissedPlays: String, CaseIterable {
     case noHost = "its play matches no host"
 
     /// Whether one of these files has such a reason.
-    package static func areAmong(_ files: [Verdict.Change.UnappliedFile]) -> Bool {
+    package static func areAmong(_ files: [Verdict.ChangeReport.UnappliedFile]) -> Bool {
         objection(to: files) != nil
     }
 
     /// Nil if no file has such a reason.
-    static func objection(to files: [Verdict.Change.UnappliedFile]) -> Objection? {
+    static func objection(to files: [Verdict.ChangeReport.UnappliedFile]) -> Objection? {
         let found = allCases.filter { files.map(\.reason).contains($0.rawValue) }
         guard let first = found.first else { return nil }
         let facts = found.map { reason in

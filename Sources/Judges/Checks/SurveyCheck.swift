@@ -140,7 +140,7 @@ struct SurveyCheck {
     }
 }
 
-extension [SurveyComparison.Finding] {
+extension [SurveyComparison.ItemFinding] {
     fileprivate var labels: [String]? { isEmpty ? nil : prefix(100).map(\.item.label) }
 }
 

@@ -28,8 +28,8 @@ struct WithheldChange {
                 compared: $0.compared, differences: [], declared: [], changesByItself: [], onlyCounted: [],
                 notRead: [], seconds: $0.seconds)
         }
-        let listed = effects.map(Verdict.Change.Effect.init)
-        verdict.change?.effects = Verdict.Change.Effect.Kind.allCases.flatMap { kind in
+        let listed = effects.map(Verdict.ChangeReport.Effect.init)
+        verdict.change?.effects = Verdict.ChangeReport.Effect.Kind.allCases.flatMap { kind in
             listed.filter { $0.kind == kind }
         }
         verdict.change?.restoringDrills = [:]

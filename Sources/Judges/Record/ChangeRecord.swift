@@ -13,7 +13,7 @@ package struct ChangeRecord: Codable, Sendable {
     let fileCount: Int
     /// The title of the section that each drill follows.
     package var sections: [String: String]?
-    package var notApplied: [Verdict.Change.UnappliedFile] = []
+    package var notApplied: [Verdict.ChangeReport.UnappliedFile] = []
     /// What the scheduled jobs save in the base's lab, and after the change; nil if they have not run.
     package var savedBefore: SavedData?, savedAfter: SavedData?
     /// The error of each machine that has refused a new login with sudo, before the change and after it.

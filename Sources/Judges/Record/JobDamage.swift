@@ -12,7 +12,7 @@ package struct JobDamage: Codable, Sendable {
     /// Whether data is gone or has become less.
     let isLoss: Bool
 
-    package init(_ finding: SurveyComparison.Finding, by job: String, or others: [String]) {
+    package init(_ finding: SurveyComparison.ItemFinding, by job: String, or others: [String]) {
         self.job = job
         otherJobs = others.isEmpty ? nil : others
         item = finding.item.id

@@ -5,7 +5,7 @@ package import Foundation
 /// What a run of `ansible-playbook` has done, as the callback `recovery_drills.sandbox.results` writes it.
 package struct PlaybookResults: Decodable {
     /// A task or a handler that has reported a change.
-    package struct Change: Decodable {
+    package struct ChangedTask: Decodable {
         package let play: String
         package let task: String
         package let hosts: [String]
@@ -46,7 +46,7 @@ package struct PlaybookResults: Decodable {
     /// Those that have begun.
     var plays: [String] = []
     var sources: [PlaySource]?
-    package var changes: [Change] = []
+    package var changes: [ChangedTask] = []
     var failures: [Failure] = []
     var installs: [Install]?
     /// Empty if the run ended before its recap, or no play matched a host.

@@ -179,7 +179,7 @@ package struct ProfileChange: AppliedChange {
     }
 
     package func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict
-        .Change.UnappliedFile]
+        .ChangeReport.UnappliedFile]
     {
         try await after.operatorSide.ansible.fetch(into: .standard(), progress: progress)
         let opened = OpenedFiles()

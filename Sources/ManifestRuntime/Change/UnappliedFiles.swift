@@ -18,7 +18,7 @@ struct UnappliedFiles {
     let deployed: [String]?
     let plays: [PlaySource]
 
-    func among(_ files: [String]) -> [Verdict.Change.UnappliedFile] {
+    func among(_ files: [String]) -> [Verdict.ChangeReport.UnappliedFile] {
         let inputs = ProvisioningInputs(of: after)
         let ofInventory = Set(after.inventoryFiles(among: files))
         let manifest = after.manifest

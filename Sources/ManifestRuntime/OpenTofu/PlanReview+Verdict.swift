@@ -36,25 +36,25 @@ extension PlanReview {
             verdict.advise("Correct the change.\(other ?? "")")
         }
         guard !effects.isEmpty else { return }
-        var change = verdict.change ?? Verdict.Change()
+        var change = verdict.change ?? Verdict.ChangeReport()
         change.effects += effects
         change.mayDiffer = (change.mayDiffer + usedDeclarations).distinct
         verdict.change = change
     }
 
-    private var effects: [Verdict.Change.Effect] {
+    private var effects: [Verdict.ChangeReport.Effect] {
         let judged = findings.filter { $0.result != .warning }
         let ofZone = judged.map { finding in
-            Verdict.Change.Effect(
+            Verdict.ChangeReport.Effect(
                 finding.result == .declared ? .declared : .lost, finding.entry,
                 finding.difference ?? finding.reason)
         }
-        let ofRecords = changes.compactMap { change -> Verdict.Change.Effect? in
+        let ofRecords = changes.compactMap { change -> Verdict.ChangeReport.Effect? in
             if change.isDeclared, let entry = change.entry, !judged.map(\.entry).contains(entry) {
                 return .init(.declared, entry, "\(change.action) \(change.address)")
             }
             guard let record = change.record, !change.action.leavesAlone else { return nil }
-            let kind: Verdict.Change.Effect.Kind =
+            let kind: Verdict.ChangeReport.Effect.Kind =
                 switch change.action {
                 case .create: .added
                 case .delete, .forget: .removed

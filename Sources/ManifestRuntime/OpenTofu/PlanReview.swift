@@ -21,7 +21,7 @@ package struct PlanReview: Sendable {
     }
 
     /// One resource that the plan does something to.
-    package struct Change: Sendable, Encodable, CustomStringConvertible {
+    package struct ReviewedResource: Sendable, Encodable, CustomStringConvertible {
         let action: PlannedAction
         let address: String
         let record: Record?
@@ -47,7 +47,7 @@ package struct PlanReview: Sendable {
     }
 
     /// The changes, in the plan's order.
-    package let changes: [Change]
+    package let changes: [ReviewedResource]
     /// What is wrong or doubtful in the zone that they leave.
     package let findings: [DNSFinding]
     /// The patterns of protected resources that match nothing in the plan.

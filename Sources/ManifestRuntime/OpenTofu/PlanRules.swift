@@ -76,7 +76,7 @@ package struct PlanRules: Sendable {
             reason: "it is \(change.action == .delete ? "deleted" : "replaced"), and sites may depend on it")
     }
 
-    private func review(_ change: ResourceChange, within zone: ZoneChange?) -> PlanReview.Change {
+    private func review(_ change: ResourceChange, within zone: ZoneChange?) -> PlanReview.ReviewedResource {
         let dns = DNSChange(change, zone: throwawayZone, within: zone)
         let loss = dns?.record?.mail == .address && !refusesFaults ? nil : dns?.mailRefusal
         let entry = loss == nil ? nil : dns?.entry
@@ -85,7 +85,7 @@ package struct PlanRules: Sendable {
             (.protected, protectionRefusal(of: change)), (.zone, dns?.zoneRefusal),
             (.mail, isDeclared ? nil : loss),
         ]
-        return PlanReview.Change(
+        return PlanReview.ReviewedResource(
             action: change.action, address: change.address.text, record: dns?.record,
             refusals: reasons.compactMap { rule, reason in reason.map { .init(rule: rule, reason: $0) } },
             entry: entry)

@@ -130,7 +130,7 @@ extension ResourceChange {
         fileprivate let previousAddress: String?
         fileprivate let mode: String?
         fileprivate let type: String
-        fileprivate let change: Change
+        fileprivate let change: PlannedValues
 
         var isManaged: Bool { mode != "data" && mode != "ephemeral" }
 
@@ -140,7 +140,7 @@ extension ResourceChange {
         }
     }
 
-    fileprivate struct Change: Decodable {
+    fileprivate struct PlannedValues: Decodable {
         let actions: [String]
         let before: Fields?
         let after: Fields?

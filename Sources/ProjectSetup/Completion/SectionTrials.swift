@@ -15,7 +15,7 @@ struct SectionTrials {
     }
 
     /// What one trial has shown.
-    private enum Finding {
+    private enum TrialResult {
         case outcome(Outcome)
         case restore(Observation)
         /// The section is tried once more after a loss; the outcome counts if that shows no more.
@@ -138,7 +138,7 @@ struct SectionTrials {
 
     private func finding(
         on section: Section, retry: (loss: TrialLab.Loss, outcome: Outcome)?, in lab: inout TrialLab
-    ) async throws -> Finding {
+    ) async throws -> TrialResult {
         let seen: Observation
         do { seen = try await lab.observe(section, after: retry?.loss) } catch let error as NotYet {
             return .outcome(retry?.outcome ?? Self.refusal("\(error)"))
@@ -178,7 +178,7 @@ struct SectionTrials {
 
         var named = Targets()
         named.addPaths(in: section.steps.flatMap(\.blocks).map(\.script).joined(separator: "\n"), on: nil)
-        func retrying(_ outcome: Outcome, also touched: [Restoration.Path] = []) -> Finding {
+        func retrying(_ outcome: Outcome, also touched: [Restoration.Path] = []) -> TrialResult {
             let paths =
                 jobs.data.paths(around: jobs.data.files.filter(named.has)).map(Restoration.Path.init)
                 + touched

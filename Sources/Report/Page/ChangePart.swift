@@ -5,7 +5,7 @@ struct ChangePart {
     let effects: [SurveyPart.Hit]
 
     /// Nil if it has done nothing.
-    init?(_ change: Verdict.Change) {
+    init?(_ change: Verdict.ChangeReport) {
         guard !change.effects.isEmpty else { return nil }
         effects = change.effects.map { one in
             let style =

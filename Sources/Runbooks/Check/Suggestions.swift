@@ -61,7 +61,9 @@ public enum Suggestions {
         guard case .rule(.block, let line, "run: never") = suggestion,
             let block = outline.blocks.on(line...line, by: \.line).first
         else { return false }
-        let changing = section.steps.filter { !Change.all(in: $0.block?.script ?? "", typedAt: []).isEmpty }
+        let changing = section.steps.filter {
+            !CommandEffect.all(in: $0.block?.script ?? "", typedAt: []).isEmpty
+        }
         return !changing.isEmpty
             && changing.allSatisfy { (block.line...block.lastLine).contains($0.position) }
     }

@@ -96,7 +96,7 @@ struct Doubts {
     /// Whether a script changes something, and has no test of its own that could stand for the condition.
     private static func changesUntested(_ script: String) -> Bool {
         !script.lines.contains { $0.trimmed.hasPrefix("if ") } && !script.has(anyOf: ["||", "] &&"])
-            && !Change.all(in: script, typedAt: []).isEmpty
+            && !CommandEffect.all(in: script, typedAt: []).isEmpty
     }
 
     private mutating func report(

@@ -7,7 +7,7 @@ struct ParallelWays {
         let line: Int
         let subject: StepRule.Subject
         let scripts: [String]
-        let changes: Set<Change>
+        let changes: Set<CommandEffect>
         /// Whether its title calls it a whole recovery.
         let isWhole: Bool
 
@@ -63,7 +63,7 @@ struct ParallelWays {
         let commands = script.statements.filter {
             (comments.contains($0.lines.lowerBound - 1) || comments.contains($0.lines.upperBound))
                 && !rules.rule(forCommandAt: block.firstLine + $0.lines.lowerBound).decides
-                && !Change.all(in: block.part($0.lines).script, typedAt: []).isEmpty
+                && !CommandEffect.all(in: block.part($0.lines).script, typedAt: []).isEmpty
         }.map { statement in
             let words = script.commands[statement.commands].flatMap { $0.assignments + $0.words }
                 .flatMap { $0.text.split { " =".contains($0) }.map(String.init) }
@@ -74,7 +74,8 @@ struct ParallelWays {
         func chooses(_ words: Set<String>, unlike plain: Set<String>) -> Bool {
             words.isSuperset(of: plain)
                 && words.subtracting(plain).contains {
-                    Change.isBackup($0) || $0.contains(/(?i)\d{4}-?\d\d-?\d\d|yyyy|(^|[^a-z])date|day$/)
+                    CommandEffect.isBackup($0)
+                        || $0.contains(/(?i)\d{4}-?\d\d-?\d\d|yyyy|(^|[^a-z])date|day$/)
                 }
         }
         for (index, (line, words)) in commands.enumerated() {
@@ -89,7 +90,7 @@ struct ParallelWays {
         let own = entries.on(lines, by: \.step.position)
         let changes = own.flatMap { entry in
             let place = [entry.rule.on] + Set(entry.prompts.values.compactMap(\.host)).sorted()
-            return Change.all(in: entry.step.block?.script ?? "", typedAt: place.compactMap(\.self))
+            return CommandEffect.all(in: entry.step.block?.script ?? "", typedAt: place.compactMap(\.self))
         }
         guard !changes.isEmpty else { return nil }
         return Way(

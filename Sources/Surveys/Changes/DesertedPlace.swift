@@ -3,7 +3,7 @@
 /// Its data is lost to that service, even if it is still on the disk, unless it was copied to the new place.
 struct DesertedPlace {
     let item: LabSurvey.Item
-    let change: Change
+    let change: ItemChange
     /// The data that it had.
     let files: [LabFile]
 
@@ -20,7 +20,8 @@ struct DesertedPlace {
             .filter { later[$0[0].root.id] == nil && !after.mayLack($0[0].root, unlike: before) }
             .map { files in
                 let root = files[0].root
-                let change = root.isExtra ? Change.gone : .leftBehind("is gone, or no container mounts it")
+                let change =
+                    root.isExtra ? ItemChange.gone : .leftBehind("is gone, or no container mounts it")
                 return Self(item: root, change: change, files: files)
             }
         return (claims + volumes + folders(of: data, from: before, to: after, origins: origins))
@@ -51,7 +52,8 @@ struct DesertedPlace {
                         && !now.contains { $0.isAt(path) && file.path.isAt($0) }
                 }
                 guard let folder = known[label(path)], !files.isEmpty else { continue }
-                let change = Change.leftBehind("is left behind, since \(setting.name) now names \(successor)")
+                let change = ItemChange.leftBehind(
+                    "is left behind, since \(setting.name) now names \(successor)")
                 found[folder.id] = Self(item: folder, change: change, files: files)
             }
         }

@@ -36,19 +36,19 @@ package struct Effect: Sendable {
     static let mostFiles = 3
 
     /// The findings of a comparison, with the files of a folder together, and rewritten values last.
-    package static func all(_ kind: Kind, of findings: [SurveyComparison.Finding]) -> [Effect] {
+    package static func all(_ kind: Kind, of findings: [SurveyComparison.ItemFinding]) -> [Effect] {
         let all = joiningFiles(findings.flatMap { effects(kind, of: $0) })
         return all.filter { !$0.isRewrite } + all.filter(\.isRewrite)
     }
 
     /// The first few differences, after what they come to.
-    package static func facts(of differences: [SurveyComparison.Finding]) -> [String] {
+    package static func facts(of differences: [SurveyComparison.ItemFinding]) -> [String] {
         let lines = all(.lost, of: differences).map { "\($0.what): \($0.detail)" }
         let more = lines.count > 3 ? ["and \(lines.count - 3) more"] : []
         return [headline(for: differences)] + lines.prefix(3) + more
     }
 
-    private static func headline(for differences: [SurveyComparison.Finding]) -> String {
+    private static func headline(for differences: [SurveyComparison.ItemFinding]) -> String {
         if differences.allSatisfy({ $0.lapse != nil }) { return "the data is less safe than before" }
         if differences.allSatisfy(\.isOnlyRewritten) { return "values are overwritten, but no row is gone" }
         let isOfServices = differences.allSatisfy { $0.item.kind.starts || $0.item.kind == .firewall }
@@ -74,12 +74,12 @@ package struct Effect: Sendable {
     }
 
     /// One effect, or two for a table that has both lost rows and got other values.
-    private static func effects(_ kind: Kind, of finding: SurveyComparison.Finding) -> [Effect] {
+    private static func effects(_ kind: Kind, of finding: SurveyComparison.ItemFinding) -> [Effect] {
         guard let rewrite = finding.rewrite, finding.isOfRecords, let count = finding.item.count else {
             return [Effect(kind, of: finding)]
         }
-        func effect(_ change: Change) -> Effect {
-            Effect(kind, of: SurveyComparison.Finding(item: finding.item, changes: [change]))
+        func effect(_ change: ItemChange) -> Effect {
+            Effect(kind, of: SurveyComparison.ItemFinding(item: finding.item, changes: [change]))
         }
         var values = effect(.otherRows(rewrite.rows, of: count, columns: rewrite.columns))
         values.isRewrite = true
@@ -89,7 +89,7 @@ package struct Effect: Sendable {
         return [effect(.fewer(had: count, has: count - rewrite.missingRows)), values]
     }
 
-    private init(_ kind: Kind, of finding: SurveyComparison.Finding) {
+    private init(_ kind: Kind, of finding: SurveyComparison.ItemFinding) {
         let item = finding.item
         let details =
             finding.changes.map { Self.words(for: $0, of: item) } + [finding.doubt?.words].compactMap(\.self)
@@ -110,7 +110,7 @@ package struct Effect: Sendable {
         if case .lostColumn = finding.changes.first { what = entries[0] }
     }
 
-    private static func words(for change: Change, of item: LabSurvey.Item) -> String {
+    private static func words(for change: ItemChange, of item: LabSurvey.Item) -> String {
         func share(_ some: Int, of all: Int) -> String {
             "\(some.withCommas) of \(all.counting(item.kind.member)) \(some == 1 ? "is" : "are")"
         }

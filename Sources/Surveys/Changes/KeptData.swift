@@ -7,7 +7,7 @@ package struct KeptData: Sendable {
 
     private(set) var before = LabSurvey(), after = LabSurvey()
     /// What no comparison of two items would find.
-    private(set) var findings: [SurveyComparison.Finding] = []
+    private(set) var findings: [SurveyComparison.ItemFinding] = []
     /// Why the change may not survive a boot.
     let changeOnAMachine: String?, changedSetting: String?
     package let data: DataItems

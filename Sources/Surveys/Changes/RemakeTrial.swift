@@ -12,7 +12,7 @@ package struct RemakeTrial: Encodable, Sendable {
     let containers: [String]
 
     /// One trial for each service whose files a change has overwritten or deleted.
-    package static func all(for differences: [SurveyComparison.Finding], in base: LabSurvey) -> [Self] {
+    package static func all(for differences: [SurveyComparison.ItemFinding], in base: LabSurvey) -> [Self] {
         let changed = Set(differences.map(\.item.id))
         let files = LabFile.all(in: base).filter { file in
             changed.contains(file.item.id) && file.item.facts["content"] != nil && file.item.worth != .key

@@ -16,7 +16,7 @@ package struct Protection {
     /// The machines that a case declares may stay off.
     var retired: Set<String> = []
 
-    var findings: [SurveyComparison.Finding] {
+    var findings: [SurveyComparison.ItemFinding] {
         let groups = Dictionary(grouping: before.items(.server), by: \.replicationGroup)
         let ofServers = groups.compactMap { name, old in name.map { (name: $0, old: old) } }.sorted {
             $0.name < $1.name

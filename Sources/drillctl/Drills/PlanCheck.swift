@@ -46,7 +46,7 @@ struct PlanCheck: ParsableCommand {
 
     private struct Answer: Encodable {
         let passed: Bool
-        let changes: [PlanReview.Change]
+        let changes: [PlanReview.ReviewedResource]
         let findings: [DNSFinding]
         let unmatched: [String]
     }

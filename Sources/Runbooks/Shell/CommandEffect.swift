@@ -1,7 +1,7 @@
 /// What a command changes, and with which program, apart from the backup that it takes its data from.
 ///
 /// Two ways to do the same thing make the same changes.
-struct Change: Hashable {
+struct CommandEffect: Hashable {
     /// The machine and the container, as far as they are written.
     private let place: [String]
     private let program: String
@@ -21,7 +21,7 @@ struct Change: Hashable {
     ]
 
     /// The changes of a script that is typed at a place; commands that only read make none.
-    static func all(in text: String, typedAt place: [String]) -> Set<Change> {
+    static func all(in text: String, typedAt place: [String]) -> Set<CommandEffect> {
         Set(
             ShellScript(text).commands.flatMap { command in
                 let calls = Call.all(in: command)
@@ -31,7 +31,9 @@ struct Change: Hashable {
                             !word.has(" ") && !calls.contains { $0.program.text == word }
                         }
                     }
-                return calls.compactMap { Change($0, place: place + route.filter { !$0.hasPrefix("-") }) }
+                return calls.compactMap {
+                    CommandEffect($0, place: place + route.filter { !$0.hasPrefix("-") })
+                }
             })
     }
 

@@ -25,7 +25,7 @@ package enum Aspect: Codable, Sendable, Hashable {
 }
 
 /// One way in which an item is not as it was.
-package enum Change: Sendable, Equatable {
+package enum ItemChange: Sendable, Equatable {
     case gone
     /// It no longer does this, or it is a service that is gone.
     case lostState(LabSurvey.State)

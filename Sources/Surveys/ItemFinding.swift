@@ -30,9 +30,9 @@ extension SurveyComparison {
     }
 
     /// One thing that is not as it was, or that is not known to be.
-    package struct Finding: Sendable, Equatable {
+    package struct ItemFinding: Sendable, Equatable {
         package let item: LabSurvey.Item
-        package var changes: [Change] = []
+        package var changes: [ItemChange] = []
         var doubt: Doubt?
         /// Whether its rows differ only in columns of which other cells change by themselves.
         var isInChangingColumns = false
@@ -128,7 +128,7 @@ extension SurveyComparison {
             }
         }
 
-        var gravity: Change.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
+        var gravity: ItemChange.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
         /// Whether only `schema: 4` counts it.
         var isExtra: Bool {
@@ -158,7 +158,7 @@ extension SurveyComparison {
     }
 }
 
-extension [SurveyComparison.Finding] {
+extension [SurveyComparison.ItemFinding] {
     /// Them with each sort once before any comes again, and the gravest first.
     ///
     /// A lost or replaced key comes before all else, and what anybody can make again comes last.
@@ -186,7 +186,7 @@ extension [SurveyComparison.Finding] {
         let sorts = Set(map(\.sort)).count
         var shown: [String] = []
         for var one in self {
-            one.changes = [Change](one.changes.prefix(1))
+            one.changes = [ItemChange](one.changes.prefix(1))
             let hasRoom = shown.count < sorts && shown.joined().count + one.words.count <= 200
             guard shown.count < 2 || hasRoom else { break }
             shown.append(one.words)
