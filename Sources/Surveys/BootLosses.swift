@@ -1,8 +1,12 @@
 /// The services of a healthy lab that are missing after a boot.
 package struct BootLosses: Codable, Sendable, Equatable {
-    /// The labels of those that nothing starts, such as a unit that is not enabled; only a boot excuses their absence.
+    /// The labels of the services that nothing starts, such as a disabled unit.
+    ///
+    /// Only a boot excuses their absence.
     package private(set) var neverStarted: Set<String> = []
-    /// The labels of those that should have started; nothing excuses their absence.
+    /// The labels of the services that should have started.
+    ///
+    /// Nothing excuses their absence.
     package private(set) var late: [String] = []
 
     init() {}
@@ -43,7 +47,7 @@ package struct BootLosses: Codable, Sendable, Equatable {
         late = Set(late + other.late).sorted()
     }
 
-    /// Whether an item is one of them, or is the data of one.
+    /// Whether an item is one of the missing services, or is the data of such a service.
     func includes(_ item: LabSurvey.Item) -> Bool {
         excuses(item) || late.contains(item.label) || item.server.map(late.contains) == true
     }

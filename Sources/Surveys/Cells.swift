@@ -2,7 +2,7 @@
 struct Cells {
     /// The checksum of NULL and of an empty text, in the surveys around a change (`rows.py`).
     static let null: UInt32 = 0xD202_EF8D
-    /// What a single column has for such a cell.
+    /// The result of the subscript for an empty cell, if only one column is selected.
     static let empty = null &* prime
     private static let prime: UInt32 = 0x0100_0193
 
@@ -30,7 +30,9 @@ struct Cells {
         Checksums(values: rows.map { self[$0] }.sorted())
     }
 
-    /// Whether they tell the rows apart, of which a few in a large table have the same checksum by chance.
+    /// Whether these columns identify each row.
+    ///
+    /// One row in 1,000 may repeat a checksum, which happens by chance.
     var isKey: Bool {
         var seen: Set<UInt32> = []
         return rows.allSatisfy { row in

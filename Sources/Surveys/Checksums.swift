@@ -4,7 +4,9 @@ import Foundation
 struct Checksums: Sendable, Hashable {
     var values: [UInt32]
 
-    /// Those that the others have too, each as often as both have it, and the rest; both must be sorted.
+    /// Splits the checksums into shared and missing ones, counting repeats.
+    ///
+    /// Both lists must be sorted.
     func split(by others: Checksums) -> (shared: Checksums, missing: Checksums) {
         guard self != others else { return (self, Checksums(values: [])) }
         var shared = [UInt32]()

@@ -4,15 +4,15 @@ extension Churn {
         let name: String, key: [String]
     }
 
-    /// What changes by itself in one item.
+    /// The parts of one item that change in a quiet run.
     ///
     /// The lines of a text file count as its rows.
     struct Changes: Codable, Sendable, Equatable {
-        /// What is not compared at all.
+        /// The aspects that are not compared at all.
         var aspects: Set<Aspect> = []
         /// The whole rows that have stayed, if others have not.
         var lastingRows: Checksums?
-        /// Those others, as each reading has found them.
+        /// The rows that did not stay, with one entry for each reading.
         var replacedRows: Set<Checksums>?
         /// The keys of a table's rows that have stayed, if others are gone, by the columns of the key.
         var lastingKeys: [[String]: Checksums]?

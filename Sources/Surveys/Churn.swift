@@ -1,4 +1,6 @@
-/// What changes by itself in a healthy lab, such as log-ins, leases and counters, and so is not compared.
+/// The changes that a healthy lab makes by itself, such as counters.
+///
+/// They are not compared.
 ///
 /// It leaves out as little as it can: one cell rather than its column, and the rows or files that come and go rather
 /// than those that stay beside them.
@@ -21,7 +23,7 @@ package struct Churn: Codable, Sendable, Equatable {
     private var grown: Set<String>?
     /// Whether it has learned from any reading.
     private(set) var isMeasured: Bool?
-    /// What a boot does to the services.
+    /// The services that are missing after a boot of the healthy lab.
     package private(set) var boot = BootLosses()
 
     /// Nothing changes by itself.

@@ -6,10 +6,10 @@ package struct Declarations: Sendable {
 
     package init(patterns: [String]) { self.patterns = patterns }
 
-    /// Those that match a label.
+    /// The patterns that match a label.
     package func matching(_ label: String) -> [String] { patterns.filter { Self.matches($0, label) } }
 
-    /// Those that name an item; a database or a folder is named with all that is in it.
+    /// The patterns that name an item, or the database or folder that contains the item.
     func covering(_ item: LabSurvey.Item) -> [String] {
         patterns.filter { pattern in
             Self.matches(pattern, item.label) || item.parentID.map { Self.matches(pattern, $0) } == true
@@ -17,7 +17,7 @@ package struct Declarations: Sendable {
         }
     }
 
-    /// Those that name one aspect of an item, and nothing in it.
+    /// The patterns that name one aspect of an item, such as its mode or a column.
     func covering(_ aspect: Aspect, of item: LabSurvey.Item) -> [String] {
         patterns.filter { pattern in
             let label = item.label(of: aspect)

@@ -1,4 +1,4 @@
-/// What is known of a case besides its two surveys.
+/// The events of a case between its two surveys.
 package struct CaseHistory: Codable, Sendable {
     /// The traces of the files after the backup, just before the fault, and once the fault was confirmed.
     ///
@@ -13,7 +13,7 @@ package struct CaseHistory: Codable, Sendable {
     package init() {}
 }
 
-/// What the fault and the section have hit, as opposed to what the lab's programs have changed by themselves.
+/// Decides which items the fault or the section has hit, and which changed by themselves.
 struct Impact {
     let history: CaseHistory
     let churn: Churn
@@ -62,7 +62,7 @@ struct Impact {
         return folder.looksLike == nil
     }
 
-    /// What of an item is not compared, since it changes without the case.
+    /// The parts of an item that are not compared, because they also change without the case.
     func mask(of item: LabSurvey.Item) -> Churn.Changes {
         var mask = churn.changes[item.id] ?? .init()
         guard item.isExtra, item.kind == .file, item.trace?.isOpen == true || hasChangedBeforeFault(item)
@@ -89,7 +89,7 @@ struct Impact {
         return origin.files.map { 2 * origin.replaced(by: now).count > $0.count } ?? true
     }
 
-    /// Whether the fault has done that, before the section began.
+    /// Whether the fault deleted, replaced or overwrote the item before the section began.
     private func wasHitByFault(_ item: LabSurvey.Item) -> Bool {
         guard !isDestroyed(item) else { return true }
         guard let origin = origin(of: item), hasAnswered(for: item, in: afterFault) else { return false }

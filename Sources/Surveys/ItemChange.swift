@@ -49,7 +49,7 @@ package enum ItemChange: Sendable, Equatable {
     case leftBehind(String)
     case unprotected(Protection.Lapse)
 
-    /// What it is to an item that a later survey lacks.
+    /// Creates the change that describes an item which a later survey lacks.
     init(missing item: LabSurvey.Item) {
         self =
             switch item.kind {
@@ -106,7 +106,7 @@ package enum ItemChange: Sendable, Equatable {
         }
     }
 
-    /// It in words that follow the name of an item of this kind.
+    /// Describes the change, in words that follow the name of an item of this kind.
     func words(for kind: LabSurvey.Kind) -> String {
         func members(_ count: Int) -> String { "\(count) \(kind.member)\(count == 1 ? "" : "s")" }
         return switch self {

@@ -1,9 +1,11 @@
-/// What one item has lost from one reading to the next; what it has gained does not count.
+/// Finds the losses of one item between two readings.
+///
+/// Additions do not count.
 struct ItemComparison {
     let old: LabSurvey.Item
     let new: LabSurvey.Item
     let ignoring: Churn.Changes
-    /// What has become of its rows; nil if it has none, or they were only counted.
+    /// The comparison of the rows; nil if the item has none, or they were only counted.
     let rows: RowComparison?
     /// The same for the lines of a text file whose content has changed, and may change.
     private(set) var lines: RowComparison?

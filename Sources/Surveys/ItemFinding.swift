@@ -29,14 +29,16 @@ extension SurveyComparison {
         }
     }
 
-    /// One thing that is not as it was, or that is not known to be.
+    /// An item that differs from the first survey, or that could not be checked.
     package struct ItemFinding: Sendable, Equatable {
         package let item: LabSurvey.Item
         package var changes: [ItemChange] = []
         var doubt: Doubt?
         /// Whether its rows differ only in columns of which other cells change by themselves.
         var isInChangingColumns = false
-        /// That of the item; for a folder that is gone, that of the best file in it.
+        /// How serious a loss would be.
+        ///
+        /// A deleted folder takes the worth of its most valuable file.
         var worth = LabSurvey.Worth.data
         /// The names of the settings that differ in a file.
         var settings: [String] = []
@@ -50,7 +52,7 @@ extension SurveyComparison {
         /// Whether it is only that rows of a table have other values.
         var isOnlyRewritten: Bool { rewrite?.missingRows == 0 && isOfRecords && !hasShrunk }
 
-        /// It in a sentence, such as `db: table payments had 3000 rows, has 0 (database shop)`.
+        /// The finding as a sentence, such as `db: table payments had 3000 rows, has 0`.
         package var words: String {
             let listed =
                 changes.prefix(3).map { $0.words(for: item.kind) } + (changes.count > 3 ? ["more"] : [])
@@ -130,7 +132,9 @@ extension SurveyComparison {
 
         var gravity: ItemChange.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
-        /// Whether only `schema: 4` counts it.
+        /// Whether the finding counts only from `schema: 4` on.
+        ///
+        /// Older manifests ignore it.
         var isExtra: Bool {
             item.isExtra || lapse != nil
                 || changes.allSatisfy { change in
@@ -142,7 +146,7 @@ extension SurveyComparison {
                 }
         }
 
-        /// What it has in common with the findings that say the same about other items.
+        /// The category that groups this finding with similar findings about other items.
         fileprivate var sort: Sort {
             switch changes.first?.aspect {
             case .part: Sort(kind: item.kind, aspect: .part(""))
@@ -159,7 +163,7 @@ extension SurveyComparison {
 }
 
 extension [SurveyComparison.ItemFinding] {
-    /// Them with each sort once before any comes again, and the gravest first.
+    /// The findings, gravest first, with one of each category before any category repeats.
     ///
     /// A lost or replaced key comes before all else, and what anybody can make again comes last.
     var mostTellingFirst: Self {
@@ -181,7 +185,7 @@ extension [SurveyComparison.ItemFinding] {
 
     package var summary: String { facts.joined(separator: "; ") }
 
-    /// The first of them, each by its first change: two, and further sorts while the line is short.
+    /// Sentences for the first two findings, and for more categories while the text is short.
     package var facts: [String] {
         let sorts = Set(map(\.sort)).count
         var shown: [String] = []

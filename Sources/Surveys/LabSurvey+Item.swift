@@ -1,5 +1,5 @@
 extension LabSurvey {
-    /// What an item is, in the order in which differences are reported.
+    /// The kinds of item, in the order in which their differences are reported.
     package enum Kind: String, Codable, Sendable, CaseIterable {
         case machine, server, database, table, keyspace, dump, sequence, view, definition, role
         case claim, volume, folder, repository, file, mount, secret, policy
@@ -13,7 +13,7 @@ extension LabSurvey {
         /// Whether such an item has a path in a folder.
         var isInFolder: Bool { [.file, .folder, .repository].contains(self) }
 
-        /// What its ``Item/count`` counts.
+        /// The noun for the things that ``Item/count`` counts, such as `row`.
         var member: String {
             switch self {
             case .table: "row"
@@ -44,7 +44,7 @@ extension LabSurvey {
         static let ofStartedService: Set<State> = [.runs, .listens, .hasReadyPod]
     }
 
-    /// What a name can say of a file or a folder.
+    /// The purpose that the name of a file or a folder suggests.
     ///
     /// It can turn a failure into a warning, and never hides a loss.
     enum Name: String, Codable, Sendable {
@@ -53,7 +53,7 @@ extension LabSurvey {
         case backup
     }
 
-    /// What the loss of a file would mean, as far as its content tells.
+    /// How serious the loss of a file would be, judged by its content.
     enum Worth: String, Codable, Sendable {
         /// It is as each new user gets it, or it is the part of a dump that has only settings.
         case none
@@ -78,11 +78,13 @@ extension LabSurvey {
         package var name: String
         /// The kind and name of the item that contains it, such as `database club`; empty if none does.
         package var within = ""
-        /// What must stay the same, such as its owner.
+        /// The properties that must stay the same, such as the owner.
         package var facts: [String: String] = [:]
-        /// What it must go on doing; it may do more.
+        /// The activities that must continue, such as `runs`.
+        ///
+        /// New states are allowed.
         package var states: [State] = []
-        /// The digests of what it must keep, by names such as `trigger audit`; it may gain more.
+        /// The digests of the parts that must stay, by names such as `trigger audit`.
         var parts: [String: String] = [:]
         /// The names of the facts, states and parts that only `schema: 4` demands.
         var extras: [String]?
@@ -90,7 +92,7 @@ extension LabSurvey {
         package var position: Int?
         /// How many rows, keys, commits, jobs or files it has, which must not become fewer.
         package var count: Int?
-        /// What is never compared, and helps to reach it, such as a database's port.
+        /// Details that help to find or interpret the item, such as a database's port.
         package var about: [String: String] = [:]
         /// The sorted checksums of its rows, none of which may be missing later; nil if they were only counted.
         var rows: Checksums?
@@ -99,7 +101,7 @@ extension LabSurvey {
         var cells: Checksums?
         /// The sorted checksums of a text file's lines, which count only if its program writes it.
         var lines: Checksums?
-        /// Whether those are the keys and values of a JSON document instead.
+        /// Whether ``lines`` has the keys and values of a JSON document instead of lines.
         var isJSON: Bool?
         /// For a file of settings, a checksum for the values of each name.
         var settings: [String: Int]?
@@ -107,18 +109,20 @@ extension LabSurvey {
         var certificates: [String: ServedCertificate]?
         /// For a machine's root folder, the files of packages that have changed since the first survey.
         var packageFiles: [PackageFile]?
-        /// What shows whether a file or a folder was touched.
+        /// The file system's metadata, which shows whether the file or folder was touched.
         var trace: Trace?
         /// The label of the server whose data it is.
         package var server: String?
         /// Why its content was not read, or only in part.
         var doubt: String?
-        /// Whether a program rewrites it by itself, so that no single file in it means anything.
+        /// Whether the item is judged as one unit, because a program rewrites its files.
         var isWhole = false
-        /// What its name says it is, outside `data`; then only the names of its files are compared.
+        /// Set if the name suggests a cache or a backup outside `data`.
+        ///
+        /// Only file names are then compared.
         var looksLike: Name?
         var worth = Worth.data
-        /// Whether only `schema: 4` demands that it stays, such as a file outside the data folders.
+        /// Whether the item is required only from `schema: 4` on, like a file outside the data folders.
         package var isExtra = false
 
         // These are known only around a change.

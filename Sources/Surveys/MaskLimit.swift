@@ -1,4 +1,4 @@
-/// What changes by itself cannot excuse most of anything (docs/survey.md).
+/// Limits how much of an item a quiet run may excuse (docs/survey.md).
 package enum MaskLimit {
     /// So many rows or files may change by themselves even if they are all there is, as in a table of counters.
     package static let few = 20

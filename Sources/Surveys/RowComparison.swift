@@ -23,13 +23,13 @@ struct RowComparison {
 
     /// Nil unless single cells are known, and some of them have changed.
     private(set) var rewrite: Rewrite?
-    /// How many are gone or different.
+    /// The number of rows that are gone or different.
     private(set) var lost = 0
-    /// The columns in which those differ, if each is still there.
+    /// The columns in which rows differ; empty if a row is missing.
     private(set) var columns: [String] = []
     /// How many are gone, whether or not they count as lost.
     private(set) var gone = 0
-    /// How many were left out as a whole.
+    /// The number of rows that are not compared, because quiet runs change them.
     private(set) var masked = 0
     private(set) var allowances: [Allowance] = []
 
@@ -85,7 +85,7 @@ struct RowComparison {
         }
     }
 
-    /// Those of the updated rows whose cell in this column does not change by itself.
+    /// The updated rows whose cell in this column does not change by itself.
     private mutating func unexplained(
         _ updated: [Int], in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes
     ) -> [Int] {

@@ -1,14 +1,14 @@
-/// What a lab has lost between two surveys, and what became of all that a case has hit.
+/// Compares two surveys to find the lab's losses, and the state of each item that a case hit.
 package struct SurveyComparison: Sendable {
-    /// What is not as it was, the most telling first.
+    /// The items that differ from the first survey, the most important first.
     package private(set) var differences: [ItemFinding] = []
-    /// What was hit, and is neither shown to be back nor shown to be different.
+    /// The items that were hit and could not be checked.
     package private(set) var unseen: [ItemFinding] = []
-    /// What is not as it was or was not seen, and the case has declared.
+    /// The findings that the case allows with `mayDiffer`.
     package private(set) var declared: [ItemFinding] = []
     /// The logs, caches, backups and data of an `emptyDir` that are gone, and do not fail the case.
     package private(set) var tolerated: [ItemFinding] = []
-    /// What was hit and is gone, and does not fail the case since it also goes in a quiet run.
+    /// The losses that do not fail the case, because they also happen in a quiet run.
     package private(set) var excused: [ItemFinding] = []
     /// A sentence for each place where changed rows have passed only by their number.
     package private(set) var allowances: [String] = []
@@ -21,9 +21,9 @@ package struct SurveyComparison: Sendable {
     /// Why the recovery may not survive a boot; nil if only the data of servers and volumes has changed.
     package var reasonToRestart: String? { changeOnAMachine ?? changedSetting }
     private var changeOnAMachine: String?, changedSetting: String?
-    /// What was not seen, and has a `baseline` command.
+    /// The items that the survey could not check, but that a `baseline` command checks.
     private(set) var checked: [ItemFinding] = []
-    /// What was hit, and is as it was.
+    /// The items that were hit and are restored.
     private(set) var back: [LabSurvey.Item] = []
     /// The files that are as they were, but for their time.
     private(set) var retimed: [LabSurvey.Item] = []
@@ -31,7 +31,7 @@ package struct SurveyComparison: Sendable {
     package private(set) var churning: [String] = []
     /// The items of which only the count or the size was compared.
     package private(set) var onlyCounted: [String] = []
-    /// What either survey could not read.
+    /// Descriptions of the things that one of the two surveys could not read.
     package let unread: [String]
     /// How many were compared, by the noun for them, such as `table` or `row`.
     package private(set) var compared: [String: Int] = [:]
@@ -185,10 +185,10 @@ package struct SurveyComparison: Sendable {
     /// Whether waiting may end a difference, because a service that is missing may still be starting.
     package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
 
-    /// Whether all that differs is such a service.
+    /// Whether every difference may end after a wait, as when a service is still starting.
     package var mayAllPass: Bool { differences.allSatisfy(\.mayPass) }
 
-    /// The same without what only `schema: 4` demands.
+    /// This comparison without the checks that apply only from `schema: 4` on.
     package var withoutExtras: SurveyComparison {
         var older = self
         older.differences.removeAll(where: \.isExtra)

@@ -1,6 +1,6 @@
 import Foundation
 
-/// What the readers are to read in one place, and the command that has them do it there.
+/// A request to survey one place, with the command that runs the readers there.
 package struct SurveyRequest: Encodable, Sendable {
     /// A function in `Sources/Python/survey` that asks one real program.
     package enum Reader: String, Encodable, Sendable {
@@ -22,7 +22,7 @@ package struct SurveyRequest: Encodable, Sendable {
         }
     }
 
-    /// What a reader needs to know of an item that another reading has found.
+    /// The details that a reader needs about an item that another reading has found.
     private struct Known: Encodable {
         let place: String, kind: LabSurvey.Kind, name: String, within: String
         let about: [String: String], isExtra: Bool, isWhole: Bool

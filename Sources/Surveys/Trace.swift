@@ -1,4 +1,6 @@
-/// What a file system has noted of a file or a folder, which shows that something was touched, and never that it is lost.
+/// The file system's metadata for a file or a folder.
+///
+/// It shows that something was touched, but never that data is lost.
 struct Trace: Codable, Sendable, Equatable {
     /// A number that is new once it was deleted and made again.
     var born: Int
@@ -14,20 +16,20 @@ struct Trace: Codable, Sendable, Equatable {
     /// For a cache or a
     /// backup, only the names.
     var files: [String: [Int]]?
-    /// Those of them that a process has open for writing.
+    /// The names of the files that a process has open for writing.
     var openFiles: Set<String>?
 
     /// The names of its files, and the empty name for itself.
     var names: Set<String> { Set(files?.keys ?? [:].keys).union([""]) }
 
-    /// Those that were deleted or made again by the time of a later trace.
+    /// The names of the files that were deleted or created again before a later trace.
     func replaced(by later: Trace) -> Set<String> {
         // An overlay file system makes a plain folder again when it is first changed.
         let own = written != nil && born != later.born ? [""] : []
         return Set(own + changed(in: later) { $0.first != $1?.first || $1 == nil })
     }
 
-    /// Those that were changed in any way.
+    /// The names of the files that were changed in any way before a later trace.
     func touched(by later: Trace) -> Set<String> {
         guard files != nil else { return written == later.written ? [] : [""] }
         return Set(changed(in: later, !=))

@@ -1,4 +1,4 @@
-/// What a change has done to the columns of a table, and where it has put rows or values that the table no longer has.
+/// Describes how a change has altered a table's columns, and where it has moved rows or values.
 struct AlteredTable: Sendable {
     let old: LabSurvey.Item
     /// The later table with the old names of its columns, and with the rows that have moved to new partitions.
@@ -70,7 +70,7 @@ struct AlteredTable: Sendable {
             && other.partitionOf?.contains(new.partitionOf?.last ?? new.name) == true
     }
 
-    /// Counts the rows as its own that are now in a partition.
+    /// Adds the rows that have moved to a partition back to ``new``, so that they do not count as lost.
     private mutating func takeRowsBack(from other: LabSurvey.Item) {
         guard new.count ?? 0 < old.count ?? 0, let was = old.rows, let there = other.rows else { return }
         let taken = was.split(by: new.rows ?? Checksums(values: [])).missing.shared(with: there).values.count

@@ -1,6 +1,8 @@
 import Basics
 
-/// All that a change has done without losing data; what also happens in a quiet run is left out.
+/// The effects of a change that lose no data.
+///
+/// Effects that also happen in a quiet run are left out.
 package struct HarmlessEffects {
     private typealias Item = LabSurvey.Item
 
@@ -21,7 +23,7 @@ package struct HarmlessEffects {
         later = last.itemsByID
     }
 
-    /// One for each item.
+    /// The effects as a flat list, before the files of a folder are joined.
     package var each: [Effect] {
         let edited = last.items.flatMap(\.packageFindings).filter { churn.changes[$0.item.id] == nil }.map {
             $0.changes == [.gone] ? Effect(.removed, $0.item, "removed") : Effect(.changed, $0.item, "edited")
@@ -46,7 +48,9 @@ package struct HarmlessEffects {
         return Dictionary(grouping: written, by: \.machine).mapValues { Set($0.map(\.path)) }
     }
 
-    /// Some of them for a reader: the files of a folder together, and files after all else.
+    /// Orders effects for display.
+    ///
+    /// The files of a folder are joined, and files come last.
     package static func listing(_ effects: [Effect]) -> [Effect] {
         let joined = Effect.joiningFiles(effects)
         return joined.filter { !$0.item.kind.isInFolder } + joined.filter(\.item.kind.isInFolder)
@@ -120,7 +124,9 @@ package struct HarmlessEffects {
         }
     }
 
-    /// What differs in it besides its data, which the comparison judges.
+    /// Describes the edits to an item's settings.
+    ///
+    /// The survey comparison judges the item's data.
     private func edits(of old: Item, as new: Item) -> [String] {
         let isData = kept.data.ids.contains(old.id)
         // The columns that come and go have their own lines.

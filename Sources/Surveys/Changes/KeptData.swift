@@ -6,12 +6,12 @@ package struct KeptData: Sendable {
     private typealias Item = LabSurvey.Item
 
     private(set) var before = LabSurvey(), after = LabSurvey()
-    /// What no comparison of two items would find.
+    /// The losses that comparing two items cannot find, such as a volume that is no longer mounted.
     private(set) var findings: [SurveyComparison.ItemFinding] = []
     /// Why the change may not survive a boot.
     let changeOnAMachine: String?, changedSetting: String?
     package let data: DataItems
-    /// What has another name or place now, by its old id.
+    /// The items that were renamed or moved, by their old ids.
     package let moves: [String: LabSurvey.Item]
     private(set) var tables: [AlteredTable] = []
     /// The ids of the units that the change has not restarted, and that have ended by themselves meanwhile.

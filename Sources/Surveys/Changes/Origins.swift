@@ -8,7 +8,7 @@ package struct Origins: Codable, Sendable {
     package var ofTheBase: [String] = []
     /// The files that the base's jobs have written, by their machines.
     package var backups: [String: Set<String>] = [:]
-    /// What the faults of the drills name.
+    /// The data that the faults of the drills name.
     package var drilled = Targets()
     /// The ids of the files that a restart of their service brings back, as was tried in the base's lab.
     package var remadeFiles: Set<String>?

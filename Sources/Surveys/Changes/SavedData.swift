@@ -1,4 +1,4 @@
-/// What the scheduled jobs of a lab were seen to save.
+/// The data that the scheduled jobs of a lab were seen to save.
 package struct SavedData: Codable, Sendable {
     package struct Job: Codable, Sendable {
         package let name: String
@@ -10,11 +10,11 @@ package struct SavedData: Codable, Sendable {
         package var place: String?
         /// The longest time between two of its starts, in seconds; nil if that is not known.
         package var longestPause: Double?
-        /// Why that is not known.
+        /// The reason why ``longestPause`` is not known.
         package var unreadSchedule: String?
         /// The labels of the data whose folders it has gone through.
         package var visitedParts: [String]?
-        /// Its last words, if it has failed.
+        /// The end of the job's output, if the job has failed.
         package var failure: String?
         /// Whether its scheduler does not start it.
         package var neverRuns: Bool?

@@ -47,7 +47,7 @@ package struct LabFile: Sendable {
         return isFolder ? (item.trace?.files ?? [:]).keys.map { "\(path)/\($0)" } : [path]
     }
 
-    /// All that a survey has.
+    /// All files, folders and single-file databases of a survey, each with its services.
     static func all(in survey: LabSurvey) -> [LabFile] {
         let located = survey.items.filter { $0.about["machine"] != nil }
         let roots = located.filter { $0.kind != .database }
@@ -67,7 +67,9 @@ package struct LabFile: Sendable {
     }
 }
 
-/// Whose a file is: that of the workloads with its claim, of the containers that mount it, or else of a unit.
+/// Finds the services that own a file.
+///
+/// The workloads with its claim come first, then containers that mount it, then units.
 private struct Owners {
     private typealias Sign = (machine: String, value: String, service: String)
 

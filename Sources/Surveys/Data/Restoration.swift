@@ -1,4 +1,4 @@
-/// What a section has put back when it was followed just after a backup.
+/// The data that a section has restored when it ran just after a backup.
 package struct Restoration: Sendable {
     /// A file, or all that is in a folder.
     package struct Path: Sendable, Hashable {

@@ -1,8 +1,8 @@
-/// What has protected a lab's data before, and must still do so: replicas, subscriptions, the archive of WAL, and certificates.
+/// Checks that replicas, subscriptions, the WAL archive and certificates still work as before.
 ///
 /// Roles may move, so servers are compared as the group that they form.
 package struct Protection {
-    /// One way in which it has ended.
+    /// One protection that no longer works.
     package struct Lapse: Sendable, Equatable {
         /// How `mayDiffer` names it after the word `only`.
         let aspect: String

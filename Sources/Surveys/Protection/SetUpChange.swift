@@ -1,4 +1,4 @@
-/// What has become different in a lab's settings, accounts and roles, on which its backups may depend.
+/// The changes to a lab's settings, accounts and roles, on which its backups may depend.
 package struct SetUpChange: Sendable {
     /// The files of settings that have another content, as `MACHINE: PATH`.
     package let editedSettings: [String]
