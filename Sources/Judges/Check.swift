@@ -1,7 +1,9 @@
 import Evidence
 import Surveys
 
-/// One question that is asked of every record, whether it is of a recovery, a change or a fidelity gate.
+/// One step of judging a case.
+///
+/// Every check runs on the record of a recovery, a change or a fidelity gate.
 protocol Check {
     /// Judges a case, and adds its notes and warnings to the verdict.
     ///
@@ -9,30 +11,34 @@ protocol Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult
 }
 
-/// What one check has found.
+/// The outcome of one check.
 struct CheckResult {
-    /// Its name among the verdict's checks; nil if it is not listed there.
+    /// The name under which the verdict lists the check; nil if the verdict does not list it.
     var name: String?
     var objections: [Objection] = []
-    /// What was seen if there is no objection; nil if nothing was checked.
+    /// The text that the verdict shows if there is no objection; nil if nothing was checked.
     var success: String?
-    /// The entries of `mayDiffer` that have excused something.
+    /// The entries of `mayDiffer` that matched a difference, and so allowed it.
     var usedDeclarations: [String] = []
-    /// False if the manifest's schema is older than this check, so that its objections only warn.
+    /// False if the manifest's schema is older than this check.
+    ///
+    /// The objections are then only warnings.
     var isEnforced = true
 
-    /// Its line among the verdict's checks.
+    /// The entry for the verdict's list of checks; nil if the check is not listed.
     var entry: Verdict.Check? {
         guard isEnforced, let name, let seen = objections.gravest?.finding ?? success else { return nil }
         return Verdict.Check(name: name, holds: objections.isEmpty, seen: seen)
     }
 }
 
-/// A record with the comparisons of its surveys, which take time and which several checks need.
+/// A case's record, together with the comparisons of its surveys.
+///
+/// The comparisons are slow and several checks need them, so they are made once, here.
 struct JudgedCase {
     let record: CaseRecord
     let surveys: [SurveyCheck]
-    /// What a change has done; nil for a recovery, and if the lab was not surveyed.
+    /// The effects of the change; nil for a recovery, and if the lab was not surveyed.
     let summary: ChangeSummary?
 
     init(_ record: CaseRecord) {
@@ -41,19 +47,22 @@ struct JudgedCase {
         summary = ChangeSummary(of: record, comparisons: surveys.map(\.all))
     }
 
+    /// The differences that the user has allowed with `mayDiffer`.
     var declarations: Declarations { Declarations(patterns: record.rules?.mayDiffer ?? []) }
 
     var isChange: Bool { record.change != nil }
 
-    /// False for a change under an older schema, which only its health and its ledger can fail.
+    /// False for a change under an older schema.
+    ///
+    /// Only the health checks and the ledger can fail such a change.
     var isEnforced: Bool { record.change?.isEnforced ?? true }
 
     var hasDifferences: Bool { surveys.contains { !$0.found.differences.isEmpty } }
 
-    /// What the survey after the jobs or the reboot has found.
+    /// The objections of the later survey, which follows the scheduled jobs or the reboot.
     var laterObjections: [Objection] { surveys.dropFirst().flatMap(\.objections) }
 
-    /// Whether the reboot is to blame for one of those.
+    /// Whether the reboot caused the given objection, which is one of ``laterObjections``.
     func isDueToBoot(_ objection: Objection) -> Bool {
         guard record.rebooted != nil, destructiveJobs.isEmpty else { return false }
         return isChange ? objection.result == .failed : objection.cause != .notSeen
@@ -61,9 +70,9 @@ struct JudgedCase {
 }
 
 extension Objection {
-    /// Its reason without the next step.
+    /// The reason as one line, without the advice on what to do next.
     var finding: String { explanation.lines.joined(separator: "; ") }
 
-    /// Whether it is from a phase that comes after the lab has become healthy and its writes were read back.
+    /// Whether the objection comes from a phase that runs after the health checks and the ledger check.
     var isOfLaterPhase: Bool { [.survey, .backup, .login, .restart, .answers].contains(cause) }
 }

@@ -3,11 +3,13 @@ package import Evidence
 
 /// One reason why a case does not pass.
 package struct Objection: Error, Codable, Sendable, Equatable, Explained, CustomStringConvertible {
-    /// A span of the case that was too short for something to happen.
+    /// A period in which the case waited for something that did not happen in time.
     package struct Wait: Codable, Sendable, Equatable {
-        /// In seconds since the start of the case.
+        /// The start and the end of the wait, in seconds since the start of the case.
         let span: ClosedRange<Double>
-        /// If the host has taken so many seconds of it, the runbook is not to blame.
+        /// The seconds that were missing.
+        ///
+        /// If the host delayed the case this long, the runbook is not blamed.
         let lacking: Double
 
         /// - Parameter lacking: By default, half of the span.
@@ -20,11 +22,15 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     package internal(set) var result: Verdict.Result
     package var cause: Verdict.Cause
     package var explanation: Explanation
-    /// How many of its facts repeat the findings that the verdict's survey lists.
+    /// The number of facts in the explanation that are also listed in the verdict's survey.
     var listedFacts: Int?
-    /// The reason in words that quote nothing from the lab, for a case with real backups.
+    /// A version of the explanation that quotes no output of the lab.
+    ///
+    /// A case with real backups uses it.
     var withoutOutput: Explanation?
-    /// The wait that has expired, if that is all that went wrong.
+    /// The wait that timed out.
+    ///
+    /// It is set only if the timeout is the only thing that went wrong.
     package private(set) var wait: Wait?
 
     package static func failed(
@@ -44,25 +50,25 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     package var reason: String { explanation.sentence }
     package var description: String { reason }
 
-    /// The same after some words that say when it was found.
+    /// Returns a copy whose reason begins with the given words, such as `after a boot, `.
     package func led(by words: String) -> Self {
         var longer = self
         longer.explanation.lead = words + explanation.lead
         return longer
     }
 
-    /// The same, if it was found only after the machines were restarted.
+    /// Returns a copy that says that the problem appeared only after the machines were restarted.
     package func afterBoot(in record: CaseRecord) -> Self {
-        var later = led(
-            by: result == .failed ? "\(record.subject) does not survive a boot: " : "after a boot, ")
+        let words = result == .failed ? "\(record.subject) does not survive a boot: " : "after a boot, "
+        var later = led(by: words)
         later.cause = .restart
         later.withoutOutput = nil
         return later
     }
 
-    /// The same without a word that may quote a real backup.
+    /// A copy without any text that could quote a real backup.
     package var withheld: Self {
-        let general =
+        let generalReason =
             switch cause {
             case .section: "the section could not be followed"
             case .health: "the lab is not as before the fault"
@@ -79,7 +85,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
             default: "the drill ended early"
             }
         var plain = self
-        plain.explanation = withoutOutput ?? Explanation([general])
+        plain.explanation = withoutOutput ?? Explanation([generalReason])
         plain.explanation.facts.append("output is withheld, since it may quote the backup")
         plain.explanation.next = "git config \(CaseRecord.outputSetting) true"
         if withoutOutput == nil { plain.listedFacts = nil }
@@ -88,6 +94,6 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
 }
 
 extension [Objection] {
-    /// The one that decides: the first that fails the case, or else the first of all.
+    /// The objection that decides the result: the first that fails the case, or the first in the list if none does.
     package var gravest: Objection? { first { $0.result == .failed } ?? first }
 }

@@ -3,14 +3,16 @@ import Evidence
 import Questions
 import Surveys
 
-/// Decides whether all that worked in the base still works, and all that was refused there is still refused.
+/// Checks that the requests that worked in the base still work, and that refused requests are still refused.
 struct AnswersCheck: Check {
-    /// So many lost answers are named in a reason, and a port with more is declared as a whole.
-    private static let few = 4
+    /// The largest number of answers that a reason lists.
+    ///
+    /// If more answers than this fail on one port, the advice is to declare the whole port.
+    private static let listLimit = 4
 
     private let judged: JudgedCase
     private let asked: AnswersRecord
-    /// One for each round.
+    /// The comparison of each round with the base.
     private let comparisons: [AnswerComparison]
 
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
@@ -25,24 +27,30 @@ struct AnswersCheck: Check {
             isEnforced: judged.isEnforced && judged.record.rules?.accountsForDamage == true)
     }
 
-    /// Those of all rounds, each once; in a lab that is not healthy, lost answers would only repeat that.
+    /// The differences of all rounds, without duplicates.
+    ///
+    /// If the lab is not healthy, lost answers are no news. Then only newly opened access is returned.
     private var differences: [AnswerDifference] {
         var found: [AnswerDifference] = []
         for comparison in comparisons {
             found += comparison.differences.filter { new in
-                !found.contains { $0.answer.label == new.answer.label && $0.weight == new.weight }
+                !found.contains { known in
+                    known.answer.label == new.answer.label && known.weight == new.weight
+                }
             }
         }
-        found.removeAll { $0.answer.kind == .error && !lasts($0.answer) }
+        found.removeAll { $0.answer.kind == .error && !isPersistent($0.answer) }
         return found.filter { judged.record.holds || $0.weight == .opened }
     }
 
-    /// Whether an error is in each round, since a service may log one after one start and not after the next.
+    /// Whether a logged error appears in every round.
     ///
-    /// The base is watched only briefly. So for a service that logs errors there too, a single round is not enough.
-    private func lasts(_ error: Answer) -> Bool {
-        let isEnough = asked.rounds.count > 1 || !asked.base.hasErrors(in: error.label)
-        return isEnough && asked.rounds.allSatisfy { $0.answers.has(error) }
+    /// A service may log an error after one start but not the next.
+    ///
+    /// The base is watched only briefly. So if the service also logs errors in the base, at least two rounds are needed.
+    private func isPersistent(_ error: Answer) -> Bool {
+        let hasEnoughRounds = asked.rounds.count > 1 || !asked.base.hasErrors(in: error.label)
+        return hasEnoughRounds && asked.rounds.allSatisfy { $0.answers.has(error) }
     }
 
     private func isDeclared(_ difference: AnswerDifference) -> Bool {
@@ -56,39 +64,54 @@ struct AnswersCheck: Check {
             ? "the base has nothing that could be asked" : "asked before and after: \(summary)"
     }
 
+    /// The objection to the answers that are worse than in the base, and that `mayDiffer` does not allow.
     private var failure: Objection? {
         let failures = differences.filter { $0.isFailure && !isDeclared($0) }
         guard let first = failures.first else { return nil }
-        var facts = failures.prefix(Self.few).map(\.sentence)
-        if failures.count > Self.few { facts.append("\(failures.count - Self.few) more answers differ") }
-        let failedRounds = comparisons.indices.filter { round in
-            comparisons[round].differences.contains { $0.isFailure && $0.answer.label == first.answer.label }
-        }
+        var facts = failures.prefix(Self.listLimit).map(\.sentence)
+        let unlistedCount = failures.count - Self.listLimit
+        if unlistedCount > 0 { facts.append("\(unlistedCount) more answers differ") }
+        let failedRounds = rounds(failing: first.answer)
         if failedRounds.last != comparisons.indices.last {
             facts.append("a reboot puts that right, so the change may lack a restart")
         }
-        // A busy host explains a missing answer, but not a wrong one.
+        // A busy host can explain a missing answer, but not a wrong answer.
         let areSilent = failures.allSatisfy { $0.answer.outcome == .silent }
-        return Objection.failed(
+        let firstFailedRound = failedRounds[0]
+        let objection = Objection.failed(
             .answers, Explanation(facts, next: advice(on: failures)),
-            after: areSilent ? asked.rounds[failedRounds[0]].wait : nil
-        ).led(by: failedRounds[0] > 0 ? "after the jobs and a boot, " : "")
+            after: areSilent ? asked.rounds[firstFailedRound].wait : nil)
+        return objection.led(by: firstFailedRound > 0 ? "after the jobs and a boot, " : "")
     }
 
+    /// Returns the indices of the rounds in which the answer with this label is a failure.
+    private func rounds(failing answer: Answer) -> [Int] {
+        comparisons.indices.filter { round in
+            comparisons[round].differences.contains { difference in
+                difference.isFailure && difference.answer.label == answer.label
+            }
+        }
+    }
+
+    /// The objection that a request which the base answered could not be sent again.
     private var doubt: Objection? {
         let unasked = comparisons.flatMap(\.unasked).map(\.words).distinct
         guard !unasked.isEmpty, judged.record.holds else { return nil }
         return .unproven(.answers, "what the base has answered could not be asked again: \(unasked.inWords)")
     }
 
+    /// Returns the entry of `mayDiffer` that would allow a failure: its own label, or the label of its whole port.
+    private func entry(allowing failure: AnswerDifference, among failures: [AnswerDifference]) -> String {
+        let countAtSamePort = failures.count { $0.answer.portLabel == failure.answer.portLabel }
+        guard failure.weight == .lost, countAtSamePort > Self.listLimit, let port = failure.answer.portLabel
+        else {
+            return failure.answer.label
+        }
+        return port
+    }
+
     private func advice(on failures: [AnswerDifference]) -> String {
-        let entries = failures.map { failure in
-            let atSamePort = failures.count { $0.answer.portLabel == failure.answer.portLabel }
-            guard failure.weight == .lost, atSamePort > Self.few, let port = failure.answer.portLabel else {
-                return failure.answer.label
-            }
-            return port
-        }.distinct
+        let entries = failures.map { entry(allowing: $0, among: failures) }.distinct
         guard judged.isChange else {
             let list = entries.map { "\"\($0)\"" }.joined(separator: ", ")
             return
@@ -97,18 +120,30 @@ struct AnswersCheck: Check {
         return "Correct the change. Only if you mean this, add \(entries.asMayDifferOptions)"
     }
 
+    /// Adds the warnings, the effects and the notes of this check to the verdict.
     private func fill(_ verdict: inout Verdict) {
         for difference in differences {
             if difference.weight == .warning, !isDeclared(difference) {
                 verdict.warn("\(difference.sentence).")
             }
-            let failing: Verdict.ChangeReport.Effect.Kind = isDeclared(difference) ? .declared : .lost
-            // The survey lists the ports that open and close, and a line of a log is no effect.
-            guard difference.isFailure || ![.port, .error].contains(difference.answer.kind) else { continue }
-            verdict.change?.insert(
-                .init(difference.isFailure ? failing : .changed, difference.answer.label, difference.detail))
+            if let effect = effect(of: difference) { verdict.change?.insert(effect) }
         }
-        guard judged.record.holds else { return }
+        if judged.record.holds { noteLimits(in: &verdict) }
+    }
+
+    /// Returns the entry for the change's list of effects; nil if the difference is not listed there.
+    private func effect(of difference: AnswerDifference) -> Verdict.ChangeReport.Effect? {
+        let answer = difference.answer
+        if difference.isFailure {
+            return .init(isDeclared(difference) ? .declared : .lost, answer.label, difference.detail)
+        }
+        // The survey already lists the ports that open or close, and a line in a log is not an effect.
+        if [.port, .error].contains(answer.kind) { return nil }
+        return .init(.changed, answer.label, difference.detail)
+    }
+
+    /// Adds notes about the answers that could not be compared in full.
+    private func noteLimits(in verdict: inout Verdict) {
         let limits = [
             "Only the port of these services was asked": asked.base.knownOnlyByPort,
             "These answers vary by themselves, and were not compared": asked.base.varying,
@@ -124,16 +159,30 @@ struct AnswersCheck: Check {
 }
 
 extension Verdict.ChangeReport {
-    /// Adds an effect after those of its kind.
+    /// Adds an effect at the end of the effects of the same kind.
     mutating func insert(_ effect: Effect) {
-        let all = effects + [effect]
-        effects = Effect.Kind.allCases.flatMap { kind in all.filter { $0.kind == kind } }
+        effects = (effects + [effect]).orderedByKind
+    }
+}
+
+extension [Verdict.ChangeReport.Effect] {
+    /// The effects in the order of their kinds.
+    ///
+    /// Effects of the same kind keep their order.
+    var orderedByKind: Self {
+        Element.Kind.allCases.flatMap { kind in
+            filter { effect in effect.kind == kind }
+        }
     }
 }
 
 extension [String] {
-    /// These entries as a shell takes them.
+    /// These entries as `--may-differ` options, quoted for a shell.
     var asMayDifferOptions: String {
-        map { "--may-differ '\($0.replacing("'", with: #"'\''"#))'" }.joined(separator: " ")
+        let options = map { entry in
+            let escaped = entry.replacing("'", with: #"'\''"#)
+            return "--may-differ '\(escaped)'"
+        }
+        return options.joined(separator: " ")
     }
 }

@@ -2,19 +2,22 @@ import Basics
 import Evidence
 import Surveys
 
-/// A backup must start as often as `backupEvery` says, or as it did before.
+/// Checks the schedules.
+///
+/// A backup must start as often as `backupEvery` says, or as often as it did before.
 extension BackupCheck {
-    /// One gap for each job that makes its data wait longer than that.
+    /// One gap for each backup job whose pause is now longer than before, and also longer than `backupEvery`.
     var rareBackups: [Gap] {
         before.jobs.filter(isBackup).compactMap { job in
-            guard let pause = pauses(of: job).first(where: { $0.now > max($0.was, after.backupEvery ?? 0) })
-            else { return nil }
-            let limit = after.backupEvery.map { "; `backupEvery` is \($0.asPause)" } ?? ""
+            let tooLong = pauses(of: job).first { pause in pause.now > max(pause.was, after.backupEvery ?? 0)
+            }
+            guard let pause = tooLong else { return nil }
+            let limit = after.backupEvery.map { seconds in "; `backupEvery` is \(seconds.asPause)" } ?? ""
             return Gap(kind: .rareBackup, what: job.label(as: "schedule of job"), words: pause.words + limit)
         }
     }
 
-    /// The backups that have another schedule now, which could not be read.
+    /// One gap for each backup job whose schedule has changed, if the old or the new schedule could not be read.
     var unreadSchedules: [Gap] {
         before.jobs.filter(isBackup).compactMap { old in
             guard let new = successor(of: old), new.unreadSchedule != old.unreadSchedule,
@@ -24,6 +27,7 @@ extension BackupCheck {
         }
     }
 
+    /// Warnings about jobs that run less often, schedules that could not be read, and data that is saved too rarely.
     var warningsOnTimes: [String] {
         let failing = rareBackups.map(\.what)
         var found: [String] = []
@@ -46,31 +50,40 @@ extension BackupCheck {
         return found
     }
 
-    /// A job that leaves a copy of something unknown may save the data whose reading cannot be seen.
+    /// Whether a job saves data, or may do so.
+    ///
+    /// For some data, the lab cannot see which job reads it. Any job that writes a copy may be the backup of that data.
     private func isBackup(_ job: SavedData.Job) -> Bool {
         before.parts.contains { part in
-            part.jobs.contains(job.id) || part.likelyJob == job.id || job.leavesCopy && !part.isWatched
+            let maySaveUnseen = job.leavesCopy && !part.isWatched
+            return part.jobs.contains(job.id) || part.likelyJob == job.id || maySaveUnseen
         }
     }
 
-    /// Jobs that save the same data may take turns, as a full and an incremental backup do, so their times count together.
+    /// Returns the longest pause between two backups for each part of the data that a job saves.
+    ///
+    /// Several jobs may take turns to save the same data, as a full and an incremental backup do. So the pause of
+    /// the data counts, and the job's own pause is used only if no such pause is known.
     private func pauses(of job: SavedData.Job) -> [Pause] {
         let own = ownPause(of: job)
         // A job that only starts at another hour, or on another day, runs as often as before.
         if let own, own.now <= own.was { return [] }
-        let shared = before.parts.filter { $0.savers?.contains(job.id) == true }.compactMap { old in
-            Pause(was: old.longestPause, now: after.parts.first { $0.label == old.label }?.longestPause)
+        let savedParts = before.parts.filter { $0.savers?.contains(job.id) == true }
+        let pausesOfData = savedParts.compactMap { old in
+            let new = after.parts.first { part in part.label == old.label }
+            return Pause(was: old.longestPause, now: new?.longestPause)
         }
-        return shared.isEmpty ? [own].compactMap(\.self) : shared
+        return pausesOfData.isEmpty ? [own].compactMap(\.self) : pausesOfData
     }
 
+    /// Returns the longest pause between two runs of the job itself; nil if the job fails or is gone.
     private func ownPause(of job: SavedData.Job) -> Pause? {
         guard job.failure == nil, let new = successor(of: job), new.failure == nil else { return nil }
         return Pause(was: job.longestPause, now: new.longestPause)
     }
 }
 
-/// The longest time between two runs, before and after, in seconds.
+/// The longest time between two runs, in seconds, before and after the change or the recovery.
 private struct Pause {
     let was: Double
     let now: Double
@@ -85,10 +98,12 @@ private struct Pause {
 }
 
 extension Double {
-    /// Such as `24 h` or `7 days`.
+    /// These seconds as the length of a pause, such as `24 h` or `7 days`.
     fileprivate var asPause: String {
-        let isWholeDays = self > 86_400 && truncatingRemainder(dividingBy: 86_400) == 0
-        return isWholeDays || self > 10 * 86_400
-            ? "\(Int(self / 86_400)) days" : asTime.replacing(/\s00 \w+$/, with: "")
+        let day = 86_400.0
+        let isWholeDays = self > day && truncatingRemainder(dividingBy: day) == 0
+        if isWholeDays || self > 10 * day { return "\(Int(self / day)) days" }
+        // Leave out a last unit that is zero.
+        return asTime.replacing(/\s00 \w+$/, with: "")
     }
 }

@@ -2,11 +2,15 @@ import Basics
 import Evidence
 import Surveys
 
-/// Compares the scheduled jobs of two labs: each must still work, and all data that they saved must still be saved.
+/// Compares the scheduled jobs before and after a change or a recovery.
+///
+/// Each job must still work, and all data that was saved before must still be saved.
 struct BackupCheck {
-    /// Data or a job that is worse off than before.
+    /// A backup or a job that works worse than before.
     struct Gap {
-        /// What it comes to, the gravest first.
+        /// The sort of problem, with the most serious first.
+        ///
+        /// The raw value is used in messages.
         enum Kind: String {
             case endedBackup = "a backup no longer works"
             case rareBackup = "a backup runs too seldom"
@@ -14,48 +18,79 @@ struct BackupCheck {
         }
 
         var kind = Kind.endedBackup
+        /// The label of the data or of the job.
         let what: String
+        /// The description of the problem.
         let words: String
-        /// The entry that declares it; no entry for the data itself does.
+        /// The entry of `mayDiffer` that allows this gap.
+        ///
+        /// An entry for the data itself does not allow a lost backup.
         var entry: String { kind == .endedBackup ? "backup of \(what)" : what }
     }
 
-    let before: SavedData, after: SavedData
+    /// The jobs and the data that they saved, before the change or the fault.
+    let before: SavedData
+    /// The jobs and the data that they save now.
+    let after: SavedData
+    /// The data that the lab had before, and the places to which it has moved.
     let kept: KeptData
     /// The data after the change.
     let data: DataItems
     /// The ids of all copies of each replicated database; a job may save any of them.
     var copies: [String: Set<String>] = [:]
 
+    /// All gaps, with the most serious kinds first.
     var gaps: [Gap] {
-        let ofData = before.parts.compactMap { gap(in: $0) ?? gapOfIncrementalJob(in: $0) }
-        let named = before.parts.filter { part in ofData.contains { $0.what == part.label } }.flatMap(\.jobs)
-        // A job may save what no read shows, such as the keys of Redis.
-        let ofJobs = before.jobs.filter { $0.leavesCopy && !named.contains($0.id) }.compactMap { old in
-            successor(of: old)?.failure.map { Gap(what: "job \(old.name)", words: "fails now: \($0)") }
-        }
-        let broken = before.jobs.filter { !$0.leavesCopy && $0.failure == nil && !named.contains($0.id) }
-            .compactMap { old in
-                successor(of: old)?.failure.map { failure in
-                    Gap(kind: .brokenJob, what: old.label(as: "job"), words: "fails now: \(failure)")
-                }
+        let dataGaps = before.parts.compactMap { gap(in: $0) ?? gapOfIncrementalJob(in: $0) }
+        let labelsWithGaps = dataGaps.map(\.what)
+        let reportedJobs = before.parts.filter { labelsWithGaps.contains($0.label) }.flatMap(\.jobs)
+        var failedBackups: [Gap] = []
+        var brokenJobs: [Gap] = []
+        for old in before.jobs where !reportedJobs.contains(old.id) {
+            guard let failure = successor(of: old)?.failure else { continue }
+            let words = "fails now: \(failure)"
+            if old.leavesCopy {
+                // The job counts as a backup, because it may save data without a visible read, as for the keys of Redis.
+                failedBackups.append(Gap(what: "job \(old.name)", words: words))
+            } else if old.failure == nil {
+                brokenJobs.append(Gap(kind: .brokenJob, what: old.label(as: "job"), words: words))
             }
-        return ofData + ofJobs + rareBackups + broken
+        }
+        return dataGaps + failedBackups + rareBackups + brokenJobs
     }
 
+    /// The problems with jobs and backups that do not fail the change.
     var warnings: [String] {
-        let known = Set(before.parts.map(\.label))
-        let moved = Set(kept.moves.values.map(\.id))
-        let unsaved = after.parts.filter { part in
-            !known.contains(part.label) && part.saved.isEmpty
-                && !part.unsaved.intersection(data.ids).isSubset(of: moved)
+        let warningsOnData = warningsOnNewData + warningsOnLocalBackups
+        let warningsOnJobs = warningsOnFailingJobs + warningsOnRemovedJobs
+        return warningsOnData + warningsOnJobs + warningsOnTimes + possibleCleaners
+    }
+
+    /// Warnings about new data that no job saves.
+    ///
+    /// Data that has only moved is not new.
+    private var warningsOnNewData: [String] {
+        let knownLabels = Set(before.parts.map(\.label))
+        let movedIDs = Set(kept.moves.values.map(\.id))
+        let unsavedParts = after.parts.filter { part in
+            guard !knownLabels.contains(part.label), part.saved.isEmpty else { return false }
+            return !part.unsaved.intersection(data.ids).isSubset(of: movedIDs)
         }
-        let nowLocal = after.parts.filter { part in
-            !part.saved.isEmpty && !part.isElsewhere
-                && before.parts.contains { $0.label == part.label && $0.isElsewhere }
+        return unsavedParts.map { "`\($0.label)` is new data, and no job was seen to save it." }
+    }
+
+    /// Warnings about backups that were copied to another machine before, and no longer are.
+    private var warningsOnLocalBackups: [String] {
+        let remoteBefore = before.parts.filter(\.isElsewhere).map(\.label)
+        let localNow = after.parts.filter { part in
+            !part.saved.isEmpty && !part.isElsewhere && remoteBefore.contains(part.label)
         }
-        var found = unsaved.map { "`\($0.label)` is new data, and no job was seen to save it." }
-        found += nowLocal.map { "The backup of `\($0.label)` no longer leaves its machine." }
+        return localNow.map { "The backup of `\($0.label)` no longer leaves its machine." }
+    }
+
+    /// Warnings about failing jobs that are new, or that already failed before the change.
+    private var warningsOnFailingJobs: [String] {
+        var found: [String] = []
         for job in after.jobs {
             guard let failure = job.failure else { continue }
             let old = before.jobs.first { successor(of: $0)?.id == job.id }
@@ -65,20 +100,29 @@ struct BackupCheck {
                 found.append("The job \(job.name) \(job.verb) after the change: \(failure)")
             }
         }
-        let explained = before.parts.flatMap(\.jobs) + before.parts.compactMap(\.likelyJob)
-        for job in before.jobs where successor(of: job) == nil && !explained.contains(job.id) {
-            let doubt = job.leavesCopy ? " It wrote files, but it is not known what it has saved." : ""
-            found.append("The job \(job.name) is no longer scheduled.\(doubt)")
-        }
-        return found + warningsOnTimes + possibleCleaners
+        return found
     }
 
-    /// All files of a lab are new, so a job that deletes old ones deletes nothing there.
+    /// Warnings about removed jobs that were not seen to save any data.
+    private var warningsOnRemovedJobs: [String] {
+        let knownBackups = before.parts.flatMap(\.jobs) + before.parts.compactMap(\.likelyJob)
+        let removedJobs = before.jobs.filter { successor(of: $0) == nil && !knownBackups.contains($0.id) }
+        return removedJobs.map { job in
+            let doubt = job.leavesCopy ? " It wrote files, but it is not known what it has saved." : ""
+            return "The job \(job.name) is no longer scheduled.\(doubt)"
+        }
+    }
+
+    /// Warnings about new or edited jobs that may delete old files in production.
+    ///
+    /// All files in a lab are new, so such a job deletes nothing there. It only goes through the folders.
     var possibleCleaners: [String] {
-        after.jobs.filter { isNew($0) || $0.readsChangedFile }.compactMap { job in
-            let saved = after.parts.filter { $0.jobs.contains(job.id) }.map(\.label)
+        let newOrEditedJobs = after.jobs.filter { isNew($0) || $0.readsChangedFile }
+        let dataLabels = kept.data.parts.map(\.label)
+        return newOrEditedJobs.compactMap { job in
+            let saved = after.parts.filter { part in part.jobs.contains(job.id) }.map(\.label)
             let visited = (job.visitedParts ?? []).filter { label in
-                !saved.contains(label) && kept.data.parts.contains { $0.label == label }
+                !saved.contains(label) && dataLabels.contains(label)
             }
             guard !visited.isEmpty else { return nil }
             return
@@ -87,85 +131,113 @@ struct BackupCheck {
         }
     }
 
-    /// Whether the first lab had no job with this name and this command.
+    /// Whether the job is new, which means that no earlier job had the same name and the same command.
     func isNew(_ job: SavedData.Job) -> Bool { !before.jobs.contains { $0.id == job.id } }
 
-    /// The data that no job was seen to save in the base, so that nothing was compared.
+    /// The labels of the data that no job was seen to save, neither in the base nor now.
     var neverSaved: [String] {
-        before.parts.filter { old in
-            old.saved.isEmpty && !kept.data.ids.isDisjoint(with: old.unsaved)
-                && after.parts.contains { $0.label == old.label && $0.saved.isEmpty }
-        }.map(\.label)
+        let unsavedNow = after.parts.filter(\.saved.isEmpty).map(\.label)
+        let unsavedBefore = before.parts.filter { part in
+            part.saved.isEmpty && !kept.data.ids.isDisjoint(with: part.unsaved)
+        }
+        return unsavedBefore.map(\.label).filter { unsavedNow.contains($0) }
     }
 
-    /// What was seen if there is no gap.
+    /// The text that the verdict shows if there is no gap.
     var success: String {
         let saved = after.parts.filter { !data.ids.isDisjoint(with: $0.saved) }.map(\.label)
         return saved.isEmpty ? "no job was seen to save data" : "these are saved: \(saved.inWords)"
     }
 
-    /// The labels of the data whose job is not as it was; a job that was not seen to save anything may save what is unwatched.
+    /// Returns the labels of the data whose backup job has changed.
+    ///
+    /// A changed job may write a copy without being seen to save any data. Then all data whose reads cannot be
+    /// watched is included too, because the job may be its backup.
     func partsWithOtherJobs(besides effects: [Effect]) -> Set<String> {
-        let others = before.jobs.filter { $0.leavesCopy && hasChanged($0, by: effects) }.map(\.id)
-        let hasUnexplained = !Set(others).isSubset(of: before.parts.flatMap(\.jobs))
-        return Set(
-            before.parts.filter {
-                ($0.jobs + [$0.likelyJob ?? ""]).contains(where: others.contains)
-                    || hasUnexplained && !$0.isWatched
-            }.map(\.label))
+        let changedJobs = before.jobs.filter { $0.leavesCopy && hasChanged($0, by: effects) }.map(\.id)
+        let hasJobWithUnknownData = !Set(changedJobs).isSubset(of: before.parts.flatMap(\.jobs))
+        let affectedParts = before.parts.filter { part in
+            let jobsOfPart = part.jobs + [part.likelyJob ?? ""]
+            return jobsOfPart.contains(where: changedJobs.contains)
+                || (hasJobWithUnknownData && !part.isWatched)
+        }
+        return Set(affectedParts.map(\.label))
     }
 
+    /// Whether a job is gone, fails, reads a changed file, or has a definition that one of the effects touches.
     private func hasChanged(_ old: SavedData.Job, by effects: [Effect] = []) -> Bool {
         guard let new = after.jobs.first(where: { $0.id == old.id }) else { return true }
-        // A job does not read its own unit or its CronJob.
+        if new.failure != nil || new.readsChangedFile { return true }
+        // A job does not read its own systemd unit or CronJob, so look for them among the effects.
         let unit = "/\(old.name.prefix { $0 != "@" })"
-        return new.failure != nil || new.readsChangedFile
-            || effects.map(\.item.name).contains {
-                $0.hasSuffix(" \(old.name)") || $0.contains("/systemd/") && $0.contains(unit)
-            }
+        return effects.map(\.item.name).contains { name in
+            let isUnitFile = name.contains("/systemd/") && name.contains(unit)
+            return isUnitFile || name.hasSuffix(" \(old.name)")
+        }
     }
 
+    /// Returns the current version of an earlier job, found by its id, its name or its title; nil if the job is gone.
     func successor(of old: SavedData.Job) -> SavedData.Job? {
-        let new = after.jobs.filter(isNew)
-        return after.jobs.first { $0.id == old.id } ?? new.first { $0.name == old.name }
-            // A job that has taken the name of a backup, and saves nothing, has replaced it.
-            ?? new.first {
-                old.title != nil && $0.title == old.title
-                    && ($0.failure != nil || $0.leavesCopy == old.leavesCopy)
-            }
+        if let sameJob = after.jobs.first(where: { $0.id == old.id }) { return sameJob }
+        let newJobs = after.jobs.filter(isNew)
+        if let sameName = newJobs.first(where: { $0.name == old.name }) { return sameName }
+        guard let title = old.title else { return nil }
+        // A job that has the title of a backup, but succeeds without writing a copy, is a different job.
+        return newJobs.first { new in
+            new.title == title && (new.failure != nil || new.leavesCopy == old.leavesCopy)
+        }
     }
 
+    /// Returns a gap if the job that probably saved this data is gone, and no new job has taken its place.
+    ///
+    /// An incremental backup reads only some of the files, so it is known only as the data's `likelyJob`.
     private func gapOfIncrementalJob(in part: SavedData.Part) -> Gap? {
-        guard let job = before.jobs.first(where: { $0.id == part.likelyJob }), successor(of: job) == nil,
-            let now = after.parts.first(where: { $0.label == part.label }), now.saved.isEmpty,
-            now.likelyJob == nil || before.jobs.contains(where: { $0.id == now.likelyJob })
+        guard let job = before.jobs.first(where: { $0.id == part.likelyJob }), successor(of: job) == nil
         else { return nil }
+        guard let now = after.parts.first(where: { $0.label == part.label }), now.saved.isEmpty
+        else { return nil }
+        let hasNewLikelyJob = now.likelyJob != nil && !before.jobs.contains { $0.id == now.likelyJob }
+        if hasNewLikelyJob { return nil }
         return Gap(what: part.label, words: "no longer saved, since \(job.name) is no longer scheduled")
     }
 
+    /// Returns a gap if a part of the data was saved before, and some or all of it is no longer saved.
     private func gap(in part: SavedData.Part) -> Gap? {
-        let unsaved = Set(after.parts.flatMap(\.unsaved))
         let saved = part.saved.intersection(kept.data.ids)
-        let savedNow = Set(after.parts.flatMap(\.saved))
-        let missed = saved.map { copies[$0] ?? [kept.moves[$0]?.id ?? $0] }.count {
-            savedNow.isDisjoint(with: $0) && !unsaved.isDisjoint(with: $0)
-        }
+        let missed = countNoLongerSaved(among: saved)
         let jobs = before.jobs(of: part)
-        // A service may have read a few of its own files while a job ran.
-        let isSure =
-            saved.count > part.unsaved.intersection(kept.data.ids).count || jobs.contains { hasChanged($0) }
-        guard missed > 0, isSure, let job = jobs.first else { return nil }
-        let why =
-            successor(of: job).map { new in
-                new.failure.map { "\(new.verb): \($0)" }
-                    ?? (new.leavesCopy ? "succeeds without reading it" : "leaves no copy")
-            } ?? "is no longer scheduled"
+        // A few files can seem saved only because their own service read them while a job ran.
+        let wasMostlySaved = saved.count > part.unsaved.intersection(kept.data.ids).count
+        let isCertain = wasMostlySaved || jobs.contains { hasChanged($0) }
+        guard missed > 0, isCertain, let job = jobs.first else { return nil }
+        let why = reasonForNotSaving(job)
         let share = missed < saved.count ? "\(missed.withCommas) of \(saved.count.counting("file")) are " : ""
         return Gap(what: part.label, words: "\(share)no longer saved, since \(job.name) \(why)")
+    }
+
+    /// Counts the items that no job saves now.
+    ///
+    /// An item is also saved if a job saves its replica or its new location.
+    private func countNoLongerSaved(among ids: Set<String>) -> Int {
+        let savedNow = Set(after.parts.flatMap(\.saved))
+        let unsavedNow = Set(after.parts.flatMap(\.unsaved))
+        return ids.count { id in
+            let currentIDs: Set<String> = copies[id] ?? [kept.moves[id]?.id ?? id]
+            return savedNow.isDisjoint(with: currentIDs) && !unsavedNow.isDisjoint(with: currentIDs)
+        }
+    }
+
+    /// Says why a job no longer saves its data.
+    ///
+    /// The words follow the job's name in a message.
+    private func reasonForNotSaving(_ old: SavedData.Job) -> String {
+        guard let new = successor(of: old) else { return "is no longer scheduled" }
+        if let failure = new.failure { return "\(new.verb): \(failure)" }
+        return new.leavesCopy ? "succeeds without reading it" : "leaves no copy"
     }
 }
 
 extension SavedData.Job {
-    /// Such as `office: job remind`.
+    /// Returns the job's label for messages and for `mayDiffer`, such as `office: job remind`.
     func label(as kind: String) -> String { "\(place ?? "lab"): \(kind) \(name)" }
 }

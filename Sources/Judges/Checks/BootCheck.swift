@@ -7,8 +7,10 @@ enum BootCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let record = judged.record
         var objections = [failedBoot(in: record, filling: &verdict)].compactMap(\.self)
-        objections += judged.laterObjections.filter(judged.isDueToBoot).map { $0.afterBoot(in: record) }
-        objections += LedgerCheck.all(in: record).compactMap(\.objection).filter { $0.cause == .restart }
+        let surveyObjections = judged.laterObjections.filter(judged.isDueToBoot)
+        objections += surveyObjections.map { $0.afterBoot(in: record) }
+        let ledgerObjections = LedgerCheck.all(in: record).compactMap(\.objection)
+        objections += ledgerObjections.filter { $0.cause == .restart }
         var result = CheckResult(
             name: judged.isChange ? "reboot" : "restart after the recovery", objections: objections,
             isEnforced: judged.isEnforced)
@@ -22,18 +24,20 @@ enum BootCheck: Check {
         return result
     }
 
-    /// Why the reboot has failed; a change is not blamed if its base fails in the same way.
+    /// Returns the objection to a failed reboot.
+    ///
+    /// A change is not blamed if its base fails in the same way.
     private static func failedBoot(in record: CaseRecord, filling verdict: inout Verdict) -> Objection? {
         guard var failure = record.ending, failure.cause == .restart else { return nil }
         let failedBase = record.survey?.plainRuns.first { $0.plan.restarts && $0.doubt != nil }
         guard let change = record.change, let failedBase, failedBase.churn.boot.late.isEmpty else {
             return failure
         }
-        if let old = failedBase.failedAtBoot, let new = change.failedAtBoot {
-            guard new.isSubset(of: old) else { return failure }
+        if let failedInBase = failedBase.failedAtBoot, let failedNow = change.failedAtBoot {
+            guard failedNow.isSubset(of: failedInBase) else { return failure }
             verdict.warn(
                 "The lab does not survive a boot even without the change, so that was not checked. "
-                    + "These fail then: \(old.sorted().inWords).")
+                    + "These fail then: \(failedInBase.sorted().inWords).")
             return nil
         }
         failure.result = .unproven
@@ -42,6 +46,7 @@ enum BootCheck: Check {
         return failure
     }
 
+    /// Adds a note about the services that are also missing after a reboot of the base.
     private static func noteUnstartedServices(in record: CaseRecord, filling verdict: inout Verdict) {
         let boots = (record.survey?.plainRuns ?? []).map(\.churn.boot)
         let unstarted = boots.flatMap { $0.neverStarted.sorted() + $0.late }

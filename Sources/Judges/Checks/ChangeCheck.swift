@@ -2,7 +2,7 @@ import Basics
 import Evidence
 import Surveys
 
-/// Adds to a verdict what only a change has: its effects, the files that were not applied, and the way back.
+/// Adds the parts of a verdict that only a change has: its effects, its unapplied files, and how to undo it.
 struct ChangeCheck {
     private let record: CaseRecord
     private let change: ChangeRecord
@@ -18,7 +18,7 @@ struct ChangeCheck {
         summary = judged.summary
     }
 
-    /// If a change could not be taken back, adds to each failure which section restores its data.
+    /// If reverting the change has failed, extends each failure with the runbook section that restores the data.
     func namingWayBack(in all: [Objection], of verdict: Verdict) -> [Objection] {
         guard verdict.badNight?.variant == Verdict.ChangeVariant.takenBack.rawValue, record.injected != nil
         else { return all }
@@ -29,29 +29,40 @@ struct ChangeCheck {
             restoring.isEmpty
             ? "No drill restores what it has changed. Write down the way back before you deploy it."
             : "The way back is a restore, by the section \(sections). Take a backup just before you deploy this change."
-        return all.map { one in
-            var longer = one
-            if one.result == .failed {
-                longer.explanation =
-                    Explanation(["a revert will not undo this change"], next: next) + one.explanation
-            }
-            return longer
+        let warning = Explanation(["a revert will not undo this change"], next: next)
+        return all.map { objection in
+            guard objection.result == .failed else { return objection }
+            var extended = objection
+            extended.explanation = warning + objection.explanation
+            return extended
         }
     }
 
+    /// Adds the report on the change to the verdict, with its notes and warnings.
     func fill(_ verdict: inout Verdict) {
-        var part = Verdict.ChangeReport()
-        part.mayDiffer = record.rules?.mayDiffer ?? []
-        part.notApplied = change.notApplied
-        part.effects = (record.draft.change?.effects ?? []) + (summary?.effects ?? [])
-        part.restoringDrills = summary?.restoringDrills(among: change.drills) ?? [:]
-        part.realBackupDrills = summary?.realBackupDrills(in: record)
-        part.databases = summary?.databases
-        verdict.change = part
+        verdict.change = report
         for note in surveys.flatMap(\.limits) + (summary?.notes ?? []) { verdict.noteOnce(note) }
         for warning in summary?.warnings ?? [] { verdict.warn(warning) }
+        mentionUnappliedFiles(in: &verdict)
+    }
+
+    private var report: Verdict.ChangeReport {
+        var report = Verdict.ChangeReport()
+        report.mayDiffer = record.rules?.mayDiffer ?? []
+        report.notApplied = change.notApplied
+        report.effects = (record.draft.change?.effects ?? []) + (summary?.effects ?? [])
+        report.restoringDrills = summary?.restoringDrills(among: change.drills) ?? [:]
+        report.realBackupDrills = summary?.realBackupDrills(in: record)
+        report.databases = summary?.databases
+        return report
+    }
+
+    /// Names the files that did not take effect.
+    ///
+    /// If no file took effect, ``nothingApplied`` names them instead.
+    private func mentionUnappliedFiles(in verdict: inout Verdict) {
         guard change.notApplied.count < change.fileCount else { return }
-        // The manifest's probes are used even if production gets nothing from it.
+        // The manifest has an effect even if production gets nothing from it, because the lab uses its probes.
         let files = change.notApplied.filter { $0.reason != nil || $0.path.fileName != "profile.yml" }
         for group in Self.groups(of: files) {
             let sentence = "This did not take effect in the lab: \(group.words)."
@@ -59,16 +70,25 @@ struct ChangeCheck {
         }
     }
 
-    /// Files that could not take effect, by their reasons.
-    private static func groups(of files: [Verdict.ChangeReport.UnappliedFile]) -> [(
-        words: String, isForProduction: Bool
-    )] {
-        files.map(\.reason).distinct.map { reason in
-            let paths = files.filter { $0.reason == reason }.map(\.path)
-            return ("\(paths.inWords) (\(reason ?? "only people or drills read it"))", reason != nil)
+    /// Files that did not take effect for the same reason.
+    private struct FileGroup {
+        /// The paths and the reason, for messages.
+        let words: String
+        /// False if only people or drills read the files.
+        let isForProduction: Bool
+    }
+
+    /// Groups the files that did not take effect by their reason.
+    private static func groups(of files: [Verdict.ChangeReport.UnappliedFile]) -> [FileGroup] {
+        let reasons = files.map(\.reason).distinct
+        return reasons.map { reason in
+            let paths = files.filter { file in file.reason == reason }.map(\.path)
+            let why = reason ?? "only people or drills read it"
+            return FileGroup(words: "\(paths.inWords) (\(why))", isForProduction: reason != nil)
         }
     }
 
+    /// An objection if no changed file took effect, or if the lab missed plays that production runs.
     var nothingApplied: [Objection] {
         if let missed = MissedPlays.objection(to: change.notApplied) { return [missed] }
         guard change.appliesNothing else { return [] }

@@ -1,7 +1,7 @@
 import Surveys
 
 extension ChangeSummary {
-    /// The drills with real backups whose data the change has touched; nil if there are none.
+    /// Returns the drills with real backups that restore data which the change has touched; nil if there are none.
     func realBackupDrills(in record: CaseRecord) -> [String]? {
         guard let drills = record.change?.realBackupDrills, !drills.isEmpty,
             let parts = record.survey?.harmlessEffects?.kept.data.parts
@@ -16,6 +16,7 @@ extension ChangeSummary {
 }
 
 extension Targets {
+    /// Creates targets that cover all of the given data.
     fileprivate init(allOf parts: [LabData.Part]) {
         self.init()
         machines = Set(parts.flatMap(\.files).map(\.machine))

@@ -2,17 +2,20 @@ import Basics
 import Evidence
 import Surveys
 
-/// What a verdict says of an applied change besides its result.
+/// The effects, warnings, notes and advice that a verdict reports for an applied change.
 struct ChangeSummary {
     private let record: CaseRecord
     private let before: LabSurvey
     private let comparisons: [SurveyComparison]
     private let harmless: HarmlessEffects
     private let groups: EffectGroups
-    /// What the last comparison has found, and one effect for each other item that has changed.
-    private let findings: [Effect], others: [Effect]
+    /// The data that is lost, that could not be seen, or whose loss is declared.
+    private let findings: [Effect]
+    /// One effect for each other item that has changed.
+    private let others: [Effect]
+    /// The differences that the user has allowed with `--may-differ`.
     private let allowed: Declarations
-    /// Nil unless the jobs have run on both sides.
+    /// The comparison of the scheduled jobs; nil unless they have run both before and after the change.
     private(set) var backups: BackupCheck?
 
     /// Nil if the lab was not surveyed after the change.
@@ -25,49 +28,60 @@ struct ChangeSummary {
         groups = EffectGroups(of: harmless)
         before = survey.before
         allowed = Declarations(patterns: record.rules?.mayDiffer ?? [])
-        func everywhere(_ list: (SurveyComparison) -> [SurveyComparison.ItemFinding]) -> [SurveyComparison
-            .ItemFinding]
-        {
-            let ids = Set(list(last).map(\.item.id))
-            return list(last) + comparisons.dropLast().flatMap(list).filter { !ids.contains($0.item.id) }
-        }
+        let unseen = Self.merged(\.unseen, of: comparisons)
+        let declared = Self.merged(\.declared, of: comparisons)
         findings =
-            Effect.all(.lost, of: last.differences) + Effect.all(.notSeen, of: everywhere(\.unseen))
-            + Effect.all(.declared, of: everywhere(\.declared))
+            Effect.all(.lost, of: last.differences) + Effect.all(.notSeen, of: unseen)
+            + Effect.all(.declared, of: declared)
         others = harmless.each
         if let saved = record.change?.savedBefore, let now = record.change?.savedAfter,
             var origins = survey.origins?.afterTheChange
         {
-            origins.backups.merge(now.copies) { $0.union($1) }
+            origins.backups.merge(now.copies) { known, new in known.union(new) }
             let data = DataItems(in: survey.readings[0].after, origins: origins)
             backups = BackupCheck(
                 before: saved, after: now, kept: harmless.kept, data: data, copies: before.copies)
         }
     }
 
-    /// The backups that have ended, and that no entry declares.
+    /// Merges one list of findings from all comparisons.
+    ///
+    /// If the last comparison has an item, only its finding is kept.
+    private static func merged(
+        _ list: (SurveyComparison) -> [SurveyComparison.ItemFinding], of comparisons: [SurveyComparison]
+    ) -> [SurveyComparison.ItemFinding] {
+        let latest = comparisons.last.map(list) ?? []
+        let latestIDs = Set(latest.map(\.item.id))
+        let earlier = comparisons.dropLast().flatMap(list)
+        return latest + earlier.filter { !latestIDs.contains($0.item.id) }
+    }
+
+    /// The gaps in the backups that no entry of `--may-differ` allows.
     var gaps: [BackupCheck.Gap] { backups?.gaps.filter { allowed.matching($0.entry).isEmpty } ?? [] }
 
-    /// What was seen if no data is lost.
+    /// The text that the verdict shows if the data check has no objection.
     var success: String {
         if findings.isEmpty { return "all old data is still there" }
         let isDeclared = findings.allSatisfy { $0.kind == .declared }
         return isDeclared ? "nothing is lost but what is declared" : "nothing was lost before the reboot"
     }
 
+    /// All effects of the change on items, backups and probes, ordered by their kind.
     var effects: [Verdict.ChangeReport.Effect] {
-        let ofBackups = (backups?.gaps ?? []).map {
-            Verdict.ChangeReport.Effect(
-                allowed.matching($0.entry).isEmpty ? .lost : .declared, $0.what, $0.words)
+        let ofBackups = (backups?.gaps ?? []).map { gap in
+            let isDeclared = !allowed.matching(gap.entry).isEmpty
+            return Verdict.ChangeReport.Effect(isDeclared ? .declared : .lost, gap.what, gap.words)
         }
-        let ofProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }.map {
-            Verdict.ChangeReport.Effect(.changed, "probe \($0)", "failed for about \($1.asTime)")
+        let failedProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }
+        let ofProbes = failedProbes.map { probe, seconds in
+            Verdict.ChangeReport.Effect(.changed, "probe \(probe)", "failed for about \(seconds.asTime)")
         }
-        let listed = HarmlessEffects.listing(Effect.joiningPrograms(others, besides: harmless.kept.data))
-        let all = (findings + listed).map(grouped) + ofBackups + ofProbes
-        return Verdict.ChangeReport.Effect.Kind.allCases.flatMap { kind in all.filter { $0.kind == kind } }
+        let joined = Effect.joiningPrograms(others, besides: harmless.kept.data)
+        let ofItems = (findings + HarmlessEffects.listing(joined)).map(grouped)
+        return (ofItems + ofBackups + ofProbes).orderedByKind
     }
 
+    /// Converts an effect for the verdict, and adds the group under which reports show it.
     private func grouped(_ effect: Effect) -> Verdict.ChangeReport.Effect {
         var listed = Verdict.ChangeReport.Effect(effect)
         listed.grouping = .init(
@@ -76,32 +90,36 @@ struct ChangeSummary {
         return listed
     }
 
-    /// Nil if the lab has no tables.
+    /// A summary of the tables in each database; nil if the lab has no tables.
     var databases: [Verdict.ChangeReport.Database]? {
         let tolerated = Effect.all(.lost, of: comparisons[0].tolerated)
         let found = groups.databases(after: findings + others + tolerated)
-        return found.isEmpty
-            ? nil : found.map { .init(name: $0.name, tables: $0.tables, unchanged: $0.unchanged) }
+        if found.isEmpty { return nil }
+        return found.map { .init(name: $0.name, tables: $0.tables, unchanged: $0.unchanged) }
     }
 
-    /// Its effects as the evidence may have them after a real backup was restored.
+    /// The effects without any text that could quote a real backup.
     var withheldEffects: [Effect] {
         let origins = record.survey?.origins ?? Origins()
         return Effect.withheld(findings + others, installed: origins.afterTheChange.installed)
     }
 
     var warnings: [String] {
-        let tolerated = Effect.all(.lost, of: comparisons[0].tolerated).map {
-            "This is taken for a migration's own version or for the data of an `emptyDir`: \($0.what): \($0.detail)."
+        let toleratedLosses = Effect.all(.lost, of: comparisons[0].tolerated).map { loss in
+            "This is taken for a migration's own version or for the data of an `emptyDir`: \(loss.what): \(loss.detail)."
         }
-        let required = harmless.newlyRequiredColumns.map {
-            "`\($0)` is now required and has no default. Each insert that leaves it out will fail."
+        let requiredColumns = harmless.newlyRequiredColumns.map { column in
+            "`\(column)` is now required and has no default. Each insert that leaves it out will fail."
         }
-        return tolerated + required + emptyTables.filter(\.isMigrated).map(\.sentence)
-            + (backups?.warnings ?? []) + forgottenFolders
+        let migratedEmptyTables = emptyTables.filter(\.isMigrated).map(\.sentence)
+        let backupWarnings = backups?.warnings ?? []
+        return toleratedLosses + requiredColumns + migratedEmptyTables + backupWarnings + forgottenFolders
     }
 
-    /// A variant would only repeat them, and after a restore they are empty in production too.
+    /// The tables that are empty in the lab, so that no loss in them can be seen.
+    ///
+    /// Only the main case of a change lists them. A variant would repeat the same list. After a restore of a real
+    /// backup, an empty table is empty in production too.
     private var emptyTables: [EmptyTables] {
         guard record.draft.case == Verdict.applyCase else { return [] }
         return EmptyTables.all(in: harmless.kept.data, after: findings + others, churn: harmless.churn)
@@ -132,9 +150,10 @@ struct ChangeSummary {
         return notes + ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
     }
 
-    /// What to do about the objection that decides; nil if its reason says enough.
+    /// Returns advice for the objection that decides the result; nil if the objection's reason says enough.
     func advice(on cause: Verdict.Cause?) -> String? {
-        let entries = (findings.filter { $0.kind != .declared }.entries + gaps.map(\.entry)).distinct
+        let undeclared = findings.filter { $0.kind != .declared }
+        let entries = (undeclared.entries + gaps.map(\.entry)).distinct
         guard !entries.isEmpty, [.survey, .notSeen, .backup].contains(cause) else { return nil }
         let options = entries.asMayDifferOptions
         return cause == .notSeen
@@ -142,7 +161,9 @@ struct ChangeSummary {
             : "Correct the change. Only if production can do without all of this, add \(options)"
     }
 
-    /// The drills that restore the data which the change has touched, each with the labels of that data.
+    /// Finds the drills that restore data which the change has touched.
+    ///
+    /// Returns the labels of that data by drill.
     func restoringDrills(among drills: [String: Targets]) -> [String: [String]] {
         let data = harmless.kept.data
         let labels = Set(data.parts(touchedBy: findings + others, in: before).map(\.label))
@@ -150,14 +171,23 @@ struct ChangeSummary {
             .union(emptyTables.filter(\.isMigrated).map(\.database))
         var found: [String: [String]] = [:]
         for part in data.parts where labels.contains(part.label) {
-            let all = drills.filter { $1.touches(part) }
-            // A drill of a whole machine takes far longer.
-            let own = all.filter { $1.machines.isEmpty }.keys.sorted()
-            for drill in own.isEmpty ? Array(all.keys.sorted().prefix(1)) : own {
+            for drill in Self.bestDrills(restoring: part, among: drills) {
                 found[drill, default: []].append(part.label)
             }
         }
         return found
+    }
+}
+
+extension ChangeSummary {
+    /// Returns the drills that restore a part of the data without destroying a machine.
+    ///
+    /// A drill of a whole machine takes far longer. So only one such drill is returned, and only if there is no other.
+    private static func bestDrills(restoring part: LabData.Part, among drills: [String: Targets]) -> [String]
+    {
+        let restoring = drills.filter { _, targets in targets.touches(part) }
+        let dataOnly = restoring.filter { _, targets in targets.machines.isEmpty }
+        return dataOnly.isEmpty ? Array(restoring.keys.sorted().prefix(1)) : dataOnly.keys.sorted()
     }
 }
 

@@ -1,6 +1,6 @@
 import Evidence
 
-/// Decides whether a drill went its whole way, and whether the section brought the lab back in time.
+/// Checks that a drill ran all of its phases, and that the section recovered the lab in time.
 enum CourseCheck {
     static func objections(to record: CaseRecord) -> [Objection] {
         [
@@ -10,32 +10,41 @@ enum CourseCheck {
         ].compactMap(\.self)
     }
 
-    /// Who brought the lab back, and with what loss.
+    /// Returns the reason of a case that passes.
+    ///
+    /// It says who recovered the lab, and which writes were lost.
     static func success(of verdict: Verdict, in record: CaseRecord) -> String {
         let who =
-            record.section.isByHand
-            ? "a person brought the lab back"
-            : record.section.healsItself
-                ? "the lab is healthy again, but it also recovers by itself"
-                : "the section brought the lab back"
+            if record.section.isByHand {
+                "a person brought the lab back"
+            } else if record.section.healsItself {
+                "the lab is healthy again, but it also recovers by itself"
+            } else {
+                "the section brought the lab back"
+            }
         guard verdict.hasNoStore != true else { return who }
         guard verdict.ledger.conceded == 0 else { return "\(who); \(allowedLoss(in: verdict.ledger))" }
         let stores = verdict.outageSeconds.keys.sorted().joined(separator: ", ")
         return "\(who), and nothing was lost" + (stores.isEmpty ? "" : " from \(stores)")
     }
 
+    /// Describes the lost writes that the case was allowed to lose.
     private static func allowedLoss(in ledger: Verdict.Ledger) -> String {
-        let stores = ledger.recoveryPointSeconds.sorted { $0.key < $1.key }.map { store, seconds in
-            "\(store) the last \(seconds.asTime)"
-                + (ledger.concededSeconds[store].map { " of \($0.asTime)" } ?? "")
+        let losses = ledger.recoveryPointSeconds.sorted { $0.key < $1.key }
+        let stores = losses.map { store, seconds in
+            let loss = "\(store) the last \(seconds.asTime)"
+            guard let allowed = ledger.concededSeconds[store] else { return loss }
+            return "\(loss) of \(allowed.asTime)"
         }
         let limit = ledger.concededUntil == nil ? "the backups allow" : "the case allows"
-        return
-            "\(ledger.conceded) \(ledger.conceded == 1 ? "write is" : "writes are") lost, no more than \(limit): "
+        let writesAre = ledger.conceded == 1 ? "write is" : "writes are"
+        return "\(ledger.conceded) \(writesAre) lost, no more than \(limit): "
             + stores.joined(separator: ", ")
     }
 
-    /// A recovery that is in time on emulated machines would be in time in prod too, and one that is late might still be.
+    /// Returns an objection if the recovery took longer than the allowed recovery time (RTO).
+    ///
+    /// Emulated machines are slower than production. So on them, a late recovery only makes the case unproven.
     private static func lateness(in record: CaseRecord) -> Objection? {
         guard let recovery = record.draft.recoverySeconds, let budget = record.draft.budgetSeconds,
             recovery > budget
@@ -48,22 +57,25 @@ enum CourseCheck {
                 next: "use a host with KVM, or containers if the case needs no VMs"
             )
         }
-        return .failed(
-            .budget, words,
-            after: .init(from: record.injected ?? 0, to: record.healthy ?? 0, lacking: recovery - budget))
+        let wait = Objection.Wait(
+            from: record.injected ?? 0, to: record.healthy ?? 0, lacking: recovery - budget)
+        return .failed(.budget, words, after: wait)
     }
 
-    /// The first phase that the drill's body has left out.
+    /// Names the first required phase that the drill did not run; nil if it ran them all.
     private static func omission(in record: CaseRecord) -> String? {
         if record.confirmed == nil { return "confirming its fault" }
         if !record.section.isFollowed { return "following its section" }
         if record.healthy == nil { return "waiting until the lab was healthy" }
         if record.ledger.readings.isEmpty { return "checking its ledger" }
-        return record.rules?.areEnforced == true && record.survey?.readings.isEmpty == true
-            ? "a second survey" : nil
+        let lacksSurvey = record.rules?.areEnforced == true && record.survey?.readings.isEmpty == true
+        return lacksSurvey ? "a second survey" : nil
     }
 
-    /// Says that it was not the section which brought the lab back; nil if it may have been, or need not be.
+    /// Returns an objection if no step of the section succeeded, because the lab must then have recovered by itself.
+    ///
+    /// No step has to succeed if a person recovers the lab, if the lab is known to recover by itself, or if the
+    /// section was mutated on purpose.
     private static func idleness(in record: CaseRecord) -> Objection? {
         let section = record.section
         guard !section.hasSucceededStep, !section.isByHand, !section.healsItself, record.draft.mutation == nil

@@ -1,6 +1,8 @@
 import Evidence
 
-/// Decides whether what keeps dying after a recovery is the section's fault.
+/// Checks that no service keeps crashing after a recovery.
+///
+/// The section is not blamed for crashes that began earlier.
 enum CrashCheck {
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let crashes = record.crashes
@@ -13,12 +15,14 @@ enum CrashCheck {
                     withoutOutput: Explanation([complaint]))
             ]
         }
-        let old = crashes.stillDying.map { "\($0) was already crashing before the fault" }
-        if crashes.mustBeginCalm, let words = old.first {
+        let earlierCrashes = crashes.stillDying.map { "\($0) was already crashing before the fault" }
+        if crashes.mustBeginCalm, let words = earlierCrashes.first {
             return [.unproven(.health, "the lab was not healthy at the start: \(words)")]
         }
         guard !record.withholdsOutput else { return [] }
-        for words in old { verdict.note("The \(words). With `schema: 2` this case would be unproven.") }
+        for words in earlierCrashes {
+            verdict.note("The \(words). With `schema: 2` this case would be unproven.")
+        }
         for service in crashes.down { verdict.note("The \(service) has not been started again yet.") }
         return []
     }

@@ -16,6 +16,6 @@ enum HealthCheck: Check {
 }
 
 extension CaseRecord {
-    /// The ending, unless the check of a later phase answers for it.
+    /// The reason why the case stopped early; nil if it stopped in a later phase, whose own check reports that.
     var earlyEnding: Objection? { ending?.isOfLaterPhase == true ? nil : ending }
 }

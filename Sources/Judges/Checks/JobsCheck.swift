@@ -39,9 +39,9 @@ enum JobsCheck: Check {
             isEnforced: judged.isEnforced)
     }
 
-    /// What jobs have destroyed, if no survey follows them: after a recovery, or because the reboot has failed.
+    /// Reports data that jobs destroyed, if no survey follows the jobs: after a recovery, or after a failed reboot.
     ///
-    /// No quiet run shows then what an old job deletes each night anyway, so that only gives a warning.
+    /// No quiet run then shows what an unchanged job deletes every night. So such a job only causes a warning.
     private static func losses(in judged: JudgedCase, by backups: BackupCheck, filling verdict: inout Verdict)
         -> [Objection]
     {

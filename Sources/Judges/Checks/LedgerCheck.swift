@@ -11,12 +11,14 @@ package struct LedgerCheck {
     let reading: LedgerRecord.Reading
     /// The verdict's ledger with the counts of this reading.
     private var ledger: Verdict.Ledger
-    /// What has become of the writes to each store.
+    /// The outcome of the writes to each store.
     package private(set) var accounts: [LedgerAccount] = []
 
-    /// One for each reading of the stores.
+    /// Returns one check for each reading of the stores.
     package static func all(in record: CaseRecord) -> [LedgerCheck] {
-        record.ledger.readings.reduce(into: []) { $0.append(LedgerCheck($1, of: record, after: $0.last)) }
+        record.ledger.readings.reduce(into: []) { checks, reading in
+            checks.append(LedgerCheck(reading, of: record, after: checks.last))
+        }
     }
 
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
@@ -34,7 +36,7 @@ package struct LedgerCheck {
         self.reading = reading
         self.record = record
         ledger = earlier?.ledger ?? record.draft.ledger
-        // What a restart loses later is never allowed.
+        // Only the first reading sets the allowed loss. Writes that a later restart loses are never allowed.
         if earlier == nil {
             let ends = reading.journal.accounts().reduce(into: [String: Double]()) { ends, one in
                 ends[one.store] = allowedLoss(of: one.store)?.end(
@@ -48,7 +50,7 @@ package struct LedgerCheck {
         ledger = ledger.counting(accounts)
     }
 
-    /// Enters the counts and the outages.
+    /// Adds the counts of writes and the outage of each store to the verdict.
     func fill(_ verdict: inout Verdict) {
         verdict.ledger = ledger
         let delay = record.confirmed.map { $0 - (record.injected ?? 0) } ?? 0
@@ -56,8 +58,8 @@ package struct LedgerCheck {
             verdict.outageSeconds.updateValue(
                 verdict.withoutWait(one.outage, confirmedAfter: delay), forKey: one.store)
         }
-        let gaps = accounts.compactMap { one in
-            one.longestGap.map { (one.store, ($0 * 1000).rounded() / 1000) }
+        let gaps = accounts.compactMap { account in
+            account.longestGap.map { seconds in (account.store, (seconds * 1000).rounded() / 1000) }
         }
         verdict.longestGapSeconds = gaps.isEmpty ? nil : Dictionary(uniqueKeysWithValues: gaps)
         let unread = accounts.filter { $0.judgement.unread != nil }.map(\.store)
@@ -115,12 +117,12 @@ package struct LedgerCheck {
             return ledger.lost == 0
                 ? .unproven(.ledger, "no write was lost, so there was no loss to report") : nil
         }
-        let discarded = (ledger.concededUntil ?? [:]).filter {
-            record.rules?.discards.contains($0.key) == true
+        let discardedUntil = (ledger.concededUntil ?? [:]).filter { store, _ in
+            record.rules?.discards.contains(store) == true
         }
-        .mapValues { max(0, $0 - (record.injected ?? 0)) }
-        return record.ledger.budget?.excess(of: ledger, discarded: discarded).map {
-            .failed(.ledger, Explanation([$0]), withoutOutput: Explanation([$0]))
+        let discarded = discardedUntil.mapValues { end in max(0, end - (record.injected ?? 0)) }
+        return record.ledger.budget?.excess(of: ledger, discarded: discarded).map { excess in
+            .failed(.ledger, Explanation([excess]), withoutOutput: Explanation([excess]))
         }
     }
 
@@ -142,7 +144,7 @@ package struct LedgerCheck {
         return reading.journal.stores[store]?.history.writes.filter { numbers.contains($0.number) } ?? []
     }
 
-    /// Says that "nothing was lost" may mean little; nil if a store has noticed the fault.
+    /// A note that no store noticed the fault, so that "nothing was lost" proves little; nil if a store noticed it.
     private var noteOnCalm: String? {
         guard !accounts.isEmpty, accounts.allSatisfy({ $0.outage == 0 && $0.judgement.lost.isEmpty }) else {
             return nil
@@ -153,7 +155,7 @@ package struct LedgerCheck {
             + (probes.isEmpty ? "" : " These probes failed: \(probes.joined(separator: ", ")).")
     }
 
-    /// What the loss since this case's backup would be at production's schedule; nil if there is nothing to say.
+    /// A note on how much would be lost with production's backup schedule; nil if it does not apply.
     private var noteOnLoss: String? {
         guard let interval = record.ledger.backupInterval?.asTime, ledger.conceded > 0,
             let age = ledger.concededSeconds.values.max()

@@ -3,7 +3,7 @@ import Ledger
 import Runbooks
 
 extension LossBudget {
-    /// What a ledger lost beyond this budget, in words; nil if nothing.
+    /// Describes the lost writes that exceed this budget; nil if the loss is within the budget.
     ///
     /// The budget in RECOVERY_MAP.md is what the company can bear. What the backups of a destroyed machine may lack is
     /// a separate limit, in the code (``Lab/concessions(losing:)``). Either may be the stricter one.
@@ -15,9 +15,8 @@ extension LossBudget {
             guard let lost = ledger.lost, lost > most else { return nil }
             return "writes lost: \(lost); RECOVERY_MAP.md allows \(text)"
         case .seconds(let most):
-            let beyond = ledger.recoveryPointSeconds.merging(discarded, uniquingKeysWith: +).filter {
-                $0.value > most
-            }.sorted { $0.key < $1.key }
+            let lostSeconds = ledger.recoveryPointSeconds.merging(discarded, uniquingKeysWith: +)
+            let beyond = lostSeconds.filter { $0.value > most }.sorted { $0.key < $1.key }
             guard !beyond.isEmpty else { return nil }
             let stores = beyond.map { "\($0.key) the last \($0.value.asTime)" }
             return "writes lost: \(stores.joined(separator: ", ")); RECOVERY_MAP.md allows \(text)"
@@ -32,8 +31,9 @@ extension [LedgerAccount] {
     ///
     /// - Parameter reported: How many seconds before the fault the last surviving write was made; negative if after it.
     func lossBeyond(reported: Double) -> String? {
-        let beyond = filter { ($0.recoveryPoint ?? 0) > Swift.max(0, reported) + 3 }.map {
-            "\($0.store) the last \(($0.recoveryPoint ?? 0).asTime)"
+        let limit = Swift.max(0, reported) + 3
+        let beyond = filter { ($0.recoveryPoint ?? 0) > limit }.map { account in
+            "\(account.store) the last \((account.recoveryPoint ?? 0).asTime)"
         }
         guard !beyond.isEmpty else { return nil }
         return "more was lost than the section reports: \(beyond.joined(separator: ", "))"

@@ -1,9 +1,9 @@
 import Basics
 package import Evidence
 
-/// The reasons for an unapplied file with which production may run tasks that the lab has not run.
+/// The reasons for an unapplied file which mean that production may run tasks that the lab did not run.
 ///
-/// They make a change unproven, whatever else it has applied.
+/// Each of them makes a change unproven, even if its other files were applied.
 package enum MissedPlays: String, CaseIterable {
     case noInventory = "it is gone, but `production.inventory` still names it"
     case noHost = "its play matches no host"
@@ -18,7 +18,8 @@ package enum MissedPlays: String, CaseIterable {
         let found = allCases.filter { files.map(\.reason).contains($0.rawValue) }
         guard let first = found.first else { return nil }
         let facts = found.map { reason in
-            "\(files.filter { $0.reason == reason.rawValue }.map(\.path).inWords): \(reason.rawValue)"
+            let paths = files.filter { file in file.reason == reason.rawValue }.map(\.path)
+            return "\(paths.inWords): \(reason.rawValue)"
         }
         return .unproven(
             .notApplied, Explanation(["the plays have not run as in production"] + facts, next: first.next))

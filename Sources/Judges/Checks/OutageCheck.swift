@@ -54,7 +54,9 @@ package struct DeclaredOutage {
         seconds = number * (["s": 1, "h": 3600][match.2] ?? 60)
     }
 
-    /// What to do about an outage of this length; the entry leaves room for a slower run.
+    /// Returns advice for an outage of this length.
+    ///
+    /// The suggested entry leaves room for a slower run.
     static func advice(after seconds: Double) -> String {
         let minutes = Int((seconds * 1.25 / 60).rounded(.up))
         return "Make the change faster. Only if production can be down for so long, add "

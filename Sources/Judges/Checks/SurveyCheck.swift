@@ -8,10 +8,12 @@ struct SurveyCheck {
     private let rules: RecoveryRules
     private let reading: SurveyRecord.Reading
     private let quietRuns: [QuietRun]
-    /// The comparison as the newest schema has it, and the part of it that counts under the case's own.
-    let all: SurveyComparison, found: SurveyComparison
+    /// The full comparison, as the newest schema makes it.
+    let all: SurveyComparison
+    /// The part of the comparison that counts under the schema of the case's manifest.
+    let found: SurveyComparison
 
-    /// One for the survey after the recovery and, unless something differs there already, one for that after the boot.
+    /// Returns one check for each survey after the recovery, up to the first survey that has differences.
     static func all(in record: CaseRecord) -> [SurveyCheck] {
         guard let survey = record.survey, let rules = record.rules else { return [] }
         var checks: [SurveyCheck] = []
@@ -83,9 +85,9 @@ struct SurveyCheck {
     }
 
     private func timeout(in surveys: [LabSurvey], besides more: Explanation = Explanation([])) -> Objection? {
-        surveys.flatMap(\.unread).first { $0.isTimeout == true }.map {
+        surveys.flatMap(\.unread).first { $0.isTimeout == true }.map { unread in
             .unproven(
-                .survey, "a reading ran out of time: \($0.place): \($0.what)" + more,
+                .survey, "a reading ran out of time: \(unread.place): \(unread.what)" + more,
                 next: "run the case again on an idle host")
         }
     }
@@ -95,13 +97,13 @@ struct SurveyCheck {
             + (record.surveysData ? [] : ["all data, since a real backup replaces it"])
     }
 
-    /// What was not compared in full, in sentences.
+    /// Notes about the items that were not compared in full.
     var limits: [String] {
         SurveyWords(caseName: record.draft.case, rules: rules, all: all, found: found).notes(
             unread: unread, isFirst: false)
     }
 
-    /// The verdict's `survey`, without what was hit.
+    /// The verdict's `survey`, without the list of the items that the fault damaged.
     var summary: Verdict.Survey {
         var part = Verdict.Survey(
             compared: found.compared, differences: found.differences.map(\.words),
@@ -118,7 +120,7 @@ struct SurveyCheck {
         return part
     }
 
-    /// Enters the survey of a recovery, with all that its fault has hit.
+    /// Adds the survey of a recovery to the verdict, including the items that the fault damaged.
     func fill(_ verdict: inout Verdict, isFirst: Bool) {
         var part = summary
         if rules.areEnforced {

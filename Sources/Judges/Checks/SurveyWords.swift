@@ -1,16 +1,18 @@
 import Basics
 import Surveys
 
-/// What a verdict says of a comparison besides its result.
+/// The notes and warnings that a verdict reports for a comparison of surveys.
 struct SurveyWords {
     let caseName: String
     let rules: RecoveryRules
-    /// The comparison as the newest schema has it, and the part of it that counts under the case's own.
-    let all: SurveyComparison, found: SurveyComparison
+    /// The full comparison, as the newest schema makes it.
+    let all: SurveyComparison
+    /// The part of the comparison that counts under the schema of the case's manifest.
+    let found: SurveyComparison
     /// For each service that has lost data in the case, its data that no drill destroys.
     var neverDestroyed: [String: [String]] = [:]
 
-    /// What was not compared in full.
+    /// Returns notes about the items that were not compared in full.
     func notes(unread: [String], isFirst: Bool) -> [String] {
         let limits =
             sentence("The survey did not read", unread)
@@ -22,7 +24,7 @@ struct SurveyWords {
         return limits + (isFirst ? empty : []) + all.allowances
     }
 
-    /// What only a newer schema would count, and the losses that do not fail the case.
+    /// Warnings about differences that only a newer schema counts, and about losses that do not fail the case.
     var warnings: [String] {
         guard rules.areEnforced else {
             return found.differences.isEmpty ? [] : [warning(of: found, underSchema: 3)]

@@ -2,9 +2,9 @@ import Basics
 import Evidence
 import Surveys
 
-/// Cuts the verdict on a change down to what may be said of production's data: tables, columns and counts.
+/// Reduces the verdict on a change to the facts that may be shown about production's data: tables, columns, counts.
 ///
-/// It begins again from what the phases have recorded, so that no new sentence of a check can get through.
+/// It starts from the draft verdict, so that a message that is later added to a check cannot leak data.
 struct WithheldChange {
     let record: CaseRecord
     let effects: [Effect]
@@ -19,19 +19,17 @@ struct WithheldChange {
         if hidden > 0 {
             verdict.note("Notes and warnings are withheld, since they may quote the backup: \(hidden).")
         }
-        verdict.checks = verdict.checks?.map {
-            draft.checks?.contains($0) == true || $0.name == "outage"
-                ? $0 : .init(name: $0.name, holds: $0.holds, seen: CaseRecord.withheld)
+        verdict.checks = verdict.checks?.map { check in
+            let isSafe = draft.checks?.contains(check) == true || check.name == "outage"
+            return isSafe ? check : .init(name: check.name, holds: check.holds, seen: CaseRecord.withheld)
         }
-        verdict.survey = verdict.survey.map {
+        verdict.survey = verdict.survey.map { survey in
             Verdict.Survey(
-                compared: $0.compared, differences: [], declared: [], changesByItself: [], onlyCounted: [],
-                notRead: [], seconds: $0.seconds)
+                compared: survey.compared, differences: [], declared: [], changesByItself: [],
+                onlyCounted: [],
+                notRead: [], seconds: survey.seconds)
         }
-        let listed = effects.map(Verdict.ChangeReport.Effect.init)
-        verdict.change?.effects = Verdict.ChangeReport.Effect.Kind.allCases.flatMap { kind in
-            listed.filter { $0.kind == kind }
-        }
+        verdict.change?.effects = effects.map(Verdict.ChangeReport.Effect.init).orderedByKind
         verdict.change?.restoringDrills = [:]
         verdict.change?.databases = nil
         let failed = (verdict.checks ?? []).filter { !$0.holds }.map { "\($0.name): \($0.seen)" }

@@ -1,10 +1,11 @@
 package import Questions
 
-/// What the base answers, and what the lab has answered after its change or its recovery.
+/// The answers that the lab's services gave to clients, before and after the change or the recovery.
 package struct AnswersRecord: Codable, Sendable {
+    /// The answers from asking every service once, after the change or the recovery.
     package struct Round: Codable, Sendable {
         package let answers: Answers
-        /// The time in which a silent service could have answered.
+        /// The period in which the round waited for services that did not answer.
         let wait: Objection.Wait
         package let isAfterBoot: Bool
 
@@ -15,6 +16,9 @@ package struct AnswersRecord: Codable, Sendable {
         }
     }
 
+    /// The answers before the change or the fault.
+    ///
+    /// Each round is compared with them.
     package let base: BaseAnswers
     package var rounds: [Round] = []
 

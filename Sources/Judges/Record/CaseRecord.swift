@@ -1,61 +1,79 @@
 package import Evidence
 package import Foundation
 
-/// All that the phases of a case have seen, and all that ``Ruling`` gets.
+/// Everything that the phases of a case have observed.
 ///
-/// Saved as JSON, it can be judged again. It is no evidence, and only the version that has written
-/// it can read it. All moments are seconds since the start of the case.
+/// It is the only input of ``Ruling``.
+///
+/// A record can be saved as JSON and judged again. It is not part of the evidence, and only the version that wrote
+/// it can read it. All times are seconds since the start of the case.
 package struct CaseRecord: Codable, Sendable {
-    /// What the operator has done.
+    /// The operator's progress through the section of the runbook.
     package struct Section: Codable, Sendable {
-        /// The line of each step.
+        /// The line number of each step in the runbook.
         package var lines: [Int] = []
-        /// Whether a person recovers the lab by hand instead.
+        /// Whether a person recovers the lab by hand, so that the section is not run.
         package var isByHand = false
-        /// Whether the lab heals by itself, and the section only finds that out.
+        /// Whether the lab recovers by itself, so that the section only confirms the recovery.
         package var healsItself = false
         package var hasBegun = false
-        /// Whether it was followed to its end, or the recovery was left to a person.
+        /// Whether the section was followed to its end, or the recovery was left to a person.
         package var isFollowed = false
         package var hasSucceededStep = false
         /// The time that a person would have taken for the manual steps.
         package var humanSeconds = 0.0
         /// The steps after which the operator has started over, counted from 1.
         package var breaks: [Int] = []
-        /// How it has failed to report a loss.
+        /// The message for a section that had to report lost writes and did not; nil otherwise.
         package var silence: String?
     }
 
-    /// What the watch for crash loops has seen; each text names a unit or a container with its last death.
+    /// The units and containers that crashed.
+    ///
+    /// Each text names one of them and describes its last crash.
     package struct Crashes: Codable, Sendable {
-        /// The names of those that kept dying before the fault.
+        /// The names of the services that kept crashing before the fault.
         package var restless: Set<String> = []
-        /// Those that died while they were watched, and had not done so before the fault.
+        /// The services that crashed while they were watched, but did not crash before the fault.
         package var dying: [String] = []
-        /// Those that died while they were watched, as they had before.
+        /// The services that crashed while they were watched, and also before the fault.
         package var stillDying: [String] = []
-        /// Those that had not been started again when the time was over.
+        /// The services that had not been restarted when the watch ended.
         package var down: [String] = []
-        /// Whether anything had to be watched.
+        /// Whether any service had to be watched.
         package var didWait = false
-        /// Whether ``stillDying`` makes the case unproven, and is not only noted.
+        /// Whether an entry in ``stillDying`` makes the case unproven.
+        ///
+        /// If false, the entry only adds a note.
         package var mustBeginCalm = false
     }
 
-    /// The setting of git with which the operator asks for output that may quote a real backup.
+    /// The git setting with which the operator allows output that may quote a real backup.
     package static let outputSetting = "drills.backupOutput"
-    /// What the evidence has in the place of such output.
+    /// The text that replaces output in the evidence if the output may quote a real backup.
     package static let withheld = Verdict.withheld
 
-    /// The verdict with the plain facts so far, such as the fault and the steps.
+    /// The unfinished verdict.
+    ///
+    /// It contains the facts that need no judging, such as the fault and the steps.
     package var draft: Verdict
-    /// What is demanded besides health and the ledger; nil for a lab that is not surveyed.
+    /// The requirements in addition to the health checks and the ledger; nil if the lab is not surveyed.
     package var rules: RecoveryRules?
-    /// Whether nothing that the lab prints may reach the evidence, because it may quote a real backup.
+    /// Whether the lab's output is kept out of the evidence, because it may quote a real backup.
     package var withholdsOutput = false
-    /// When the backup began, the fault was injected and confirmed, the section had ended, and the lab was healthy.
-    package var backedUp: Double?, injected: Double?, confirmed: Double?, followed: Double?, healthy: Double?
-    /// The injection as a date, noted at once because the host's clock may be changed before the section ends.
+    /// The time at which the backup began.
+    package var backedUp: Double?
+    /// The time at which the fault was injected.
+    package var injected: Double?
+    /// The time at which the fault was confirmed.
+    package var confirmed: Double?
+    /// The time at which the section ended.
+    package var followed: Double?
+    /// The time at which the lab was healthy again.
+    package var healthy: Double?
+    /// The date of the injection.
+    ///
+    /// It is recorded at once, because the host's clock may change during the section.
     package var injectedAt: Date?
     package var section = Section()
     package var ledger = LedgerRecord()
@@ -66,35 +84,46 @@ package struct CaseRecord: Codable, Sendable {
     /// The machines that were restarted after the recovery, and came up healthy.
     package var rebooted: [String]?
     package var host = HostRecord()
-    /// What has kept a phase from reaching its end.
+    /// The reason why a phase stopped early; nil if no phase did.
     package var ending: Objection?
-    /// What a phase could not find out, although it went on.
+    /// Objections from phases that could not check something, but continued.
     package var doubts: [Objection] = []
-    /// The wait that has expired in one of the draft's checks.
+    /// The wait that timed out in one of the checks of ``draft``.
     package var expiredCheck: Objection.Wait?
 
     package init(_ draft: Verdict) { self.draft = draft }
 
-    /// Whether it is of a drill's case, and not of a fidelity gate or an applied change.
+    /// True for a case of a drill.
+    ///
+    /// False for a fidelity gate or an applied change.
     package var isDrill: Bool { draft.kind == nil }
 
-    /// Whether all that was checked so far holds.
+    /// Whether every check in ``draft`` has succeeded so far.
     package var holds: Bool { draft.checks?.allSatisfy(\.holds) ?? true }
 
-    /// What is judged, and what the first survey came before, for messages.
+    /// The words that messages use for the thing that is judged.
     package var subject: String { change == nil ? "the recovery" : "the change" }
+
+    /// The words that messages use for the event that follows the first survey.
     package var event: String { change == nil ? "the fault" : "the change" }
 
-    /// The ending, if the run was stopped; the record then says nothing about the runbook.
+    /// The ``ending`` of a run that was interrupted.
+    ///
+    /// The record of such a run says nothing about the runbook.
     package var cutOff: Objection? { ending?.cause == .cutOff ? ending : nil }
 
-    /// Only the section sees real backups, so no text from before it can quote one.
+    /// Whether a text from the lab may quote a real backup by now.
+    ///
+    /// No backup is read before the section begins.
     package var mayQuoteBackup: Bool { withholdsOutput && section.hasBegun }
 
-    /// A real backup replaces the lab's own data, so there is nothing to compare it with, unless a change follows.
+    /// Whether the survey compares the lab's data.
+    ///
+    /// A real backup replaces the lab's own data, so the data cannot be compared with the first survey. The exception
+    /// is a change that is applied after the restore.
     package var surveysData: Bool { draft.backups == nil || change != nil }
 
-    /// A text from the lab as the evidence may have it.
+    /// Returns a text from the lab for use in the evidence, or a placeholder if output is withheld.
     package func shown(_ text: String) -> String { withholdsOutput ? Self.withheld : text }
 
     /// Adds a note that may quote the lab, unless such output is withheld.
@@ -108,7 +137,7 @@ extension Verdict {
         if notes?.contains(sentence) != true { note(sentence) }
     }
 
-    /// Adds a note that says what to do.
+    /// Adds a note that tells the user what to do, and also lists it as advice.
     package mutating func advise(_ sentence: String) {
         noteOnce(sentence)
         if advice?.contains(sentence) != true { advice = (advice ?? []) + [sentence] }

@@ -1,33 +1,42 @@
 package import Evidence
 package import Surveys
 
-/// What only an applied change records.
+/// The part of a case's record that exists only for an applied change.
 package struct ChangeRecord: Codable, Sendable {
-    /// Whether data, backups, the login and the reboot can fail it; under an older schema they only warn.
+    /// Whether the checks of data, backups, login and reboot can fail the change.
+    ///
+    /// Under an older schema they only warn.
     package var isEnforced: Bool
-    /// What the faults of each drill name.
+    /// The data that each drill's faults name, by the name of the drill.
     let drills: [String: Targets]
-    /// The same for the drills with real backups.
+    /// Like ``drills``, but for the drills that use real backups.
     package var realBackupDrills: [String: Targets]?
-    /// How many files differ from the base.
+    /// The number of files that differ from the base.
     let fileCount: Int
     /// The title of the section that each drill follows.
     package var sections: [String: String]?
+    /// The changed files that could not take effect in the lab.
     package var notApplied: [Verdict.ChangeReport.UnappliedFile] = []
-    /// What the scheduled jobs save in the base's lab, and after the change; nil if they have not run.
-    package var savedBefore: SavedData?, savedAfter: SavedData?
-    /// The error of each machine that has refused a new login with sudo, before the change and after it.
-    package var refusedBefore: [String: String] = [:], refusedAfter: [String: String]?
-    /// Why it could not be applied or has left the lab unhealthy; nil if that is withheld, or has not happened.
+    /// The data that the scheduled jobs save in the base's lab; nil if the jobs have not run.
+    package var savedBefore: SavedData?
+    /// The data that the scheduled jobs save after the change; nil if the jobs have not run.
+    package var savedAfter: SavedData?
+    /// The error of each machine that refused a new login with sudo before the change.
+    package var refusedBefore: [String: String] = [:]
+    /// The error of each machine that refused a new login with sudo after the change; nil if no login was tried.
+    package var refusedAfter: [String: String]?
+    /// The reason why the change could not be applied, or left the lab unhealthy.
+    ///
+    /// It is nil if neither happened, or if the reason is withheld.
     package var failure: Objection?
     /// The probes and units that have failed after the reboot.
     package var failedAtBoot: Set<String>?
-    /// The probes that ask for a page or a port, and that the change has left as they were.
+    /// The probes that check a page or a port, and that the change did not edit.
     package var clientProbes: Set<String>?
-    /// The longest time for which each of them has failed without a break.
+    /// For each of ``clientProbes``, the longest period in which the probe failed without a break.
     package var outages: [String: ClosedRange<Double>]?
 
-    /// Whether none of its files could take effect in the lab.
+    /// Whether none of the changed files could take effect in the lab.
     package var appliesNothing: Bool { fileCount > 0 && notApplied.count == fileCount }
 
     package init(isEnforced: Bool, drills: [String: Targets], fileCount: Int) {

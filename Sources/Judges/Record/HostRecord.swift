@@ -1,13 +1,16 @@
 import Evidence
 
-/// What the host has done to a case.
+/// The ways in which the host disturbed a case.
 ///
-/// Deadlines go on while the host is suspended or busy, but the lab does not. So a wait that expires then says nothing
-/// about the runbook.
+/// While the host is suspended or busy, the lab makes no progress, but the time for its deadlines still runs. A
+/// timeout in such a period says nothing about the runbook.
 package struct HostRecord: Codable, Sendable {
-    /// A span of the case, and the share of a processor that it could get meanwhile.
+    /// A period in which the host slowed down or paused the case.
     package struct Delay: Codable, Sendable {
         let span: ClosedRange<Double>
+        /// The share of a processor that the case could get in this period.
+        ///
+        /// It is 0 if the case was paused.
         package let share: Double
 
         package init(span: ClosedRange<Double>, share: Double) {
@@ -19,47 +22,52 @@ package struct HostRecord: Codable, Sendable {
     /// Whether the machines are emulated, and so slower than production's.
     package var isEmulating = false
     package var delays: [Delay] = []
-    /// For how many seconds it was asleep.
+    /// The number of seconds for which the host was asleep; nil if it did not sleep.
     package var slept: Double?
-    /// Why a machine was stopped for the host's sake.
+    /// The reason why a machine was stopped to protect the host.
     package var stop: String?
-    /// What would explain any objection: the host has killed a machine, or its disk is full.
+    /// A problem of the host that could cause any objection: it killed a machine, or its disk is full.
     package var harm: String?
 
-    /// The objections that remain once the host is accounted for.
+    /// Replaces the objections that the host may have caused with objections that only make the case unproven.
     func excusing(_ objections: [Objection], ofDrill isDrill: Bool) -> [Objection] {
         let seen: Explanation = objections.gravest.map { "last seen: \($0)" } ?? Explanation([])
         if let stop { return [.unproven(.host, Explanation([stop]))] }
         if let harm, !objections.isEmpty { return [.unproven(.host, Explanation([harm]) + seen)] }
-        guard let slept else {
-            return objections.map { one in
-                guard let excuse = one.wait.flatMap(excuse) else { return one }
-                // Nobody should declare what the host may have caused.
-                let next =
-                    [.outage, .answers].contains(one.cause) ? "Run the case again on an idle host." : nil
-                return .unproven(.host, Explanation([excuse], next: next) + "last seen: \(one)")
-            }
-        }
+        guard let slept else { return objections.map(excusingTimeout) }
         let words =
             "this host slept for \(slept.asTime) in the middle of the drill, so the drill "
             + "proves nothing: keep the host awake and drill again"
-        // Sleep explains neither a wrong command nor a lost write.
-        return [.unproven(.host, Explanation([words]) + seen)]
-            + objections.filter { isDrill && $0.wait == nil }
+        // Sleep can explain a timeout, but not a wrong command or a lost write.
+        let unexplained = isDrill ? objections.filter { $0.wait == nil } : []
+        return [.unproven(.host, Explanation([words]) + seen)] + unexplained
     }
 
-    /// Says how the host has taken the time that a wait has lacked; nil if it has not.
+    /// Blames the host for a timeout if its delays were long enough.
+    ///
+    /// Returns any other objection unchanged.
+    private func excusingTimeout(_ objection: Objection) -> Objection {
+        guard let wait = objection.wait, let reason = excuse(for: wait) else { return objection }
+        // These objections advise an entry in `mayDiffer`, which is wrong advice if the host is the cause.
+        let advisesDeclaration = [.outage, .answers].contains(objection.cause)
+        let next = advisesDeclaration ? "Run the case again on an idle host." : nil
+        return .unproven(.host, Explanation([reason], next: next) + "last seen: \(objection)")
+    }
+
+    /// Describes how the host delayed the case during a wait; nil if the delay is too short to explain the timeout.
     func excuse(for wait: Objection.Wait) -> String? {
         var paused = 0.0
         var starved = 0.0
         for delay in delays {
-            let part = delay.span.clamped(to: wait.span)
-            let lost = (part.upperBound - part.lowerBound) * (1 - delay.share)
+            let overlap = delay.span.clamped(to: wait.span)
+            let lost = (overlap.upperBound - overlap.lowerBound) * (1 - delay.share)
             if delay.share == 0 { paused += lost } else { starved += lost }
         }
-        guard paused + starved >= max(wait.lacking, 1) else { return nil }
-        return
-            "the time ran out while this host was \(paused > starved ? "suspended or paused" : "busy with other work"), "
-            + "which took \((paused + starved).asTime) of \((wait.span.upperBound - wait.span.lowerBound).asTime)"
+        let lostSeconds = paused + starved
+        guard lostSeconds >= max(wait.lacking, 1) else { return nil }
+        let state = paused > starved ? "suspended or paused" : "busy with other work"
+        let waitedSeconds = wait.span.upperBound - wait.span.lowerBound
+        return "the time ran out while this host was \(state), "
+            + "which took \(lostSeconds.asTime) of \(waitedSeconds.asTime)"
     }
 }

@@ -4,12 +4,13 @@ package import Surveys
 package struct JobDamage: Codable, Sendable {
     /// The id of the job.
     let job: String
-    /// The jobs before it that may as well have caused it; nil if there are none.
+    /// The ids of earlier jobs that could also have caused the difference; nil if there are none.
     let otherJobs: [String]?
     /// The id of the item that differs.
     let item: String
+    /// The description of the difference, for messages.
     package let words: String
-    /// Whether data is gone or has become less.
+    /// Whether some or all of the item's data is gone.
     let isLoss: Bool
 
     package init(_ finding: SurveyComparison.ItemFinding, by job: String, or others: [String]) {

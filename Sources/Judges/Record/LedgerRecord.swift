@@ -2,10 +2,14 @@ package import Foundation
 import Ledger
 package import Runbooks
 
-/// The clients' writes as they were read back, and what a case may lose of them.
+/// The clients' writes as they were read back from the stores, and the limits on losing them.
 package struct LedgerRecord: Codable, Sendable {
+    /// The point in the case at which the stores were read.
     package enum Occasion: String, Codable, Sendable {
-        case recovered, booted
+        /// After the recovery or the change.
+        case recovered
+        /// After the reboot.
+        case booted
         /// The case has ended early, so only the stores that still answered were read.
         case broken
     }
@@ -13,7 +17,7 @@ package struct LedgerRecord: Codable, Sendable {
     /// The clients' journal after one reading of the stores.
     package struct Reading: Codable, Sendable {
         let occasion: Occasion
-        /// When it was over.
+        /// The time at which the reading ended.
         let moment: Double
         private let lines: Lines
 
@@ -28,7 +32,8 @@ package struct LedgerRecord: Codable, Sendable {
 
     /// A journal that is parsed once, and is saved as its text.
     private struct Lines: Codable {
-        let text: String, parsed: LedgerJournal
+        let text: String
+        let parsed: LedgerJournal
 
         init(_ text: String) throws {
             self.text = text
@@ -39,19 +44,21 @@ package struct LedgerRecord: Codable, Sendable {
     }
 
     package var stores: [String] = []
-    /// The stores that are written to so seldom that their silence proves nothing.
+    /// The stores that get writes so rarely that a period without a write does not prove an outage.
     package var slowStores: Set<String> = []
-    /// What RECOVERY_MAP.md allows a drill to lose.
+    /// The allowed loss (RPO) that RECOVERY_MAP.md gives for the drill.
     package var budget: LossBudget?
-    /// Whether more than that may be lost; the section has to report that loss.
+    /// Whether the case may lose more than ``budget``.
+    ///
+    /// The section must then report the loss.
     package var mayExceedBudget = false
-    /// How many seconds before the fault the last surviving write was made, as the section has reported it.
+    /// The loss that the section reported: the seconds between the last surviving write and the fault.
     package var reportedLoss: Double?
     /// The seconds between two backups in production.
     package var backupInterval: Double?
-    /// For how many seconds an applied change may keep a store from acknowledging writes.
+    /// The longest time, in seconds, for which an applied change may stop a store from acknowledging writes.
     package var allowedOutage = 0.0
-    /// By store, the seconds of each such gap that do not count, since its client pauses longer on slow machines.
+    /// The seconds to subtract from each store's outage, because its client pauses longer on slow machines.
     package var pauses: [String: Double] = [:]
     package var readings: [Reading] = []
 }

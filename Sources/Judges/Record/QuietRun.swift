@@ -1,20 +1,30 @@
 package import Surveys
 
-/// What has changed by itself in a lab, while clients wrote and there was neither a fault nor a section.
+/// A run of the lab in which clients write, but no fault is injected and no section is followed.
+///
+/// It shows what changes by itself, so that a case is not blamed for those differences.
 package struct QuietRun: Codable, Sendable {
-    /// What is done in one.
+    /// The actions and the length of a quiet run.
     package struct Plan: Codable, Sendable, Hashable {
-        /// A person may work for hours, which no quiet run repeats.
+        /// The possible lengths in seconds.
+        ///
+        /// They end at ten minutes, although a recovery by hand may take hours.
         private static let lengths = [10] + stride(from: 30, through: 600, by: 30)
 
-        /// Whether it takes the case's backup, and repeats the plain requests of its section.
-        package var takesBackup = false, repeatsRequests = false
-        /// Whether it restarts the machines.
+        /// Whether the run takes the same backup as the case.
+        package var takesBackup = false
+        /// Whether the run repeats the plain HTTP requests of the case's section.
+        package var repeatsRequests = false
+        /// Whether the run restarts the machines.
         package var restarts = false
-        /// For how long the lab runs after its last boot; 0 for the few seconds until each store has taken a write.
+        /// The seconds that the lab runs after its last boot.
+        ///
+        /// With 0, it runs only until each store has taken a write.
         package var seconds = 0
 
-        /// One that is the same for all cases of a lab.
+        /// The simplest plan.
+        ///
+        /// It does not depend on the case, so all cases of a lab share it.
         package static func plain(restarts: Bool) -> Plan { Plan(restarts: restarts) }
 
         /// Rounds a case's length up, so that cases of about the same length share their quiet runs.
@@ -22,39 +32,53 @@ package struct QuietRun: Codable, Sendable {
             lengths.first { Double($0) >= seconds } ?? lengths[lengths.count - 1]
         }
 
-        /// The quiet runs that one sandbox completes on its way to this one, which is the last.
+        /// The plans that a sandbox completes, in order, while it runs this plan.
+        ///
+        /// The last of them is this plan.
         package var stages: [Plan] {
-            let later = (restarts ? [0] : []) + Self.lengths.filter { $0 <= seconds }
-            return ([(false, 0)] + later.map { (restarts, $0) }).map {
-                Plan(takesBackup: takesBackup, repeatsRequests: repeatsRequests, restarts: $0, seconds: $1)
+            func stage(restarts: Bool, seconds: Int) -> Plan {
+                Plan(
+                    takesBackup: takesBackup, repeatsRequests: repeatsRequests, restarts: restarts,
+                    seconds: seconds)
             }
+            var stages = [stage(restarts: false, seconds: 0)]
+            if restarts { stages.append(stage(restarts: true, seconds: 0)) }
+            for length in Self.lengths where length <= seconds {
+                stages.append(stage(restarts: restarts, seconds: length))
+            }
+            return stages
         }
 
-        /// Such as `30 s, with the backup and a restart`.
+        /// A description of the plan, such as `30 s, with the backup and a restart`.
         package var words: String {
-            let parts = [
-                (takesBackup, "the backup"), (repeatsRequests, "the section's requests"),
-                (restarts, "a restart"),
-            ]
-            .filter(\.0).map(\.1)
-            return (seconds == 0 ? "a few seconds" : "\(seconds) s")
-                + (parts.isEmpty ? "" : ", with \(parts.joined(separator: " and "))")
+            var actions: [String] = []
+            if takesBackup { actions.append("the backup") }
+            if repeatsRequests { actions.append("the section's requests") }
+            if restarts { actions.append("a restart") }
+            let length = seconds == 0 ? "a few seconds" : "\(seconds) s"
+            return actions.isEmpty ? length : "\(length), with \(actions.joined(separator: " and "))"
         }
     }
 
     package let plan: Plan
     package var churn: Churn
-    /// What that was learned from; only this project's own recordings have it.
+    /// The surveys from which ``churn`` was computed.
+    ///
+    /// Only this project's own recordings contain them.
     package var surveys: [LabSurvey]?
-    /// What has gone wrong, so that more may change by itself than it shows.
+    /// An error during the run.
+    ///
+    /// If it is set, more may change by itself than ``churn`` shows.
     package let doubt: String?
     /// Whether one of the section's requests could not be repeated.
     package var lacksRequest = false
-    /// The probes and units that have failed after its reboot, if that is what has gone wrong.
+    /// The probes and units that failed after the run's reboot.
+    ///
+    /// It is set only if they are the reason for ``doubt``.
     package var failedAtBoot: Set<String>?
-    /// True if it was made for this case, and did not come from the cache.
+    /// True if the run was made for this case, and did not come from the cache.
     package var isFresh: Bool?
-    /// The digest of its inputs and of all that it saw.
+    /// The digest of the run's inputs and observations.
     package var id = ""
 
     package init(_ plan: Plan, churn: Churn, doubt: String? = nil) {
@@ -63,10 +87,10 @@ package struct QuietRun: Codable, Sendable {
         self.doubt = doubt
     }
 
-    /// The id of a run that has shown nothing.
+    /// The id of every run that failed without a result.
     package static let idOfFailure = "failed"
 
-    /// One that has shown nothing.
+    /// Creates the record of a run that failed without a result.
     package init(_ plan: Plan, failure: String) {
         self.init(plan, churn: Churn(), doubt: failure)
         id = Self.idOfFailure
@@ -74,5 +98,8 @@ package struct QuietRun: Codable, Sendable {
 }
 
 extension [QuietRun] {
-    package var churn: Churn { reduce(into: Churn()) { $0.add($1.churn) } }
+    /// Everything that changed by itself in any of these runs.
+    package var churn: Churn {
+        reduce(into: Churn()) { total, run in total.add(run.churn) }
+    }
 }

@@ -1,25 +1,33 @@
 package import Surveys
 
-/// What a case of a manifest demands of a recovery, beyond health and the ledger.
+/// The requirements of a manifest's case on a recovery, in addition to the health checks and the ledger.
 package struct RecoveryRules: Codable, Sendable {
-    /// Whether a difference fails the case, and backup and restart are tried; otherwise a difference is a warning.
+    /// If true, a difference fails the case, and the backup and a restart are tested.
+    ///
+    /// If false, it is a warning.
     package var areEnforced: Bool
-    /// Whether all that was hit must be shown to be back, or be declared; otherwise the rest is a warning.
+    /// Whether everything that the fault damaged must be seen to be restored, or be listed in ``mayDiffer``.
+    ///
+    /// If false, the remaining damage only causes a warning.
     package var accountsForDamage = false
     /// The names of the `baseline` commands.
     package var baselines: [String] = []
     /// The machines whose disks the fault destroys.
     package var destroyed: Set<String> = []
-    /// The labels of what the recovery is meant to change.
+    /// The labels of the items that the recovery is meant to change.
     package var mayDiffer: [String] = []
-    /// Why the machines are not restarted after the recovery; nil if they are.
+    /// The reason for not restarting the machines after the recovery; nil if they are restarted.
     package var skipRestart: String?
-    /// The stores that may lose their last writes before the fault without a backup, because a replica lags.
+    /// The stores whose replica lags.
+    ///
+    /// They may lose their last writes before the fault, even if no backup is used.
     package var lagging: Set<String> = []
     /// The stores whose writes between the fault and the restore may be lost.
     package var discards: Set<String> = []
-    /// What its fault names, and what those of all other cases do.
-    package var targets: Targets?, targetsOfOthers: Targets?
+    /// The data that this case's fault names.
+    package var targets: Targets?
+    /// The data that the faults of all other cases name.
+    package var targetsOfOthers: Targets?
 
     package init(areEnforced: Bool) { self.areEnforced = areEnforced }
 }

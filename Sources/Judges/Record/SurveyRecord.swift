@@ -5,13 +5,15 @@ package struct SurveyRecord: Codable, Sendable {
     /// A survey after the recovery, or after the boot that follows it.
     package struct Reading: Codable, Sendable {
         package let after: LabSurvey
-        /// For how many seconds the case has had its sandbox by then.
+        /// The number of seconds for which the case had used its sandbox at the time of this survey.
         let length: Double
-        /// The time in which missing services could have started.
+        /// The period in which the case waited for missing services to start.
         let wait: Objection.Wait
-        /// The quiet runs that were asked because something differs in it.
+        /// The quiet runs that were added to explain the differences in this survey.
         package var quietRuns: [QuietRun] = []
-        /// What the phase has found with the plain quiet runs; it only saves the time to compare again.
+        /// A cached comparison that used only the plain quiet runs.
+        ///
+        /// It saves time, and is not stored.
         package var comparison: SurveyComparison?
 
         private enum CodingKeys: CodingKey { case after, length, wait, quietRuns }
@@ -23,28 +25,36 @@ package struct SurveyRecord: Codable, Sendable {
         }
     }
 
-    /// The lab before the clients started.
+    /// The survey of the lab before the clients started.
     package let before: LabSurvey
-    /// The quiet runs that the case has had from its start.
+    /// The plain quiet runs, which the case gets before it starts.
     package var plainRuns: [QuietRun]
-    /// What shows which files the fault has hit.
+    /// Surveys from during the case.
+    ///
+    /// They show which files the fault damaged.
     package var history = CaseHistory()
-    /// Around a change, what tells settings from data; nil for a recovery, which must keep both.
+    /// For a change, the origins of files, which separate settings from data; nil for a recovery, which must keep both.
     package var origins: Origins?
-    /// What a restore has brought before a change, so that no quiet run has had it.
+    /// The data that was restored before the change was applied.
+    ///
+    /// No quiet run has contained this data.
     package var restored: RestoredData?
     /// The paths in the section's commands.
     package var named: Targets?
-    /// What the scheduled jobs save without the fault, and after a recovery that has changed the lab's set-up.
-    package var savedBefore: SavedData?, savedAfter: SavedData?
-    /// What has begun to differ while those jobs ran, or those after a change.
+    /// The data that the scheduled jobs save without the fault.
+    package var savedBefore: SavedData?
+    /// The data that the scheduled jobs save after a recovery that changed the lab's set-up.
+    package var savedAfter: SavedData?
+    /// The differences that first appeared while the scheduled jobs ran, after a recovery or after a change.
     package var jobDamage: [JobDamage]?
     package var readings: [Reading] = []
-    /// The file and line of each HTTP request in the section: those that a quiet run repeats, and the others.
-    package var plainRequests: [String] = [], otherRequests: [String] = []
-    /// How long all reading has taken, up to the survey after the recovery.
+    /// The file and line of each HTTP request in the section that a quiet run can repeat.
+    package var plainRequests: [String] = []
+    /// The file and line of each HTTP request in the section that a quiet run cannot repeat.
+    package var otherRequests: [String] = []
+    /// The total time that the surveys took, up to the survey after the recovery.
     package var seconds = 0.0
-    /// Why the recovery may not survive a boot; nil once a survey has shown that nothing on a machine has changed.
+    /// The reason to test the recovery with a reboot; nil once a survey has shown that no machine has changed.
     package var reasonToRestart: String? = "the machines' files were not read"
 
     package init(before: LabSurvey, plainRuns: [QuietRun]) {
@@ -52,12 +62,16 @@ package struct SurveyRecord: Codable, Sendable {
         self.plainRuns = plainRuns
     }
 
-    /// The quiet runs that count for a survey, which is or will be the reading of this number.
+    /// Returns the quiet runs that may explain the differences in a survey.
+    ///
+    /// - Parameters:
+    ///   - after: The survey.
+    ///   - index: The position that the survey has in ``readings``, or will have once it is added.
     func quietRuns(for after: LabSurvey, at index: Int) -> [QuietRun] {
         let restarts = before.hasRestarted(by: after)
-        var runs =
-            plainRuns.filter { restarts || !$0.plan.restarts }
-            + readings.prefix(index + 1).flatMap(\.quietRuns)
+        let plain = plainRuns.filter { restarts || !$0.plan.restarts }
+        let added = readings.prefix(index + 1).flatMap(\.quietRuns)
+        var runs = plain + added
         if let restored {
             for number in runs.indices { runs[number].churn.forget(restored) }
         }
@@ -68,71 +82,86 @@ package struct SurveyRecord: Codable, Sendable {
         quietRuns(for: after, at: index).churn
     }
 
-    /// What a change has done by the time of the first reading, besides its losses; nil for a recovery.
+    /// The effects of a change that lose no data, as the first reading shows them; nil for a recovery.
     package var harmlessEffects: HarmlessEffects? {
         guard let origins, let after = readings.first?.after else { return nil }
         return HarmlessEffects(from: before, to: after, origins: origins, churn: churn(for: after, at: 0))
     }
 
-    /// Whether a recovery that may still pass has changed settings, accounts or roles.
+    /// Whether the recovery changed settings, accounts or roles.
+    ///
+    /// False if the survey already fails the case.
     package func hasOtherSetUp(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
         let found = compare(after, at: 0, by: rules)
         guard !found.differences.contains(where: { $0.isFinal(named: named) }) else { return false }
-        let ofData: [LabSurvey.Kind] = [
+        let dataKinds: [LabSurvey.Kind] = [
             .table, .sequence, .keyspace, .dump, .repository, .folder, .volume, .application,
         ]
-        return found.declared.contains { !ofData.contains($0.item.kind) && !$0.changes.isEmpty }
-            || SetUpChange(from: before, to: after, churn: churn(for: after, at: 0)).altersTheLab
+        let hasDeclaredSetUpChange = found.declared.contains { finding in
+            !dataKinds.contains(finding.item.kind) && !finding.changes.isEmpty
+        }
+        if hasDeclaredSetUpChange { return true }
+        return SetUpChange(from: before, to: after, churn: churn(for: after, at: 0)).altersTheLab
     }
 
-    /// Whether a recovery that may still pass has given anything another owner or another mode.
+    /// Whether the recovery changed the owner or the mode of any item.
+    ///
+    /// False if the survey already fails the case.
     package func hasOtherPermissions(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
         let found = compare(after, at: 0, by: rules)
         guard !found.differences.contains(where: { $0.isFinal(named: named) }) else { return false }
-        let later = Dictionary(after.items.map { ($0.id, $0.facts) }) { first, _ in first }
+        let idsAndFacts = after.items.map { ($0.id, $0.facts) }
+        let laterFacts = Dictionary(idsAndFacts) { first, _ in first }
         return before.items.contains { old in
-            guard let facts = later[old.id] else { return false }
+            guard let facts = laterFacts[old.id] else { return false }
             return facts["owner"] != old.facts["owner"] || facts["mode"] != old.facts["mode"]
         }
     }
 
-    /// The trials that may show some changed files to be no data; empty for a recovery, and once they have run.
+    /// Returns the trials that test whether a service creates a changed file again.
+    ///
+    /// Such a file is not data.
+    ///
+    /// The list is empty for a recovery, after a restore, and once the trials have run.
     package func remakeTrials(by rules: RecoveryRules) -> [RemakeTrial] {
         guard let origins, origins.remadeFiles == nil, restored == nil else { return [] }
-        let differences = readings.indices.flatMap {
-            compare(readings[$0].after, at: $0, by: rules).differences
+        let differences = readings.indices.flatMap { index in
+            compare(readings[index].after, at: index, by: rules).differences
         }
         return RemakeTrial.all(for: differences, in: before)
     }
 
-    /// Records the ids of the files that those trials have brought back.
+    /// Records the ids of the files that were created again in the trials, and clears the cached comparisons.
     package mutating func add(remadeFiles: Set<String>) {
         origins?.remadeFiles = remadeFiles
         for index in readings.indices { readings[index].comparison = nil }
     }
 
-    /// When the last survey began, by which time the lab was healthy.
+    /// The time at which the last survey began.
+    ///
+    /// The lab was healthy by then.
     package var lastReadingBegan: Double? { readings.last?.wait.span.lowerBound }
 
-    /// Compares a new survey with the first, as the newest schema does.
+    /// Compares a new survey with the first survey, under the rules of the newest schema.
     package func compare(_ after: LabSurvey, by rules: RecoveryRules) -> SurveyComparison {
         compare(after, at: readings.count, by: rules)
     }
 
+    /// Compares the survey at a position in ``readings`` with the first survey, using the quiet runs so far.
     func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules) -> SurveyComparison {
-        if index < readings.count, readings.allSatisfy(\.quietRuns.isEmpty),
-            let known = readings[index].comparison
-        {
-            return known
+        let hasOnlyPlainRuns = readings.allSatisfy(\.quietRuns.isEmpty)
+        if index < readings.count, hasOnlyPlainRuns, let cached = readings[index].comparison {
+            return cached
         }
         let runs = quietRuns(for: after, at: index)
-        let strict = compare(
-            after, at: index, by: rules, churn: runs.filter { !$0.plan.repeatsRequests }.churn)
-        var all =
-            runs.contains(where: \.plan.repeatsRequests)
-            ? strict.explained(by: compare(after, at: index, by: rules, churn: runs.churn)) : strict
+        let runsWithoutRequests = runs.filter { !$0.plan.repeatsRequests }
+        var all = compare(after, at: index, by: rules, churn: runsWithoutRequests.churn)
+        if runs.contains(where: \.plan.repeatsRequests) {
+            let withRequests = compare(after, at: index, by: rules, churn: runs.churn)
+            all = all.explained(by: withRequests)
+        }
         all.addProtection(from: before, to: after)
         return all
     }
