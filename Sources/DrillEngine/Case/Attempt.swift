@@ -14,15 +14,17 @@ struct Attempt: Sendable {
 
     var evidence: EvidenceCase { lab.evidence }
 
-    /// Runs the phases, completes their record whatever happens on the way, and has it judged.
+    /// Runs the phases, completes the record even if they throw, and computes the verdict.
     ///
     /// If the lab's draft was refused, no phase runs.
     init(with runner: PhaseRunner, phases: () async throws -> Void) async throws {
         lab = runner.lab
-        var ending = lab.draft.refusal
-        if ending == nil { do { try await phases() } catch { ending = error } }
+        var endingError = lab.draft.refusal
+        if endingError == nil {
+            do { try await phases() } catch { endingError = error }
+        }
         record = await runner.record
-        try await WindUp(error: ending).run(in: lab, &record)
+        try await WindUp(error: endingError).run(in: lab, &record)
         verdict = Ruling.verdict(on: record)
         guard record.cutOff == nil else { return }
         let wantsLogs = !record.withholdsOutput || lab.backupOutput.isWanted
@@ -35,7 +37,8 @@ struct Attempt: Sendable {
             try await TryRemakingFiles().run(in: lab, &record)
             try await AskQuietRuns().run(in: lab, &record)
         } catch {
-            record.ending = Objection(OpenSandboxes.areClosing ? CancellationError() : error, cause: .survey)
+            let reportedError: any Error = OpenSandboxes.areClosing ? CancellationError() : error
+            record.ending = Objection(reportedError, cause: .survey)
         }
         verdict = Ruling.verdict(on: record)
     }
@@ -45,16 +48,15 @@ struct Attempt: Sendable {
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft, after earlier: Attempt? = nil,
         _ body: @Sendable (CaseRun) async throws -> Void
     ) async throws {
-        var lab = try CaseLab(
-            plan.label, on: system, draft: draft, round: plan.variant?.kind == .struckTwice ? .second : .only,
-            after: earlier)
+        let round: CaseLab.Round = plan.variant?.kind == .struckTwice ? .second : .only
+        var lab = try CaseLab(plan.label, on: system, draft: draft, round: round, after: earlier)
         lab.quietRuns = draft.quietRuns(plan)
         let drill = CaseRun(plan, in: lab)
         try await self.init(with: drill.runner) { try await body(drill) }
         try saveRecord(in: plan.recordings)
     }
 
-    /// Saves what was judged in a folder, for this project's own tests.
+    /// Saves the case's record in a folder, so that this project's own tests can judge it again.
     func saveRecord(in folder: String?) throws {
         guard let folder, verdict.backups == nil else { return }
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
@@ -65,7 +67,7 @@ struct Attempt: Sendable {
 
     func say(_ line: String) { lab.say(line) }
 
-    /// Writes the verdict, and the logs if it is no pass.
+    /// Writes the verdict, and also the logs if the case did not pass.
     func finish() async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         var verdict = verdict
         if verdict.result != .passed, lab.draft.refusal == nil, !record.withholdsOutput { explain(&verdict) }
@@ -77,21 +79,33 @@ struct Attempt: Sendable {
         return (try evidence.finish(verdict), evidence)
     }
 
-    /// Keeps record and logs, and shortens the reason; the verdict is written even if the journal takes none of this.
+    /// Saves the record and the logs, and shortens the verdict's reason.
     ///
-    /// Texts are redacted before they are cut, since half a secret would not be recognised.
+    /// An error here does not prevent the verdict. Texts are redacted before they are shortened, because half a secret
+    /// would not be recognised.
     private func explain(_ verdict: inout Verdict) {
-        let journal = evidence.journal
         if verdict.backups == nil, verdict.mutation == nil, record.cutOff == nil {
             do { try evidence.keep(record: record) } catch {
                 verdict.note("The case's record was not kept: \(error).")
             }
         }
+        journalLogs()
+        shortenReason(of: &verdict)
+    }
+
+    /// Writes the end of each log to the journal.
+    private func journalLogs() {
+        let journal = evidence.journal
         for var log in logs {
             let lines = journal.redact(log.text).split(separator: "\n").suffix(300)
             log.text = lines.map { $0.prefix(600) }.joined(separator: "\n")
             _ = try? journal.record(.logged(log))
         }
+    }
+
+    /// Replaces a long reason with its brief form, and writes the full reason to the journal.
+    private func shortenReason(of verdict: inout Verdict) {
+        let journal = evidence.journal
         guard lab.system is any ProbedSystem, let full = verdict.explanation?.map(journal.redact),
             full.brief != full
         else { return }
@@ -105,9 +119,9 @@ struct Attempt: Sendable {
 extension CaseRun {
     /// Runs one case of a drill and writes its verdict, whatever happens on the way.
     ///
-    /// `body` calls the drill's methods in their order. An unproven verdict is written before that, so that a case
-    /// which is cut off has one too; the final verdict replaces it. If the draft was refused, `body` is not called and
-    /// the case is unproven. If it does not pass, its journal gets the logs that may explain why.
+    /// `body` calls the drill's methods in their order. An unproven verdict is written first, so that an interrupted
+    /// case also has a verdict; the final verdict replaces it. If the draft was refused, `body` is not called and the
+    /// case is unproven. If the case does not pass, its journal gets the logs that may explain why.
     public static func run(
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft,
         _ body: @Sendable (CaseRun) async throws -> Void

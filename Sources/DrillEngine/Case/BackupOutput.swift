@@ -4,9 +4,9 @@ import Foundation
 import Judges
 import Synchronization
 
-/// Takes the output that the evidence must not have, because it may quote a real backup.
+/// Receives output that must stay out of the evidence, because it may quote a real backup.
 ///
-/// If the operator has asked for it, it goes to his terminal and to a file that only he can read. Otherwise it is dropped.
+/// If the operator asked for this output, it goes to the terminal and to a private file. Otherwise it is dropped.
 final class BackupOutput: Sendable {
     private let evidence: EvidenceCase
     private let title: String
@@ -19,7 +19,7 @@ final class BackupOutput: Sendable {
 
     var isWanted: Bool { file.withLock { $0 != nil } }
 
-    /// It is apart from the evidence and the cache, since both are copied to other machines.
+    /// The folder of the output files, outside the evidence and the cache, which are copied to other machines.
     private static var folder: String {
         let variables = Settings.current.variables.filter { !$0.value.isEmpty }
         let state = variables["XDG_STATE_HOME"] ?? "\(variables["HOME"] ?? NSHomeDirectory())/.local/state"
@@ -28,7 +28,8 @@ final class BackupOutput: Sendable {
 
     /// The file is named after the run, the drill and the case.
     private var path: String {
-        "\(Self.folder)/\(evidence.folder.pathComponents.suffix(3).joined(separator: "-")).log"
+        let name = evidence.folder.pathComponents.suffix(3).joined(separator: "-")
+        return "\(Self.folder)/\(name).log"
     }
 
     /// Keeps all output from now on.
@@ -82,11 +83,11 @@ final class BackupOutput: Sendable {
             "\(title): all output is in \(path); it may quote your data, so delete it after use")
     }
 
-    /// Returns the text without its secrets.
+    /// Appends the text to the file without its secrets, and returns the redacted text.
     @discardableResult
     private func save(_ text: String) -> String {
         let redacted = evidence.journal.redact(text)
-        // A full disk must not cost the case its verdict.
+        // A write error is ignored, so that the case still gets its verdict when the disk is full.
         file.withLock { try? $0?.write(contentsOf: Data("\(redacted)\n".utf8)) }
         return redacted
     }

@@ -3,9 +3,9 @@ import Judges
 import Machines
 import Operator
 
-/// What the phases of a case, a fidelity gate or an applied change work with: a lab, its clients, and the evidence.
+/// The lab, the clients and the evidence that the phases of a case, a fidelity gate or an applied change use.
 struct CaseLab: Sendable {
-    /// Which strike of a fault the phases are about; only a case that is struck twice has two.
+    /// Which injection of the fault the phases belong to; only a `struckTwice` variant has two rounds.
     enum Round { case only, first, second }
 
     var system: any SystemUnderTest
@@ -22,14 +22,15 @@ struct CaseLab: Sendable {
     let host: HostWatch
     let probing = Probing()
     let stepWatch = StepWatch()
-    /// Notices a change of the operator's secrets, which he may need after a boot.
+    /// Notices changes to the operator's secrets, which may be needed after a boot.
     let secretStore: FolderChanges
+    /// Notices changes to the secrets since the journal last learned them.
     private let unlearnedSecrets: FolderChanges
     private let secrets: [String: String]
 
-    /// Enters the beginning of a case in its run's evidence, with the unproven verdict that stays if it is cut off.
+    /// Begins a case in the run's evidence, with an unproven verdict that remains if the case is interrupted.
     ///
-    /// - Parameter earlier: An attempt at the same case in another sandbox, whose place in the evidence this one takes.
+    /// - Parameter earlier: An earlier attempt at the same case, which this attempt replaces in the evidence.
     init(
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft, round: Round = .only,
         after earlier: Attempt? = nil
@@ -63,7 +64,7 @@ struct CaseLab: Sendable {
         host = HostWatch(of: system.sandbox) { [journal = evidence.journal] in journal.elapsed.seconds }
     }
 
-    /// The same lab for the first of two strikes, which has clients of its own.
+    /// Returns this lab with separate clients, for the first of two rounds.
     func forFirstRound() throws -> CaseLab {
         var lab = self
         lab.round = .first
@@ -77,34 +78,34 @@ struct CaseLab: Sendable {
 
     var slowdown: Int { system.sandbox.provider.slowdown }
 
-    /// A wait that began at this second, and has just expired.
+    /// Describes a wait that started at the second `began` and has just expired.
     func wait(since began: Double) -> Objection.Wait { .init(from: began, to: now) }
 
-    /// Journals a phase, and returns its moment.
+    /// Writes an entry to the journal, and returns its time in seconds since the start of the case.
     ///
-    /// A first round leaves only its steps in the journal, since times and losses are those of the second.
+    /// In a first round the entry is not written, because times and losses are measured in the second round.
     @discardableResult
     func mark(_ entry: JournalEntry) throws -> Double {
         round == .first ? now : try evidence.journal.record(entry).at
     }
 
-    /// Reports progress; what a probe saw may hold a secret.
+    /// Reports progress, redacted because a probe's output may contain a secret.
     @Sendable func say(_ line: String) { label.say("\(label.title): \(evidence.journal.redact(line))") }
 
-    /// Reports a phase; what it has seen is printed only with `--verbose`.
+    /// Reports a phase; the observation `seen` is printed only with `--verbose`.
     func say(_ line: String, seen: String) {
         say(line)
         Reporter.shared.quote(evidence.journal.redact(seen), of: label.title)
     }
 
-    /// Has the journal redact the secrets that the sandbox has by now.
+    /// Passes the sandbox's current secrets to the journal, which redacts them from now on.
     @Sendable func learnSecrets() {
         guard unlearnedSecrets.hasChanged() else { return }
-        // A section may leave anything in the secret store, and what cannot be read there is no reason to lose a verdict.
+        // A section may leave unreadable files in the secret store. That must not prevent the verdict.
         try? evidence.journal.learn(draft.secrets(system.sandbox.safe))
     }
 
-    /// What follows sections in this lab.
+    /// Makes the player that follows runbook sections in this lab.
     func player(human: HumanTable, stepDeadline: Duration) -> SectionPlayer {
         SectionPlayer(
             system: system, journal: evidence.journal, secrets: secrets, learnSecrets: learnSecrets,

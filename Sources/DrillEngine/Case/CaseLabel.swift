@@ -1,14 +1,14 @@
 import Evidence
 
-/// What a run needs to know of a case, a fidelity gate or an applied change to give it a lab and a verdict.
+/// The names of a case, a fidelity gate or an applied change, as the run uses them for its lab and verdict.
 struct CaseLabel: Sendable {
     let drill: String
     let name: String
-    /// How progress names it.
+    /// The name in progress messages.
     let title: String
     /// Reports a line of progress.
     let say: @Sendable (String) -> Void
-    /// Makes a verdict say which case it is of.
+    /// Returns a copy of a verdict with the fields that identify this case.
     let naming: @Sendable (Verdict) -> Verdict
 }
 

@@ -1,17 +1,19 @@
 import Judges
 import Runbooks
 
-/// One case of a drill as it runs: these are its phases, in their order.
+/// A running case of a drill, whose methods are the phases in their order.
 ///
-/// Each phase acts on the lab, and adds what it sees to one record, on which `Ruling` then rules. None of them recovers the
-/// lab: only the runbook's text does.
+/// Each phase acts on the lab and adds its observations to one record, from which `Ruling` computes the verdict. No
+/// phase recovers the lab: only the runbook's text does.
 public actor CaseRun {
     nonisolated let runner: PhaseRunner
     nonisolated let plan: DrillPlan
-    /// The case that was left to a person, and when; the next phase records that first.
+    /// Set when the recovery is left to a person; it is recorded before the next phase runs.
     private var handOver: HandOver?
-    /// What the drill has handed to earlier phases, and later ones need again.
-    private var scenario: Scenario?, fault: (any FaultInjector)?
+    /// The scenario that was passed to `steadyState(of:)`, which later phases need too.
+    private var scenario: Scenario?
+    /// The fault that was passed to `inject(_:)`, which later phases need too.
+    private var fault: (any FaultInjector)?
 
     init(_ plan: DrillPlan, in lab: CaseLab) {
         self.plan = plan
@@ -26,20 +28,20 @@ public actor CaseRun {
             FirstStrike(scenario: scenario, plan: plan), Steady(scenario: scenario))
     }
 
-    /// Makes one real thing go wrong.
+    /// Injects the fault.
     public func inject(_ fault: any FaultInjector) async throws {
         self.fault = fault
         try await run(LearnUsualChanges(plan: plan), Inject(fault: fault, backup: scenario?.backup))
     }
 
-    /// Confirms the fault from another vantage than the injector's.
+    /// Confirms the fault by observing it from another place than the injector used.
     public func confirm() async throws {
         guard let fault else { preconditionFailure("a drill must inject the fault before it confirms it") }
-        try await run(
-            Confirm(fault: fault, lateBackup: plan.variant?.kind == .foundLate ? scenario?.backup : nil))
+        let lateBackup = plan.variant?.kind == .foundLate ? scenario?.backup : nil
+        try await run(Confirm(fault: fault, lateBackup: lateBackup))
     }
 
-    /// Follows the section of the runbook to the letter; after a relapse, it is followed again from its beginning.
+    /// Follows the section exactly as it is written; after a relapse, the section is followed again from its start.
     public func followSection(of scenario: Scenario) async throws {
         self.scenario?.expect = scenario.expect
         try await run(FollowSection(scenario: scenario, fault: fault, plan: plan))
@@ -50,14 +52,14 @@ public actor CaseRun {
 
     /// Reads every write back and compares it with what was sent; then checks that the recovery is complete, and lasts.
     ///
-    /// It may not throw for a difference from the lab before the fault, since a quiet run may still explain that.
+    /// A difference from the lab before the fault does not always throw here, since a quiet run may still explain it.
     public func checkLedger() async throws {
         try await run(
             ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),
             Reboot(timeout: plan.settling, settling: settling), AskAfterRecovery(), SaveAgain())
     }
 
-    /// Goes the whole way of a case.
+    /// Runs all phases of a case.
     public func play(_ scenario: Scenario) async throws {
         try await steadyState(of: scenario)
         try await inject(scenario.fault)
@@ -67,7 +69,7 @@ public actor CaseRun {
         try await checkLedger()
     }
 
-    /// Leaves the recovery to a person, who need not report lost writes in certain words, as the section must.
+    /// Leaves the recovery to a person; unlike the section, a person does not have to report lost writes.
     public func leaveToAPerson(_ scenario: Scenario) {
         self.scenario?.expect = scenario.expect
         handOver = HandOver(scenario: scenario, moment: runner.lab.now)

@@ -1,12 +1,12 @@
 import Evidence
 import Judges
 
-/// How a drill can end before its last line.
+/// An error that ends a drill early, with the result that the case gets.
 public enum DrillEnding: Error, CustomStringConvertible {
     /// The section did not bring the lab back, or something was lost.
     case failed(String)
     /// The drill proved nothing: the fault did not take effect, the lab was not healthy, or a [HUMAN] item could not be
-    /// played.
+    /// simulated.
     case unproven(String)
 
     init(_ objection: Objection) {
@@ -22,7 +22,7 @@ public enum DrillEnding: Error, CustomStringConvertible {
 }
 
 extension Objection {
-    /// What an error means for the case that it has ended; only an objection or an ending can fail it.
+    /// Converts the error that ended a case; only an `Objection` or a `DrillEnding` can make the case fail.
     init(_ error: any Error, cause: Verdict.Cause) {
         switch error {
         case let objection as Objection: self = objection

@@ -3,7 +3,7 @@ import Judges
 public import Operator
 public import Runbooks
 
-/// What one case of a drill needs before anything runs: the section, the budgets and the human.
+/// The inputs of one case of a drill: the section, the budgets and the manual steps.
 public struct DrillPlan: Sendable {
     /// The suite's name, as RECOVERY_MAP.md has it.
     public var drill: String
@@ -15,11 +15,11 @@ public struct DrillPlan: Sendable {
     public var row: RecoveryMap.Row
     /// SHA-256 of the drill's own sources; nil if they could not be read.
     public var drillSHA256: String?
-    /// What `<placeholders>` in the section's blocks stand for.
+    /// The values of the `<placeholders>` in the section's blocks.
     public var bindings: [String: String]
-    /// What the simulated human does at [HUMAN] items.
+    /// The actions of the simulated operator at [HUMAN] items.
     public var human: HumanTable
-    /// What the human types instead of a secret, by its name; only tests of wrong secrets set this.
+    /// Wrong values that the simulated operator types, by the secret's name; only tests set this.
     public var slips: [String: String] = [:]
     /// Called with a line of progress whenever something happens.
     public var say: @Sendable (String) -> Void = { _ in }
@@ -32,17 +32,17 @@ public struct DrillPlan: Sendable {
     /// A lab that is not healthy by then has not recovered, whatever is left of the recovery budget.
     public var settling: Duration = .seconds(300)
 
-    /// What was changed to see whether the case notices, such as `without line 12`; such a verdict never counts.
+    /// The mutation that this run tests, such as `without line 12`; such a verdict never counts.
     public var mutation: String?
-    /// What is different that night; nil for a plain case.
+    /// The bad-night variant; nil for a plain case.
     var variant: NightVariant?
-    /// The only step after which the operator starts over, while a case searches for the break that fails it.
+    /// The only step after which the operator starts over; `BreakSearch` sets it for each of its attempts.
     var onlyBreak: Int?
     /// The case's name in its profile, which a variant or a control does not change.
     let declaredName: String
-    /// What the check of the section has to tell the reader of the verdict.
+    /// Notes from the runbook check, which are copied to the verdict.
     package var notes: [String] = []
-    /// What production would not achieve even if this case passes, one sentence each.
+    /// Sentences about goals that production would miss even if this case passes.
     package var warnings: [String] = []
     /// The folder that gets a recording of the case; nil if none was asked for.
     var recordings: String?
@@ -61,12 +61,15 @@ public struct DrillPlan: Sendable {
         self.stepDeadline = stepDeadline
     }
 
-    /// How progress names it.
-    var title: String { "\(drill) / \(caseName)" + (mutation.map { " [\($0)]" } ?? "") }
+    /// The case's name in progress messages.
+    var title: String {
+        let suffix = mutation.map { " [\($0)]" } ?? ""
+        return "\(drill) / \(caseName)" + suffix
+    }
 
     var label: CaseLabel { CaseLabel(drill: drill, name: caseName, title: title, say: say, naming: naming) }
 
-    /// A verdict that says which case it is of, with its section, its row and its budget.
+    /// Returns a copy of a verdict with this case's name, section, row and budget.
     func naming(_ blank: Verdict) -> Verdict {
         var verdict = blank
         verdict.drill = drill
@@ -82,7 +85,7 @@ public struct DrillPlan: Sendable {
         return verdict
     }
 
-    /// A record with what the ruling has to know of this plan.
+    /// Returns a copy of a record with the facts from this plan that `Ruling` needs.
     func completing(_ blank: CaseRecord) -> CaseRecord {
         var record = blank
         record.section.lines = section.steps.map(\.position)

@@ -14,14 +14,21 @@ final class FolderChanges: Sendable {
     /// Whether a file has been written, added or removed since this was last asked.
     func hasChanged() -> Bool {
         let now = Self.dates(in: folder)
-        return seen.withLock { exchange(&$0, with: now) != now }
+        return seen.withLock { dates in
+            let previous = exchange(&dates, with: now)
+            return previous != now
+        }
     }
 
+    /// The modification date of everything below a folder, by path.
     private static func dates(in folder: String) -> [String: Date] {
         let files = FileManager.default
-        return ((try? files.subpathsOfDirectory(atPath: folder)) ?? []).reduce(into: [:]) { dates, path in
-            dates[path] =
-                (try? files.attributesOfItem(atPath: "\(folder)/\(path)"))?[.modificationDate] as? Date
+        let paths = (try? files.subpathsOfDirectory(atPath: folder)) ?? []
+        var dates: [String: Date] = [:]
+        for path in paths {
+            let attributes = try? files.attributesOfItem(atPath: "\(folder)/\(path)")
+            dates[path] = attributes?[.modificationDate] as? Date
         }
+        return dates
     }
 }

@@ -6,20 +6,22 @@ import Judges
 import Machines
 import Synchronization
 
-/// Sees what the host does to a case: it may sleep, pause it, be busy with other work, or run out of room.
+/// Records how the host disturbs a case: it may sleep, pause the process, be overloaded, or run out of space.
 final class HostWatch: Sendable {
     typealias Delay = HostRecord.Delay
 
-    /// With less of a processor than this, a lab is starved.
-    private static let starving = 0.2
-    /// A sample that is so many seconds late was paused.
-    private static let pause = 3.0
+    /// A lab that gets a smaller share of a processor than this is starved.
+    private static let starvingShare = 0.2
+    /// If a sample is more than this many seconds late, the process was paused.
+    private static let pauseSeconds = 3.0
 
     private let sandbox: Sandbox
     private let now: @Sendable () -> Double
     private let state: Mutex<(delays: [Delay], sampled: Double, isOver: Bool)>
-    // On Linux, only the first of these clocks goes on while the host is suspended.
-    private let began = ContinuousClock.now, beganAwake = SuspendingClock.now
+    /// The start of the watch, on a clock that keeps running while a Linux host is suspended.
+    private let began = ContinuousClock.now
+    /// The start of the watch, on a clock that stops while the host is suspended.
+    private let beganAwake = SuspendingClock.now
 
     /// Takes a sample each second, until the case is over.
     init(of sandbox: Sandbox, now: @escaping @Sendable () -> Double) {
@@ -28,7 +30,7 @@ final class HostWatch: Sendable {
         state = Mutex(([], now(), false))
         Thread.detachNewThread { [weak self] in
             var queued = Self.secondsInRunQueue()
-            while self?.state.withLock({ $0.isOver }) == false {
+            while self?.state.withLock(\.isOver) == false {
                 self?.sample(queued: &queued)
                 Thread.sleep(forTimeInterval: 1)
             }
@@ -41,29 +43,31 @@ final class HostWatch: Sendable {
             state.isOver = true
             // A deadline that expires in a pause may be noticed before the next sample is taken.
             let now = now()
-            return state.delays
-                + (now - state.sampled > Self.pause ? [Delay(span: state.sampled...now, share: 0)] : [])
+            let wasPaused = now - state.sampled > Self.pauseSeconds
+            guard wasPaused else { return state.delays }
+            return state.delays + [Delay(span: state.sampled...now, share: 0)]
         }
-        // No drill notices a shorter sleep.
+        // A sleep of less than 2 s does not affect a drill.
         let asleep = (began.duration(to: .now) - beganAwake.duration(to: .now)).seconds
         record.slept = asleep < 2 ? nil : asleep
         record.stop = sandbox.diskWatch.reason
         record.harm = await harm()
     }
 
+    /// Describes a killed machine or a full disk on the host; nil if there is neither.
     private func harm() async -> String? {
         for machine in sandbox.machines.values where await machine.wasKilled {
             return
                 "\(machine.name) was killed on this host, perhaps because memory ran out: free some, then drill again"
         }
         // A machine halts or fails when a write does not fit.
-        return Disk.scarceMB(at: sandbox.folder).map {
-            "the disk of \(sandbox.folder) is full (\($0) MB free): free some space there (\(Disk.makeRoom)), or "
+        return Disk.scarceMB(at: sandbox.folder).map { freeMB in
+            "the disk of \(sandbox.folder) is full (\(freeMB) MB free): free some space there (\(Disk.makeRoom)), or "
                 + "set DRILL_RUNS to a larger one"
         }
     }
 
-    /// What the host has taken from the span between two samples; nil if nothing.
+    /// Returns the delay that the host caused between two samples; nil if it caused none.
     ///
     /// - Parameters:
     ///   - queued: For how many seconds of it the sampling thread waited for a processor.
@@ -72,10 +76,12 @@ final class HostWatch: Sendable {
     static func delay(in span: ClosedRange<Double>, queued: Double, share: Double, isOwnLoad: () -> Bool)
         -> Delay?
     {
-        // Load makes a sample late too, but only by the time in the queue. The share cannot tell the two apart, because a
-        // sandbox is busy right after a pause, when all its timers expire at once.
-        if span.upperBound - span.lowerBound - queued > pause { return Delay(span: span, share: 0) }
-        return share < starving && !isOwnLoad() ? Delay(span: span, share: share) : nil
+        // Load also makes a sample late, but only by the time in the queue. The share cannot distinguish load from a
+        // pause, because a sandbox is busy right after a pause, when all its timers expire at once.
+        let secondsOutsideQueue = span.upperBound - span.lowerBound - queued
+        if secondsOutsideQueue > pauseSeconds { return Delay(span: span, share: 0) }
+        let isStarvedByHost = share < starvingShare && !isOwnLoad()
+        return isStarvedByHost ? Delay(span: span, share: share) : nil
     }
 
     private func sample(queued: inout Double) {
@@ -84,16 +90,17 @@ final class HostWatch: Sendable {
         queued = Self.secondsInRunQueue()
         let span = state.withLock(\.sampled)...now()
         let delay = Self.delay(in: span, queued: queued - before, share: share, isOwnLoad: sandbox.isOwnLoad)
-        state.withLock {
-            $0.sampled = span.upperBound
-            if let delay { $0.delays.append(delay) }
+        state.withLock { state in
+            state.sampled = span.upperBound
+            if let delay { state.delays.append(delay) }
         }
     }
 
     /// For how long this thread has waited for a processor so far; 0 if the kernel does not count that.
     private static func secondsInRunQueue() -> Double {
         let fields = HostFiles.text("/proc/thread-self/schedstat")?.split(separator: " ")
-        return (fields?.dropFirst().first.flatMap { Double($0) } ?? 0) / 1e9
+        let nanoseconds: Double = fields?.dropFirst().first.flatMap { Double($0) } ?? 0
+        return nanoseconds / 1e9
     }
 
     /// Works for a hundredth of a second, and returns which share of the time this thread had a processor.
@@ -111,7 +118,7 @@ final class HostWatch: Sendable {
 }
 
 extension Error {
-    /// Whether it says only that something had not happened when its time was over.
+    /// Whether the error only means that a wait timed out, so that more time might have helped.
     package var isExpiredWait: Bool {
         switch self {
         case let error as WaitError: !error.hopeless

@@ -1,6 +1,7 @@
 extension [String: String] {
-    /// `name: what` for each, sorted by name, in one line.
+    /// All entries as `key: value` in one line, sorted by key.
     package var inOneLine: String {
-        sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }.joined(separator: "; ")
+        let entries = sorted { $0.key < $1.key }
+        return entries.map { "\($0.key): \($0.value)" }.joined(separator: "; ")
     }
 }

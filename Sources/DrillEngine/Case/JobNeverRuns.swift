@@ -2,7 +2,7 @@ package import Basics
 
 /// A scheduler does not start a job, so production has no backup from it.
 package struct JobNeverRuns: Error, Explained, CustomStringConvertible {
-    /// The exit status with which a command says so.
+    /// The exit status with which a command reports this error.
     package static let status = 78
 
     let job: String

@@ -1,6 +1,6 @@
-/// What a probe saw instead of what it waits for; `eventually` reports the last one.
+/// The error of a probe whose condition is not met yet; `eventually` reports the last such error.
 public struct NotYet: Error, CustomStringConvertible {
-    /// What was seen.
+    /// The probe's observation.
     public let description: String
     /// Whether the probe got no answer in time, so that it saw nothing at all.
     package var isTimeout = false

@@ -13,22 +13,22 @@ struct SectionPlayer: Sendable {
     let journal: Journal
     /// The secrets that the simulated operator can type, by name.
     let secrets: [String: String]
-    /// Has the journal redact the secrets that the sandbox has by now.
+    /// Passes the sandbox's current secrets to the journal, which redacts them from now on.
     let learnSecrets: @Sendable () -> Void
     let human: HumanTable
-    /// How progress names the case.
+    /// The case's name in progress messages.
     let title: String
     let stepDeadline: Duration
     let say: @Sendable (String) -> Void
-    /// What `<placeholders>` stand for.
+    /// The values of the `<placeholders>`.
     var bindings: [String: String] = [:]
-    /// What the simulated operator types instead of a secret, by its name.
+    /// Wrong values that the simulated operator types, by the secret's name.
     var slips: [String: String] = [:]
-    /// If it is set, it gets what the steps print, and the journal gets no word of that.
+    /// If set, it receives the steps' output, and the journal does not.
     var backupOutput: BackupOutput?
-    /// What must hold before the simulated operator touches a machine.
+    /// A check that must succeed before the simulated operator touches a machine.
     var beforeTouchingMachines: @Sendable () async throws -> Void = {}
-    /// Whether the operator does the next step, after so many.
+    /// Decides from the number of finished steps whether the operator does the next step.
     var goesOn: @Sendable (Int) async -> Bool = { _ in true }
 
     /// Follows a section, or a part of one.
@@ -38,15 +38,9 @@ struct SectionPlayer: Sendable {
         let launch = try ShellLaunch(
             in: system.sandbox.namespace, root: system.operatorRoot(isDrilled: true),
             folder: "\(system.sandbox.folder)/steps")
-        let human: SimulatedHuman
-        do {
-            human = try SimulatedHuman(
-                table: self.human, secrets: secrets, slip: { [slips] in slips[$0] ?? $1 })
-        } catch {
-            throw DrillEnding.unproven("\(error)")
-        }
-        let unwritten = Mutex<(any Error)?>(nil)
-        let ended = Mutex<Objection?>(nil)
+        let human = try simulatedHuman()
+        let firstJournalError = Mutex<(any Error)?>(nil)
+        let manualStepEnding = Mutex<Objection?>(nil)
         let outcome = try await OperatorShell.with(launch) { shell in
             await SectionFollower.follow(
                 section, in: shell, human: human, bindings: bindings,
@@ -56,10 +50,8 @@ struct SectionPlayer: Sendable {
                         if step.isAtTheMachines { try await beforeTouchingMachines() }
                         return try await system.perform(step)
                     } catch {
-                        let ending = Self.ending(ofManualStep: error, at: step).map {
-                            Objection($0, cause: .section)
-                        }
-                        ended.withLock { $0 = error as? Objection ?? ending }
+                        let objection = Self.objection(toManualStep: error, at: step)
+                        manualStepEnding.withLock { stored in stored = objection }
                         throw error
                     }
                 }, goesOn: goesOn
@@ -67,22 +59,36 @@ struct SectionPlayer: Sendable {
                 // A step may rotate a secret, and print it.
                 if case .stepFinished = event { learnSecrets() }
                 do { try journal.record(entry(for: event)) } catch {
-                    unwritten.withLock { $0 = $0 ?? error }
+                    firstJournalError.withLock { first in first = first ?? error }
                 }
-                if case .stepStarted(let line, _, let item, _) = event {
-                    say("\(section.file):\(line) \(item.firstSentence)")
-                } else if case .stepFinished(let step) = event {
-                    report(step, in: section)
-                }
+                report(event, in: section)
             }
         }
-        if let error = unwritten.withLock({ $0 }) {
+        if let error = firstJournalError.withLock({ $0 }) {
             throw DrillEnding.unproven("a step could not be written to the journal: \(error)")
         }
-        return (outcome, ended.withLock(\.self) ?? ending(of: outcome))
+        return (outcome, manualStepEnding.withLock(\.self) ?? ending(of: outcome))
     }
 
-    private func report(_ step: StepRecord, in section: Section) {
+    private func simulatedHuman() throws -> SimulatedHuman {
+        do {
+            return try SimulatedHuman(
+                table: human, secrets: secrets, slip: { [slips] name, secret in slips[name] ?? secret })
+        } catch {
+            throw DrillEnding.unproven("\(error)")
+        }
+    }
+
+    /// Shows the start of a step as progress, and passes on the output of a finished step.
+    private func report(_ event: SectionEvent, in section: Section) {
+        if case .stepStarted(let line, _, let item, _) = event {
+            say("\(section.file):\(line) \(item.firstSentence)")
+        } else if case .stepFinished(let step) = event {
+            reportOutput(of: step, in: section)
+        }
+    }
+
+    private func reportOutput(of step: StepRecord, in section: Section) {
         let output = "\(step.stdout)\n\(step.stderr)"
         if let backupOutput {
             backupOutput.add("--- \(section.file):\(step.line)\n\(output)")
@@ -98,6 +104,12 @@ struct SectionPlayer: Sendable {
         return JournalEntry(.stepFinished(record))
     }
 
+    /// The objection that ends the case after a manual step has thrown; nil if the step's own failure decides.
+    private static func objection(toManualStep error: any Error, at step: ManualAction) -> Objection? {
+        if let objection = error as? Objection { return objection }
+        return ending(ofManualStep: error, at: step).map { Objection($0, cause: .section) }
+    }
+
     /// How the drill ends if a manual step failed because of the harness or the host.
     ///
     /// Nil if the runbook may be to blame, because it asked for something that cannot be done or left a machine unable
@@ -107,7 +119,7 @@ struct SectionPlayer: Sendable {
         case let ending as DrillEnding: ending
         case let error as MachineError where error.isLostForGood: nil
         // The runbook may have left the machine unable to boot. If a blank one does not boot, or another answer is
-        // late, the host is in trouble.
+        // late, the host is the cause.
         case let error as ControlError where error.guestDidNotComeUp && step != .replace: nil
         case is MachineError, is ControlError, is WaitError, is BoundaryError,
             // A blank machine could not be given the operator's key, which is the harness's job.
@@ -122,12 +134,13 @@ struct SectionPlayer: Sendable {
         let now = journal.elapsed.seconds
         let mayNeedTime = outcome.steps.last?.hasExpired == true && system is any ProbedSystem
         if mayNeedTime { explanation.next = "If the step needs more time, set the drill's `stepTimeout`." }
+        let expiredWait = outcome.secondsOfExpiredStep.map { Objection.Wait(from: now - $0, to: now) }
         return switch outcome.end {
         case .followed: nil
         case .failed, .notRun:
             .failed(
                 .section, explanation, withoutOutput: outcome.failureWithoutOutput,
-                after: outcome.secondsOfExpiredStep.map { .init(from: now - $0, to: now) })
+                after: expiredWait)
         case .unplayed: .unproven(.section, explanation)
         case .interrupted(let line): .unproven(.cutOff, "\(Verdict.wasCutOff) at \(outcome.file):\(line)")
         }
@@ -139,19 +152,20 @@ extension String {
 }
 
 extension SectionOutcome {
-    /// Where and how the section ended early, without a word that a step has printed; nil if no step failed.
+    /// Where and how the section ended early, without quoting any step's output; nil if no step failed.
     var failureWithoutOutput: Explanation? {
         guard case .failed(let line, _) = end else { return nil }
         let fact = steps.last?.exit.map { "the step failed with exit status \($0)" } ?? "the step did not end"
         return Explanation([fact], at: .init(file: file, line: line))
     }
 
-    /// For how long the step that failed had run, if it only ran out of time: the drill's, or that of its own command.
+    /// How long the failed step ran, if it hit the drill's timeout or its command's own timeout; otherwise nil.
     var secondsOfExpiredStep: Double? {
         guard case .failed = end, let step = steps.last else { return nil }
-        // 124 is the status of `timeout`. Other programs, such as kubectl and ssh, say so in their last words.
-        let hasSaidSo = [step.stdout, step.stderr].contains { $0.suffix(300).contains(/(?i)timed out/) }
-        return step.hasExpired || step.exit == 124 || hasSaidSo ? step.seconds : nil
+        // 124 is the exit status of `timeout`. Other programs, such as kubectl and ssh, print "timed out" at the end.
+        let printedTimeout = [step.stdout, step.stderr].contains { $0.suffix(300).contains(/(?i)timed out/) }
+        let hasTimedOut = step.hasExpired || step.exit == 124 || printedTimeout
+        return hasTimedOut ? step.seconds : nil
     }
 }
 

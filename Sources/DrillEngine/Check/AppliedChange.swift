@@ -11,13 +11,13 @@ package protocol AppliedChange: Sendable {
     var base: String { get }
     /// What applying it does, in a few words.
     var summary: String { get }
-    /// How long a store may go without acknowledging a write while it is applied.
+    /// How long a store may go without acknowledging a write while the change is applied.
     var allowedOutage: Duration { get }
     /// How long the lab may take to become healthy.
     var settling: Duration { get }
-    /// What it is judged by.
+    /// The rules by which the change is judged.
     var rules: RecoveryRules { get }
-    /// Its part of the record before anything is done.
+    /// The change's part of the record, in its initial state.
     var newRecord: ChangeRecord { get }
     /// The base's drills with real backups, each with what its fault names.
     var realBackupDrills: [String: Targets] { get }
@@ -25,7 +25,7 @@ package protocol AppliedChange: Sendable {
     /// The files in which it adds or lowers a memory limit.
     var filesWithLowerMemoryLimits: [String] { get }
 
-    /// What puts the base's files back, as after `git revert`.
+    /// The opposite change, which restores the base's files as `git revert` would.
     var reverted: any AppliedChange { get }
 
     /// Checks what production would check before it applies anything.
@@ -38,11 +38,11 @@ package protocol AppliedChange: Sendable {
     /// - Parameter downloads: Whether it may reach the hosts under `downloads`.
     func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict.ChangeReport
         .UnappliedFile]
-    /// Decides whether it is to blame for a failure, or the lab lacks something that only production has.
+    /// Decides whether the change caused a failure, or the lab lacks something that only production has.
     func objection(to failure: ChangeFailure, base: LabSurvey?) async -> Objection
     /// The base's lab, with the probes of the changed project.
     func changedSystem(in sandbox: Sandbox) throws -> any SurveyedSystem
-    /// Where the things of the first survey have come from, and what it has installed since.
+    /// Finds the origin of each item of the first survey, and the things that the change has installed since.
     func origins(of first: LabSurvey, in sandbox: Sandbox) throws -> Origins
     /// The error of each machine that refuses a new SSH login with sudo.
     func refusedLogins(in sandbox: Sandbox) async throws -> [String: String]

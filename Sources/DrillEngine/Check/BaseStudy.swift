@@ -4,7 +4,7 @@ import Judges
 import Machines
 import Surveys
 
-/// Finds out what the base's lab does without a change. One sandbox usually shows all of it, and the cache keeps it.
+/// Measures how the base's lab behaves without a change, usually in a single sandbox, and caches the result.
 struct BaseStudy: Sendable {
     /// The parts that are known so far.
     private struct Known {
@@ -29,7 +29,7 @@ struct BaseStudy: Sendable {
             lab: lab, cache: fixture.environment.cache, shared: fixture.plainQuietRuns, mayReboot: mayReboot)
     }
 
-    /// Whatever the cache lacks and the shared sandbox has not shown gets a sandbox of its own.
+    /// Returns all parts; a part that neither the cache nor the shared sandbox supplied gets its own sandbox.
     func result(in place: QuietRuns.Place) async throws -> UnchangedLab {
         var known = try await Known(
             plainRuns: quietRuns.cachedPlainRuns(), saved: lab.cachedData(savedBy: jobs),
@@ -71,7 +71,7 @@ struct BaseStudy: Sendable {
         if let boot = stages.dropFirst().first {
             let run = try await survivingErrors(boot) { try await sandbox.complete(boot) }
             hasBooted = run.id != QuietRun.idOfFailure
-            // What the questions have changed would count as changing by itself. A failed boot shows nothing anyway.
+            // If the questions changed data, the run is not kept: that data would seem to change by itself.
             if !hasBooted {
                 known.plainRuns = [firstRun, run]
             } else if specification.leavesNoTrace {

@@ -18,7 +18,7 @@ package struct BrokenService: Decodable, Sendable {
 
 /// A step of a change that has failed, or a check of the lab after it, with the services that are broken then.
 package struct ChangeFailure: Sendable {
-    /// So many broken services are named.
+    /// The maximum number of broken services that a failure names.
     private static let mostServices = 3
 
     /// Whether a step has failed, and not a later check of the lab's health.

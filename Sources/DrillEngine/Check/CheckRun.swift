@@ -20,7 +20,7 @@ package struct CheckRun: Sendable {
         let run = CheckRun(runner: PhaseRunner(in: lab, beginningWith: lab.newRecord))
         let attempt = try await Attempt(with: run.runner) { try await body(run) }
         try attempt.saveRecord(in: recordings)
-        // The ruling adds those of the ledger and of the surveys.
+        // Report the checks that `Ruling` has added for the ledger and the surveys.
         for check in (attempt.verdict.checks ?? []).dropFirst(attempt.record.draft.checks?.count ?? 0) {
             run.lab.report(check)
         }
@@ -30,7 +30,7 @@ package struct CheckRun: Sendable {
     /// The lab, which was healthy when this began.
     package var system: any SystemUnderTest { lab.system }
 
-    /// What the guests answered to the commands of `parity.yml`.
+    /// The guests' answers to the commands of `parity.yml`.
     package var observed: [ParityObservation] { lab.draft.run.record.observed }
 
     /// Whether all that was checked so far holds.
@@ -41,7 +41,7 @@ package struct CheckRun: Sendable {
         await runner.update { record in lab.enter(.init(name: name, holds: holds, seen: seen), &record) }
     }
 
-    /// Adds what a reader of the verdict should know besides.
+    /// Adds a note for the reader of the verdict.
     package func note(_ sentence: String) async { await runner.update { $0.draft.note(sentence) } }
 
     /// Adds warnings, advice or effects to the verdict.

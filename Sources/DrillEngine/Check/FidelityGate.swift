@@ -4,7 +4,7 @@ public import Evidence
 public struct FidelityGate: Sendable, CustomStringConvertible {
     /// Its name in verdicts and in the gate's policy, and that of its suite.
     public let name: String
-    /// What holds if it passes.
+    /// The statement that is true if the gate passes.
     public let summary: String
     let judgesDrift: Bool
     let check: @Sendable (CheckRun) async throws -> Void

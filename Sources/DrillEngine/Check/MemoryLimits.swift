@@ -6,8 +6,8 @@ package enum MemoryLimits {
     /// The workloads that have a limit now, and had none or a higher one before.
     static func lowered(from before: [Service], to after: [Service]) -> [String] {
         func limits(_ services: [Service]) -> [String: [String]] {
-            Dictionary(grouping: services, by: \.workload).mapValues {
-                Set($0.compactMap(\.memoryLimit)).sorted()
+            Dictionary(grouping: services, by: \.workload).mapValues { replicas in
+                Set(replicas.compactMap(\.memoryLimit)).sorted()
             }
         }
         let old = limits(before)
@@ -19,17 +19,20 @@ package enum MemoryLimits {
         lowers(limits(in: before), to: limits(in: after))
     }
 
-    /// Each new limit must be an old one, or stand in the place of an old one that is no higher.
+    /// Returns true unless each new limit equals an old limit, or replaces an old limit that is not higher.
     private static func lowers(_ before: [String], to after: [String]) -> Bool {
         var old = before
         var new = [String]()
         for limit in after {
             if let same = old.firstIndex(of: limit) { old.remove(at: same) } else { new.append(limit) }
         }
-        // A variable may stand for anything.
-        let had = old.compactMap(bytes).sorted()
-        let has = new.compactMap(bytes).sorted()
-        return has.count < new.count || has.count > had.count || zip(has, had).contains { $0 < $1 }
+        let oldSizes = old.compactMap(bytes).sorted()
+        let newSizes = new.compactMap(bytes).sorted()
+        // A limit that is a variable may have any value.
+        let hasUnknownLimit = newSizes.count < new.count
+        let hasAddedLimit = newSizes.count > oldSizes.count
+        let hasLowerLimit = zip(newSizes, oldSizes).contains { newSize, oldSize in newSize < oldSize }
+        return hasUnknownLimit || hasAddedLimit || hasLowerLimit
     }
 
     /// The limits in a file for Kubernetes, Compose, Docker's command line, Ansible's container modules or systemd.

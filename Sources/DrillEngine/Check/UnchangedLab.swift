@@ -1,11 +1,11 @@
 import Judges
 import Surveys
 
-/// What the base's lab does without a change: what changes by itself, how it boots, what it answers, and what its jobs save.
+/// The behaviour of the base's lab without a change: its quiet runs, its answers, and the data that its jobs save.
 struct UnchangedLab: Sendable {
     let plainRuns: [QuietRun]
-    /// What the jobs save, or why that is not known.
+    /// The data that the jobs save, or the reason why it is not known.
     let saved: Result<SavedData, Objection>
-    /// What it answers, or why that is not known.
+    /// The lab's answers, or the reason why they are not known.
     let specification: Result<Specification, Objection>
 }

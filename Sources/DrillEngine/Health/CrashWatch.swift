@@ -4,7 +4,7 @@ import Machines
 
 /// Watches the units and containers that may be in a crash loop, since probes can catch a good moment between two deaths.
 struct CrashWatch: Sendable {
-    /// What a watch has found.
+    /// The result of a watch.
     struct Outcome: Sendable, Equatable {
         /// The services that died while they were watched.
         var dying: [Service] = []
@@ -50,7 +50,7 @@ struct CrashWatch: Sendable {
 }
 
 extension Service {
-    /// How much longer it must run until its last death is no sign of a loop: it must well outlive the run before.
+    /// How many more seconds the service must run to rule out a crash loop; it must last over twice as long as before.
     var secondsUntilTrusted: Double {
         guard let death else { return 0 }
         guard let uptime else { return isRestarting ? CrashWatch.longest : 0 }
@@ -67,7 +67,7 @@ extension [Service] {
     /// How many seconds back deaths count for ``restless``.
     package static let memory = 600.0
 
-    /// The names of those that keep dying; before a fault or a change, that is not its doing.
+    /// The names of the services in a crash loop; a loop that already exists is not blamed on a fault or a change.
     package var restless: Set<String> {
         Set(filter { $0.secondsUntilTrusted > 0 && ($0.death?.count ?? 0) > 1 }.map(\.name))
     }

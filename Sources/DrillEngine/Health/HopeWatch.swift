@@ -6,7 +6,7 @@ import Machines
 /// A service may die while it waits for another one. So a death counts only if all other services have been running for
 /// some time.
 package struct HopeWatch: Sendable {
-    /// A service that has died so often is in a crash loop.
+    /// A service that has died this many times is in a crash loop.
     private static let deathsOfALoop = 3
 
     private let system: any ProbedSystem

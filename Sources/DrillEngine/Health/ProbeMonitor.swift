@@ -1,6 +1,6 @@
 import Evidence
 
-/// Asks each probe now and then while a lab is broken, to show what its stores do not: for how long each one failed.
+/// Runs each probe repeatedly while a lab is broken, to measure how long each probe fails.
 struct ProbeMonitor: Sendable {
     let probes: [(name: String, check: @Sendable () async throws -> Void)]
     /// Seconds since the start of the case.
@@ -35,13 +35,14 @@ struct ProbeMonitor: Sendable {
                 guard !Task.isCancelled else { break }
                 open = open ?? .init(probe: name, from: asked, to: asked, seen: "\(error)")
             }
-            // Together the probes then run for a quarter of the time, and much of that they wait. One that fails is asked
-            // more often, since its pause counts as outage.
+            // With this pause, all probes together run for a quarter of the time. A failing probe is checked more
+            // often, because its pause counts as outage.
             let factorOfFailure = judged.contains(name) ? 0 : 4
-            let pause = (now() - asked) * Double(open == nil ? 4 * probes.count : factorOfFailure)
+            let pauseFactor = open == nil ? 4 * probes.count : factorOfFailure
+            let pause = (now() - asked) * Double(pauseFactor)
             let until = ContinuousClock.now + .seconds(min(pause, pauses.upperBound))
-            // A fault may take a while to act. A probe that has held until then is asked again at once, or it could miss
-            // the whole outage.
+            // A fault may take a while to act. So a probe that still succeeded before the fault was confirmed is
+            // checked again right after the confirmation. Otherwise it could miss the whole outage.
             repeat {
                 try? await Task.sleep(for: .seconds(pauses.lowerBound))
             } while .now < until && !Task.isCancelled && !(isEarly && open == nil && isFaultConfirmed())

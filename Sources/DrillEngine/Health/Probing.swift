@@ -23,17 +23,16 @@ final class Probing: Sendable {
     func stop(in lab: CaseLab, _ record: inout CaseRecord) async {
         guard let task = task.withLock({ $0.take() }) else { return }
         task.cancel()
-        let failures = await task.value.map {
-            ProbeFailure(probe: $0.probe, from: $0.from, to: $0.to, seen: record.shown($0.seen))
+        let failures = await task.value.map { failure in
+            ProbeFailure(
+                probe: failure.probe, from: failure.from, to: failure.to, seen: record.shown(failure.seen))
         }
         for failure in failures { _ = try? lab.mark(failure.entry) }
         guard !failures.isEmpty else { return }
         let judged = failures.filter { record.change?.clientProbes?.contains($0.probe) == true }
         let longestFirst = judged.sorted { $0.seconds > $1.seconds }.map { ($0.probe, $0.from...$0.to) }
         record.change?.outages = Dictionary(longestFirst) { longest, _ in longest }
-        record.draft.probeFailedSeconds = Dictionary(
-            failures.map { ($0.probe, $0.seconds) }, uniquingKeysWith: +
-        )
-        .mapValues { ($0 * 10).rounded() / 10 }
+        let totalSeconds = Dictionary(failures.map { ($0.probe, $0.seconds) }, uniquingKeysWith: +)
+        record.draft.probeFailedSeconds = totalSeconds.mapValues { seconds in (seconds * 10).rounded() / 10 }
     }
 }

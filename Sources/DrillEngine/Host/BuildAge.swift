@@ -9,8 +9,7 @@ package struct BuildAge {
     /// What drills are built from, below the checkout.
     package static let sources = SourceDigest.harness + ["Drills"]
 
-    /// The moment up to which edits of a source count as in the program; nil if unknown, and then every source counts as
-    /// newer.
+    /// The time up to which the program includes edits of its sources; if nil, every source counts as newer.
     ///
     /// After a build without `make` this is when the program was linked, so an edit during that build goes unnoticed.
     let current: Date?
@@ -36,17 +35,20 @@ package struct BuildAge {
     /// The path of the first source that is newer than the program; nil if there is none.
     package func newerSource(in checkout: String, below sources: [String] = sources) -> String? {
         let current = current ?? .distantPast
-        return sources.lazy.flatMap { files(at: "\(checkout)/\($0)") }
-            .first { Self.modified($0).map { $0 > current } ?? false }
+        let paths = sources.lazy.flatMap { source in files(at: "\(checkout)/\(source)") }
+        return paths.first { path in
+            guard let modified = Self.modified(path) else { return false }
+            return modified > current
+        }
     }
 
     /// The file at a path, or everything below it that is compiled or embedded.
     private func files(at path: String) -> [String] {
         let below = (try? FileManager.default.subpathsOfDirectory(atPath: path)) ?? []
         let compiled = [".swift", ".c", ".h", ".mustache", ".css", ".py", ".sh"]
-        return path.hasSuffix(".swift")
-            ? [path]
-            : below.filter { name in compiled.contains { name.hasSuffix($0) } }.map { "\(path)/\($0)" }
+        if path.hasSuffix(".swift") { return [path] }
+        let names = below.filter { name in compiled.contains { suffix in name.hasSuffix(suffix) } }
+        return names.map { "\(path)/\($0)" }
     }
 
     private static func modified(_ path: String) -> Date? {

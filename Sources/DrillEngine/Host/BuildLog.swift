@@ -23,7 +23,7 @@ package final class BuildLog: Sendable {
             guard var lines = kept else { return }
             // Of the lines that say that a step still runs, the last one is enough.
             if lines.last?.hasSuffix(" so far") == true { lines.removeLast() }
-            // What a step waits for may end in a part of a secret, which the report would not know as one.
+            // The rest of a "so far" line is dropped, because it may end in part of a secret, which cannot be redacted.
             lines = lines.suffix(2000) + [line.replacing(#/ so far; .*/#, with: " so far")]
             kept = lines
             try? (lines.joined(separator: "\n") + "\n").write(toFile: path, atomically: true, encoding: .utf8)

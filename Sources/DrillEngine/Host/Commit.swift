@@ -17,15 +17,15 @@ public struct Commit: Sendable, Equatable {
     private static func isDirty(_ checkout: Checkout, asking git: Git) -> Bool {
         // These options override the user's git settings, so that a new file always counts as a difference.
         let shown = git.answer(["status", "--porcelain", "--untracked-files=all", "--ignore-submodules=none"])
-        // What is in these folders is compiled or played, also where the user has git overlook it: new files by excludes
-        // of his own, and edits by marking a file, for which `-v` prints an `S` or a small letter.
+        // Files in these folders are compiled or run even if the user hides them from git. So look for new files that
+        // personal excludes hide, and for marked files, for which `-v` prints an `S` or a lower-case letter.
         let folders = ["--"] + checkout.drilledFolders
         // Of a user's own repository, a sandbox sees nothing that git overlooks.
         let hidden =
             checkout.kind == .repository
             ? "" : git.answer(["ls-files", "--others", "--exclude-per-directory=.gitignore"] + folders)
-        let isMarked = git.answer(["ls-files", "-v"] + folders)?.split(separator: "\n").contains {
-            $0.first == "S" || $0.first?.isLowercase == true
+        let isMarked = git.answer(["ls-files", "-v"] + folders)?.split(separator: "\n").contains { line in
+            line.first == "S" || line.first?.isLowercase == true
         }
         return shown != "" || hidden != "" || isMarked != false
     }

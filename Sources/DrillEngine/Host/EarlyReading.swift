@@ -1,7 +1,7 @@
 import Machines
 import Surveys
 
-/// What was read of a spare sandbox while it waited, so that its case can begin with the fault.
+/// A survey of a spare sandbox, taken while it waited, so that its case can begin with the fault at once.
 struct EarlyReading: Sendable {
     let taken = ContinuousClock.now
     let survey: LabSurvey

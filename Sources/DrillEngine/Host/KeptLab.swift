@@ -1,7 +1,7 @@
 import Foundation
 package import Machines
 
-/// The note in the folder of a sandbox that is kept because its bring-up has failed: whose lab it is.
+/// A note that names the profile of a sandbox which is kept because its bring-up failed.
 package struct KeptLab: Codable, Sendable, Equatable {
     /// The folder of its profile, since other projects have profiles of the same name.
     package let profileFolder: String

@@ -3,7 +3,7 @@ import Foundation
 package import Machines
 import Synchronization
 
-/// What one command asks of the process that owns a lab: a file in the sandbox's folder, and a second one for the answers.
+/// A request to the process that owns a lab, stored as one file for the question and one file for the answers.
 ///
 /// Both sides keep the second file open, so the owner can still answer after it has deleted the sandbox.
 package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendable>: Sendable {

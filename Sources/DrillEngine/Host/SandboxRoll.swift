@@ -11,7 +11,7 @@ public struct SandboxRoll: Sendable {
         public let id: String
         /// Its folder on this host.
         public let folder: String
-        /// What its owner has recorded about it; nil if there is nothing readable.
+        /// The record that its owner wrote; nil if there is no readable record.
         public let record: LeaseRecord?
         /// Whether its owner is alive; if not, the next start removes the sandbox.
         public let isOwned: Bool

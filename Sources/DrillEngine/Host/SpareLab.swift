@@ -1,7 +1,7 @@
 import Boundary
 package import Machines
 
-/// A sandbox that is restored before a case asks for it, and that gives way to any other which waits for room.
+/// A sandbox that is restored before a case needs it, and is discarded if another sandbox waits for room.
 package actor SpareLab {
     /// An older one is replaced, since its jobs make it differ more and more from a fresh lab.
     private static let lifetime = Duration.seconds(900)
@@ -44,7 +44,7 @@ package actor SpareLab {
         }
     }
 
-    /// An old survey would make a case answer for all that the lab has changed by itself since then.
+    /// Repeats the survey, because with an old survey a case would be blamed for changes that the lab made by itself.
     private func keepReading(_ profile: any Profile) async {
         guard let sandbox = await restoring?.value else { return }
         repeat {
@@ -56,7 +56,7 @@ package actor SpareLab {
         } while (try? await Task.sleep(for: .seconds(30) * sandbox.provider.slowdown)) != nil
     }
 
-    /// Ends it, or its restore.
+    /// Closes the spare sandbox, or cancels its restore.
     package func discard() async {
         renewing?.cancel()
         await renewing.take()?.value

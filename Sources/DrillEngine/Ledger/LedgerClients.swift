@@ -99,7 +99,7 @@ package final class LedgerClients: Sendable {
         }
     }
 
-    /// Has each store that got no write since this moment get one now, and not only after its interval.
+    /// Makes the clients write at once to each store that has had no write since `moment`.
     func prompt(since moment: Double) throws {
         try SharedPath("\(planFile).prompt").replace(with: Array("\(moment)".utf8))
     }
@@ -112,8 +112,9 @@ package final class LedgerClients: Sendable {
     ) async throws {
         do {
             try await everyStore(stores, "has been tried", process.withLock(\.self)) { history in
-                let slowest = history.writes.filter { $0.outcome == .acknowledged }.map { $0.ended - $0.sent }
-                    .max()
+                let acknowledged = history.writes.filter { write in write.outcome == .acknowledged }
+                let slowest = acknowledged.map { write in write.ended - write.sent }.max()
+                // A write that takes far longer than all earlier writes shows that the store hangs.
                 if let open = history.writes.last, open.answered == nil,
                     now() - open.sent > 2 + 3 * (slowest ?? 0)
                 {
@@ -159,7 +160,7 @@ package final class LedgerClients: Sendable {
         await client.terminate(grace: .seconds(270))
     }
 
-    /// Ends the writing in a lab that may still be broken, and reads back what can be; returns whether that is anything.
+    /// Stops the clients in a lab that may still be broken, and reads back; returns whether any store could be read.
     func readBackBrokenLab() async -> Bool {
         guard !Task.isCancelled, !OpenSandboxes.areClosing else { return false }
         // Long enough for a store that works to answer the write in progress.
@@ -175,7 +176,7 @@ package final class LedgerClients: Sendable {
         }
     }
 
-    /// Takes the lab's words out of the journal, once the clients have ended, since they may quote a real backup.
+    /// Removes the lab's output from the journal after the clients have ended, because it may quote a real backup.
     ///
     /// What the clients wrote themselves stays, so that the ledger can be judged again with the same result.
     func withholdOutput() throws {
@@ -186,9 +187,10 @@ package final class LedgerClients: Sendable {
             guard var line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
             prefix = line.prefix ?? prefix
             if line.event != .began, line.detail != nil { line.detail = CaseRecord.withheld }
-            line.content = line.content.map {
-                $0 == LedgerContent.of(store: line.store ?? "", prefix: prefix, number: line.number ?? 0)
-                    ? $0 : CaseRecord.withheld
+            line.content = line.content.map { content in
+                let written = LedgerContent.of(
+                    store: line.store ?? "", prefix: prefix, number: line.number ?? 0)
+                return content == written ? content : CaseRecord.withheld
             }
             kept += try line.encoded()
         }

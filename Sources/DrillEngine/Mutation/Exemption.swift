@@ -2,15 +2,15 @@ import Evidence
 import Judges
 import Runbooks
 
-/// A line of a manifest that lets a case off a check; as an alteration, it is taken away.
+/// A line of a manifest that exempts a case from a check; as an alteration, the exemption is removed.
 enum Exemption: Hashable {
     case once(line: Int)
     case mayDiffer(String, ofCase: String)
-    /// Without a case, it is that of the whole drill.
+    /// If `ofCase` is nil, the exemption applies to the whole drill.
     case skipBadNight(NightVariant.Kind, ofCase: String?)
     case skipRestart
 
-    /// Those that hold for a case.
+    /// All exemptions that apply to a case.
     static func all(of one: DrillCase, following section: Section) -> Set<Exemption> {
         var all = Set(section.steps.compactMap(\.once).map { once(line: $0.line) })
         for entry in one.mayDiffer { all.insert(.mayDiffer(entry, ofCase: one.name)) }
@@ -42,7 +42,7 @@ enum Exemption: Hashable {
         }
     }
 
-    /// What makes a run without it worse than the one with it; nil if nothing does.
+    /// Explains why the run without this exemption is worse than the run with it; nil if it is not worse.
     ///
     /// Under an older schema, it may only prevent a warning. Other warnings come and go by chance, and do not count.
     func need(in verdict: Verdict, asWritten: Verdict) -> String? {
@@ -50,8 +50,8 @@ enum Exemption: Hashable {
         guard verdict.result == .passed else { return verdict.reason }
         guard case .mayDiffer = self else { return nil }
         let declared = asWritten.survey?.declaredItems ?? []
-        return verdict.survey?.warnedItems?.first(where: declared.contains).map {
-            "the case warns of `\($0)`"
+        return verdict.survey?.warnedItems?.first(where: declared.contains).map { item in
+            "the case warns of `\(item)`"
         }
     }
 }

@@ -1,7 +1,7 @@
 import Evidence
 public import Runbooks
 
-/// What is changed in one run of a case: a mutation, or an exemption that is taken away.
+/// A change to one run of a case: a mutation, or the removal of an exemption.
 protocol Alteration: Sendable {
     func apply(to plan: inout DrillPlan)
     func applied(to scenario: Scenario) -> Scenario

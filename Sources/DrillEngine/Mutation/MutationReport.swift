@@ -1,13 +1,13 @@
 import Evidence
 import Runbooks
 
-/// What the mutations of one drill showed.
+/// The results of the mutations of one drill.
 public struct MutationReport: Sendable, Encodable {
     /// A mutation whose verdict is known beforehand, in one case.
     public struct Control: Sendable, Encodable {
         /// The case.
         public let `case`: String
-        /// What was changed.
+        /// The name of the mutation.
         public let mutation: String
         /// The verdict.
         public let verdict: String
@@ -31,9 +31,9 @@ public struct MutationReport: Sendable, Encodable {
         }
     }
 
-    /// What became of the drill without one step.
+    /// The result of the drill without one step.
     public struct StepResult: Sendable, Encodable {
-        /// What a step is good for.
+        /// Whether the recovery needs a step.
         public enum Finding: String, Sendable, Encodable {
             /// A case fails without it.
             case needed
@@ -49,7 +49,7 @@ public struct MutationReport: Sendable, Encodable {
         public let line: Int
         /// Its text.
         public let step: String
-        /// What it is good for.
+        /// Whether the recovery needs this step.
         public let finding: Finding
         /// The case that failed without it, or was unproven.
         public let `case`: String?
@@ -72,7 +72,7 @@ public struct MutationReport: Sendable, Encodable {
         }
     }
 
-    /// What became of the drill without one exemption.
+    /// The result of the drill without one exemption.
     package struct ExemptionResult: Sendable, Encodable {
         package let exemption: String
         /// The cases that it holds for.

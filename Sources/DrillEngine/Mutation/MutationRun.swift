@@ -6,7 +6,7 @@ import Synchronization
 
 /// Mutation testing for a runbook: drills one section empty, without its fault, and without each of its steps.
 ///
-/// Its evidence lies apart. The gate may ask for the empty section's, and a stopped run goes on from it.
+/// Its evidence is stored separately. The gate may require the empty section's verdict, and a stopped run can resume.
 public final class MutationRun: Sendable {
     /// The kinds of mutation.
     public enum Part: String, Sendable, CaseIterable {
@@ -42,7 +42,9 @@ public final class MutationRun: Sendable {
     public func report() async throws -> MutationReport {
         guard let drill = cases.first?.drill else { throw DrillError("there is no case to mutate") }
         let controls: [(Part, Mutation)] = [(.steps, .none), (.empty, .emptySection), (.fault, .faultOff)]
-        let mutants = cases.flatMap { one in controls.filter { parts.contains($0.0) }.map { ($0.1, one) } }
+        let mutants = cases.flatMap { one in
+            controls.filter { part, _ in parts.contains(part) }.map { _, mutation in (mutation, one) }
+        }
         var casesOfStep: [Step: [DrillCase]] = [:]
         for one in cases where parts.contains(.steps) {
             for step in try fixture.environment.plan(drill: drill, case: one.name).section.steps {
@@ -61,8 +63,9 @@ public final class MutationRun: Sendable {
         guard report.controls.allSatisfy({ $0.asExpected || $0.mutation != Mutation.none.name }) else {
             return report
         }
-        report.steps = try await Self.sideBySide(casesOfStep.sorted { $0.key.position < $1.key.position }) {
-            try await self.result(of: $0.key, in: $0.value)
+        let stepsInOrder = casesOfStep.sorted { $0.key.position < $1.key.position }
+        report.steps = try await Self.sideBySide(stepsInOrder) { entry in
+            try await self.result(of: entry.key, in: entry.value)
         }
         return report
     }
@@ -86,7 +89,7 @@ public final class MutationRun: Sendable {
                 holders[exemption, default: []].append(one)
             }
         }
-        let trials = holders.flatMap { $0.value.flatMap($0.key.trials) }
+        let trials = holders.flatMap { exemption, cases in cases.flatMap(exemption.trials) }
         progress.withLock { $0.most = $0.done + trials.count + Set(trials.map(\.asWritten)).count }
         let shared = Set(holders.compactMap { $0.key.trials(of: $0.value[0]).first?.asWritten })
         _ = try await Self.sideBySide(Array(shared)) { try await self.asWritten($0) }
@@ -140,8 +143,8 @@ public final class MutationRun: Sendable {
         if let known {
             verdict = known
         } else {
-            verdict = try await fixture.drill(plan, in: run) {
-                try await $0.play(alteration.applied(to: $0.system.scenario(of: one.plain)))
+            verdict = try await fixture.drill(plan, in: run) { caseRun in
+                try await caseRun.play(alteration.applied(to: caseRun.system.scenario(of: one.plain)))
             }.verdict
         }
         announce("\(plan.title): \(verdict.result.rawValue)", wasDrilled: known == nil)
@@ -149,12 +152,12 @@ public final class MutationRun: Sendable {
     }
 
     private func announce(_ result: String, wasDrilled: Bool) {
-        // One that Ctrl-C has cut off is not done.
+        // A mutation that Ctrl-C interrupted does not count as done.
         guard !Task.isCancelled else { return }
-        let (done, drilled, most) = progress.withLock {
-            $0.done += 1
-            if wasDrilled { $0.drilled += 1 }
-            return $0
+        let (done, drilled, most) = progress.withLock { counts in
+            counts.done += 1
+            if wasDrilled { counts.drilled += 1 }
+            return counts
         }
         let left = drilled == 0 ? 0 : began.duration(to: .now).seconds / Double(drilled) * Double(most - done)
         if !wasDrilled {
@@ -171,7 +174,9 @@ public final class MutationRun: Sendable {
     ) async throws -> [Value] {
         try await withThrowingTaskGroup(of: (Int, Value).self) { group in
             for (index, item) in items.enumerated() { group.addTask { (index, try await work(item)) } }
-            return try await group.reduce(into: []) { $0.append($1) }.sorted { $0.0 < $1.0 }.map(\.1)
+            let results: [(Int, Value)] = try await group.reduce(into: []) { all, result in all.append(result)
+            }
+            return results.sorted { left, right in left.0 < right.0 }.map(\.1)
         }
     }
 }

@@ -2,9 +2,9 @@ package import Evidence
 package import Machines
 
 extension Sandbox {
-    /// What a script prints of each machine's log, in the order of the machines' names.
+    /// Runs a script that prints the log of each machine, and returns the logs sorted by machine.
     ///
-    /// It takes half a minute at most. For a machine that is off or gives no answer, that stands in its place.
+    /// It takes half a minute at most. If a machine is off or does not answer, the error replaces its log.
     package func lastLogs(by script: String) async -> [JournalEntry.Logged] {
         let texts = try? await askEveryMachine { machine in
             do {

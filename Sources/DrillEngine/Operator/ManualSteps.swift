@@ -13,7 +13,7 @@ public struct ManualSteps: Sendable {
     /// An emulated machine on a busy host may take minutes. Whether the recovery was in time is for its budget to judge.
     private static let boot = Duration.seconds(300)
 
-    /// Steps at a sandbox's machines; `introduce` exchanges SSH keys with a blank machine.
+    /// Prepares the manual steps of a sandbox; `introduce` exchanges SSH keys with a blank machine.
     public init(in sandbox: Sandbox, introduce: @escaping @Sendable (any Machine) async throws -> Void) {
         self.sandbox = sandbox
         self.introduce = introduce
@@ -63,8 +63,8 @@ public struct ManualSteps: Sendable {
     private func powerCycle() async throws -> ManualActionReport {
         let busy = try await machines(where: { await $0.isDiskBusy })
         for name in busy { try await switchOffAndOn(name) }
-        let lights = sandbox.machines.keys.sorted().map {
-            "\($0)'s disk light \(busy.contains($0) ? "stays on" : "blinks")"
+        let lights = sandbox.machines.keys.sorted().map { name in
+            "\(name)'s disk light \(busy.contains(name) ? "stays on" : "blinks")"
         }
         return ManualActionReport(
             saw: lights.joined(separator: "; "),

@@ -4,7 +4,7 @@ package import Machines
 extension Machine {
     /// Runs a command that must succeed, as root through the machine's agent, and returns what it printed.
     ///
-    /// - Parameter failing: What has failed if the command does, for the error.
+    /// - Parameter failing: The error's message if the command fails.
     /// - Throws: ``DrillError`` with what the command said, if its status is not 0.
     @discardableResult
     package func mustRun(
@@ -23,9 +23,10 @@ extension Sandbox {
     package func lines(
         of command: [String], deadline: Duration = .seconds(20), failing: String
     ) async throws -> Set<String> {
-        let said = try await askEveryMachine {
-            try await $0.mustRun(command, deadline: deadline, failing: failing)
+        let outputs = try await askEveryMachine { machine in
+            try await machine.mustRun(command, deadline: deadline, failing: failing)
         }
-        return Set(said.flatMap { name, text in text.split(separator: "\n").map { "\(name): \($0)" } })
+        return Set(
+            outputs.flatMap { name, text in text.split(separator: "\n").map { line in "\(name): \(line)" } })
     }
 }

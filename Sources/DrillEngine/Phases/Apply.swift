@@ -91,7 +91,7 @@ struct ApplyFirst: Phase {
     }
 }
 
-/// Checks that all which a change has started runs for half a minute.
+/// Checks that every service which a change has started keeps running for half a minute.
 struct KeepRunning: Phase {
     let cause = Verdict.Cause.check
     let change: any AppliedChange
@@ -109,7 +109,7 @@ struct KeepRunning: Phase {
 }
 
 extension CaseLab {
-    /// Production's data must have no way out: neither through a download, nor through a line of progress.
+    /// Applies the change so that production data cannot leak through a download or a progress message.
     fileprivate func apply(_ change: any AppliedChange, timings: Timings, _ record: CaseRecord) async throws
         -> [Verdict.ChangeReport.UnappliedFile]
     {
@@ -120,9 +120,9 @@ extension CaseLab {
             progress: BringUp(timings: timings) { line in isWithheld ? backupOutput.add(line) : say(line) })
     }
 
-    /// Records whether `body` succeeds, with what it returns or throws; the harness's own failures are passed on.
+    /// Runs `body` as a named check and records its result; errors of the harness itself are thrown again.
     ///
-    /// After a check that does not hold, no further one is made.
+    /// Once a check has failed, later checks are skipped.
     fileprivate func check(
         _ name: String, of change: any AppliedChange, isAStep: Bool = false, _ record: inout CaseRecord,
         _ body: (inout CaseRecord) async throws -> String

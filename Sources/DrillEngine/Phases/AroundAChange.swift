@@ -3,12 +3,12 @@ import Judges
 import Machines
 import Surveys
 
-/// Records what a change is judged by.
+/// Adds the rules by which a change is judged to the record.
 struct BeginChange: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
     let sections: [String: String]
-    /// False if the declared losses come before the first survey, so that they must not come again.
+    /// False if the declared losses happen before the first survey; the same losses are then not allowed again.
     let keepsDeclarations: Bool
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
@@ -20,7 +20,9 @@ struct BeginChange: Phase {
     }
 }
 
-/// Lets apt find the packages that only the change installs; this comes before the first survey, so it is no effect.
+/// Lets apt find the packages that only the change installs.
+///
+/// This runs before the first survey, so that it does not count as an effect of the change.
 struct OfferPackages: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
@@ -35,7 +37,7 @@ struct OfferPackages: Phase {
     }
 }
 
-/// Records what the base does without the change, which another sandbox has found out meanwhile.
+/// Records how the base behaves without the change, which was measured in another sandbox.
 struct AddUnchangedLab: Phase {
     let cause = Verdict.Cause.start
     let explainsFailure = true
@@ -47,27 +49,27 @@ struct AddUnchangedLab: Phase {
     }
 }
 
-/// Reads the base's lab before the clients start; after a restore, this replaces the survey from before that.
+/// Surveys the base's lab before the clients start; after a restore, this replaces the earlier survey.
 struct SurveyBase: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        let built = record.survey.take()?.before
+        let beforeRestore = record.survey.take()?.before
         guard let system = lab.system as? any SurveyedSystem else { return }
         async let refused = change.refusedLogins(in: system.sandbox)
         try await record.doubting(.survey, "the base's lab could not be surveyed") { record in
             let began = lab.now
             let before = try await system.settledSurvey()
             record.survey = SurveyRecord(before: before, plainRuns: [])
-            record.survey?.restored = built.map { RestoredData(from: $0, to: before) }
+            record.survey?.restored = beforeRestore.map { RestoredData(from: $0, to: before) }
             record.survey?.seconds = lab.now - began
         }
         record.change?.refusedBefore = try await refused
     }
 }
 
-/// Reads the lab after a change, also after one that has failed, since it shows how far that has come.
+/// Surveys the lab after a change; after a failed change, the survey shows how much was applied.
 struct SurveyChange: Phase {
     let cause = Verdict.Cause.check
     let explainsFailure = true
@@ -93,12 +95,12 @@ struct LogIn: Phase {
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let earlier = record.change?.refusedAfter ?? [:]
-        record.change?.refusedAfter = try await change.refusedLogins(in: lab.system.sandbox).merging(earlier)
-        { $1 }
+        record.change?.refusedAfter = try await change.refusedLogins(in: lab.system.sandbox)
+            .merging(earlier) { _, earlierError in earlierError }
     }
 }
 
-/// Runs the jobs that are scheduled after a change; the clients have ended, since a job may stop a service.
+/// Runs the scheduled jobs after a change; the clients must have ended, because a job may stop a service.
 struct RunJobs: Phase {
     let cause = Verdict.Cause.backup
     let jobs: any ScheduledJobs
@@ -112,7 +114,7 @@ struct RunJobs: Phase {
     }
 }
 
-/// Checks that a change lasts: after a boot if it needs one, and else after the jobs and the wait.
+/// Checks that a change lasts: after a boot if it needs one, and otherwise after the jobs and the crash watch.
 struct RebootOrSurvey: Phase {
     let cause = Verdict.Cause.survey
     let change: any AppliedChange
@@ -131,7 +133,7 @@ struct RebootOrSurvey: Phase {
 }
 
 extension CaseRecord {
-    /// Does something without which the other checks can go on; an error in it becomes a doubt.
+    /// Runs `body` and records its error as a doubt that begins with `words`, so that the other checks can go on.
     mutating func doubting(
         _ cause: Verdict.Cause, _ words: String, _ body: (inout CaseRecord) async throws -> Void
     ) async throws {

@@ -5,8 +5,8 @@ import Surveys
 
 /// Asks the lab the questions that its base has answered.
 ///
-/// A request may change data, as a counter of visits does. So this comes after the last survey, unless the base has shown
-/// that it changes none.
+/// A request may change data, for example a counter of visits. So this phase comes after the last survey, unless the
+/// base has shown that the questions change no data.
 struct Ask: Phase {
     let cause = Verdict.Cause.answers
     /// The base's questions and answers, or why they are not known.
@@ -14,7 +14,7 @@ struct Ask: Phase {
     /// Whether a reboot or another survey may follow.
     var isEarly = false
 
-    /// A probe that waits for a refusal does not say that the door is open.
+    /// The last round also runs after a failure, because its answers may show more than a failed probe does.
     var explainsFailure: Bool { !isEarly }
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
@@ -42,7 +42,7 @@ struct Ask: Phase {
     }
 }
 
-/// Asks after a recovery that has changed settings, accounts, owners or modes; after any other, the survey says enough.
+/// Asks the questions after a recovery that changed settings, accounts, owners or modes; otherwise the survey is enough.
 struct AskAfterRecovery: Phase {
     let cause = Verdict.Cause.answers
 
@@ -63,7 +63,7 @@ struct AskAfterRecovery: Phase {
 }
 
 extension Result<Specification, Objection> {
-    /// Keeps the error, since the other checks can go on without the base's answers.
+    /// Runs `ask` and returns its error as a failure, because the other checks can go on without the base's answers.
     static func ofBase(_ ask: () async throws -> Specification) async throws -> Self {
         do { return .success(try await ask()) } catch  where !Task.isCancelled {
             return .failure(.unproven(.answers, "the healthy lab could not be asked: \(error)"))

@@ -14,9 +14,8 @@ struct BackUpAgain: Phase {
         do { try await backup.take() } catch {
             try Task.checkCancellation()
             record.draft.add(.init(name: name, holds: false, seen: record.shown("\(error)")))
-            throw Objection.failed(
-                cause, "the backup no longer works: \(error)",
-                after: error.isExpiredWait ? lab.wait(since: began) : nil)
+            let expiredWait = error.isExpiredWait ? lab.wait(since: began) : nil
+            throw Objection.failed(cause, "the backup no longer works: \(error)", after: expiredWait)
         }
         record.draft.add(.init(name: name, holds: true, seen: "it succeeded"))
     }

@@ -3,7 +3,7 @@ import Foundation
 import Judges
 import Surveys
 
-/// Makes one real thing go wrong, and records how many seconds of writes each store may lose to it.
+/// Injects the fault, and records how many seconds of writes each store may lose.
 ///
 /// Times count from a case's first fault, and not from a relapse.
 struct Inject: Phase {
@@ -22,9 +22,8 @@ struct Inject: Phase {
             .inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
         lab.say("injecting \(name)")
         try await provingNothing(cause, "\(name) could not be injected") { try await fault.inject() }
-        record.draft.ledger.concededSeconds.merge(
-            isRelapse ? fault.allowedLoss : allowedLoss(at: moment, record)
-        ) { $1 }
+        let lossByStore = isRelapse ? fault.allowedLoss : allowedLoss(at: moment, record)
+        record.draft.ledger.concededSeconds.merge(lossByStore) { _, new in new }
         guard !isRelapse else { return }
         record.injected = moment
         record.injectedAt = Date(timeIntervalSinceNow: moment - lab.now)
@@ -32,20 +31,23 @@ struct Inject: Phase {
         lab.probing.start(in: lab)
     }
 
+    /// The allowed loss of each store in seconds, for a fault that is injected at `moment`.
     private func allowedLoss(at moment: Double, _ record: CaseRecord) -> [String: Double] {
         var seconds = fault.allowedLoss
         for store in record.rules?.discards ?? [] where seconds[store] == nil { seconds[store] = 0 }
+        // A lagging store may lose all writes since the start of the case.
         for store in record.rules?.lagging ?? [] { seconds[store] = moment }
+        // A store that is restored from the backup may lose the writes since that backup.
         for store in backup?.stores ?? [] { seconds[store] = record.backedUp.map { moment - $0 } }
         return seconds
     }
 }
 
-/// Sees the fault from another vantage than the injector's, and what it has hit.
+/// Confirms the fault from another place than the injector used, and records which stores and files it has hit.
 struct Confirm: Phase {
     let cause = Verdict.Cause.fault
     let fault: any FaultInjector
-    /// The backup that runs once more while the damage is there, in a case that is found late.
+    /// In a `foundLate` variant, the backup that runs once more while the lab is damaged.
     var lateBackup: Scenario.Backup?
     var isRelapse = false
 
@@ -82,15 +84,18 @@ struct Confirm: Phase {
         var seen = "it succeeded"
         do { try await backup.take() } catch {
             try Task.checkCancellation()
-            seen = "it failed, which is allowed while the lab is damaged: \(record.shown("\(error)".brief))"
+            let shownError = record.shown("\(error)".brief)
+            seen = "it failed, which is allowed while the lab is damaged: \(shownError)"
         }
         record.draft.add(.init(name: "backup after the fault", holds: true, seen: seen))
     }
 }
 
 extension Verdict {
-    /// Notes seconds for which the drill itself has held the recovery up.
+    /// Adds seconds by which the drill itself delayed the recovery; they do not count as recovery time.
     mutating func addWait(_ seconds: Double) {
-        waitedSeconds = (((waitedSeconds ?? 0) + seconds) * 1000).rounded(.down) / 1000
+        let total = (waitedSeconds ?? 0) + seconds
+        let wholeMilliseconds = (total * 1000).rounded(.down)
+        waitedSeconds = wholeMilliseconds / 1000
     }
 }

@@ -1,10 +1,10 @@
 import Evidence
 import Judges
 
-/// In a case that is struck twice, breaks and recovers the lab once before the strike that is judged.
+/// In a `struckTwice` variant, breaks and recovers the lab once before the round that is judged.
 ///
-/// The plain case judges the same recovery, so this one is only waited for. The lab is later compared with its state
-/// before this fault, since a section may replace what it has left itself.
+/// The plain case already judges this first recovery, so here it only has to finish. The lab is later compared with its
+/// state before the first fault, because the second recovery may replace things that the first one left behind.
 struct FirstStrike: Phase {
     let cause = Verdict.Cause.fault
     let scenario: Scenario
@@ -32,6 +32,7 @@ struct FirstStrike: Phase {
     }
 }
 
+/// Stops the ledger's clients without reading their writes back.
 struct StopClients: Phase {
     let cause = Verdict.Cause.ledger
 

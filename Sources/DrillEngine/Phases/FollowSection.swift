@@ -5,7 +5,7 @@ import Judges
 import Operator
 import Runbooks
 
-/// Follows the section of the runbook to the letter.
+/// Follows the section of the runbook exactly as it is written.
 ///
 /// In a case with a relapse, the section is first followed up to a certain step. Then the relapse strikes, and the section
 /// is followed again from its beginning.
@@ -17,14 +17,14 @@ struct FollowSection: Phase {
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let confirmed = record.confirmed ?? 0
-        try await Self.keepWorking(fault?.bystanders ?? [], since: confirmed, in: lab)
+        try await Self.requireWrites(to: fault?.bystanders ?? [], since: confirmed, in: lab)
         var player = lab.player(human: plan.human, stepDeadline: plan.stepDeadline)
         player.bindings = plan.bindings
         player.slips = plan.slips
         if record.withholdsOutput { player.backupOutput = lab.backupOutput }
         // Redundant services must keep working without the broken part.
         player.beforeTouchingMachines = { [fault] in
-            try await Self.keepWorking(fault?.survivors ?? [], since: confirmed, in: lab)
+            try await Self.requireWrites(to: fault?.survivors ?? [], since: confirmed, in: lab)
         }
         if let relapse = scenario.relapse {
             guard let beginning = plan.section.ending(after: relapse.after) else {
@@ -37,7 +37,7 @@ struct FollowSection: Phase {
             try await Inject(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
             try await Confirm(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
         }
-        let said =
+        let outputs =
             if plan.variant?.kind == .startedOver {
                 try await StartingOver(scenario: scenario, plan: plan, player: player).follow(
                     in: lab, &record)
@@ -45,20 +45,21 @@ struct FollowSection: Phase {
                 try await player.follow(plan.section, filling: &record)
             }
         try lab.mark(.followed(.init(steps: record.draft.steps.count)))
-        if let notice = scenario.lossNotice { find(notice, in: said, of: lab, &record) }
+        if let notice = scenario.lossNotice { checkLossNotice(notice, in: outputs, of: lab, &record) }
         record.section.healsItself = scenario.healsItself
         record.endSection(of: scenario, at: lab.now)
     }
 
-    /// If writes are lost that nobody can bring back, a step must say so.
-    private func find(
-        _ notice: Scenario.LossNotice, in said: [String], of lab: CaseLab, _ record: inout CaseRecord
+    /// Checks that a step has reported the lost writes, and records what is missing from the report.
+    private func checkLossNotice(
+        _ notice: Scenario.LossNotice, in outputs: [String], of lab: CaseLab, _ record: inout CaseRecord
     ) {
-        if !said.contains(where: { $0.contains(notice.words) }) {
-            record.section.silence =
-                (record.backedUp == nil && lab.system is any ProbedSystem ? "" : "writes are lost, but ")
-                + "no step of the section printed \"\(notice.words)\""
-        } else if let time = notice.lastSurvivor?(said) {
+        let isReported = outputs.contains { $0.contains(notice.words) }
+        if !isReported {
+            let mayHaveLostNothing = record.backedUp == nil && lab.system is any ProbedSystem
+            let prefix = mayHaveLostNothing ? "" : "writes are lost, but "
+            record.section.silence = prefix + "no step of the section printed \"\(notice.words)\""
+        } else if let time = notice.lastSurvivor?(outputs) {
             record.ledger.reportedLoss = record.injectedAt?.timeIntervalSince(time)
         } else if notice.lastSurvivor != nil {
             record.section.silence =
@@ -68,7 +69,7 @@ struct FollowSection: Phase {
     }
 
     /// Waits until each of these stores has acknowledged a write that was sent after the fault was confirmed.
-    private static func keepWorking(_ stores: Set<String>, since confirmed: Double, in lab: CaseLab)
+    private static func requireWrites(to stores: Set<String>, since confirmed: Double, in lab: CaseLab)
         async throws
     {
         guard !stores.isEmpty else { return }
@@ -106,7 +107,8 @@ extension SectionPlayer {
         if outcome.steps.contains(where: \.succeeded) { record.section.hasSucceededStep = true }
         record.section.humanSeconds += outcome.humanMinutes * 60
         guard let ending else { return outcome.steps.map(\.stdout) }
-        // A control may have left out the step that installs what is missing.
+        // A step that failed only because the sandbox lacks something proves nothing about the runbook. Mutations are
+        // excluded, because they may have left out the step that installs the missing thing.
         if ending.result == .failed, record.rules?.accountsForDamage == true, record.draft.mutation == nil,
             let step = outcome.steps.last, let lack = await (system as? any ProbedSystem)?.lack(shownBy: step)
         {

@@ -3,7 +3,7 @@ import Surveys
 
 /// Reads the lab between its scheduled jobs, so that a loss is blamed on the job that has caused it.
 ///
-/// A survey takes seconds. So the jobs that a change has left alone share one.
+/// A survey takes seconds, so consecutive jobs that the change did not touch share one survey.
 private actor JobWatch {
     private let system: any SystemUnderTest
     private let record: CaseRecord
@@ -16,24 +16,27 @@ private actor JobWatch {
         self.record = record
     }
 
-    /// Returns whether it has read the lab.
-    func look(after job: EndedJob) async -> Bool {
-        let isUnchanged = isOfBase(job.id) && !job.readsChangedFile
-        if isUnchanged, let next = job.next, isOfBase(next) {
+    /// Surveys the lab after a job, unless the survey can be shared with the next job; returns whether it surveyed.
+    func check(after job: EndedJob) async -> Bool {
+        let isUnchanged = existsInBase(job.id) && !job.readsChangedFile
+        if isUnchanged, let next = job.next, existsInBase(next) {
             unsurveyed.append(job.id)
             return false
         }
         let found = await newDifferences()
-        damage += found.map { JobDamage($0, by: job.id, or: isUnchanged ? unsurveyed : []) }
+        let otherSuspects = isUnchanged ? unsurveyed : []
+        damage += found.map { JobDamage($0, by: job.id, or: otherSuspects) }
         unsurveyed = []
         return true
     }
 
-    private func isOfBase(_ id: String) -> Bool {
+    private func existsInBase(_ id: String) -> Bool {
         record.change?.savedBefore?.jobs.contains { $0.id == id } == true
     }
 
-    /// If the lab cannot be read now, the next survey finds the same damage.
+    /// Surveys the lab, and returns the differences that are not known yet.
+    ///
+    /// If the survey fails, the result is empty, and the next survey finds the same damage.
     private func newDifferences() async -> [SurveyComparison.ItemFinding] {
         guard let survey = record.survey, let rules = record.rules,
             let system = system as? any SurveyedSystem,
@@ -54,7 +57,7 @@ extension CaseLab {
         let saved = try await jobs.run(
             in: system.sandbox, surveyedAs: last,
             changed: record.survey?.harmlessEffects?.writtenFiles ?? [:],
-            afterEach: { job in await watch.look(after: job) }, say: say)
+            afterEach: { job in await watch.check(after: job) }, say: say)
         let damage = await watch.damage
         record.survey?.jobDamage = damage
         return saved

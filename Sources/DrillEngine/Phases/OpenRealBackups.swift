@@ -3,14 +3,14 @@ import Judges
 
 /// The files of production that a case restores.
 package struct RealBackups: Sendable {
-    /// The setting of git with which the operator asks for output.
+    /// The git setting with which the operator asks to see the withheld output.
     package static let outputSetting = CaseRecord.outputSetting
 
     let files: [Verdict.Backup]
     /// Whether the operator wants to see what commands print, and the machines' logs.
     let keepsOutput: Bool
 
-    /// Describes them; see the properties.
+    /// Describes the backups; see the properties.
     package init(files: [Verdict.Backup], keepsOutput: Bool) {
         self.files = files
         self.keepsOutput = keepsOutput
@@ -35,8 +35,9 @@ struct OpenRealBackups: Phase {
         record.draft.backups = backups.files
         record.withholdsOutput = true
         if backups.keepsOutput { try lab.backupOutput.begin() }
-        for one in backups.files {
-            let words = "\(one.file), \(one.ageSeconds.asTime) old, \(one.bytes) bytes, SHA-256 \(one.sha256)"
+        for backup in backups.files {
+            let words =
+                "\(backup.file), \(backup.ageSeconds.asTime) old, \(backup.bytes) bytes, SHA-256 \(backup.sha256)"
             record.draft.note("The real backup is \(words).")
             lab.say("the real backup is \(words)")
         }

@@ -1,11 +1,11 @@
 import Evidence
 import Judges
 
-/// One thing that is done to a lab, or seen of it.
+/// One step of a case, which acts on the lab or observes it.
 ///
-/// It adds to the record, and chooses no result. If it cannot reach its end, it throws, mostly an `Objection`.
+/// A phase adds facts to the record and does not choose the result. If it cannot finish, it throws, usually an `Objection`.
 protocol Phase: Sendable {
-    /// The cause of any other error that it throws.
+    /// The cause that the verdict names if the phase throws an error that is not an `Objection`.
     var cause: Verdict.Cause { get }
     /// Whether it also runs after a change has failed, because it may show why.
     var explainsFailure: Bool { get }
@@ -18,7 +18,7 @@ extension Phase {
 }
 
 extension CaseLab {
-    /// Runs phases until one of them throws, or the record has what no later one can put right.
+    /// Runs phases until one of them throws, or until the record has an objection that no later phase can remove.
     func run(_ phases: [any Phase], filling record: inout CaseRecord) async throws {
         for phase in phases where phase.explainsFailure || !Ruling.hasFailedEarly(record) {
             do { try await phase.run(in: self, &record) } catch {
@@ -30,7 +30,7 @@ extension CaseLab {
     }
 }
 
-/// Does what is no part of the recovery, so that an error in it proves nothing about the runbook.
+/// Runs work that is not part of the recovery; an error in it makes the case unproven, with `words` before the error.
 func provingNothing<Value>(_ cause: Verdict.Cause, _ words: String, ifThrowing body: () async throws -> Value)
     async throws -> Value
 {

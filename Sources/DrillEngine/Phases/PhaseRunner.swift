@@ -1,6 +1,6 @@
 import Judges
 
-/// Runs the phases of a drill's case, an applied change or a fidelity gate, and keeps their one record.
+/// Runs the phases of a drill's case, an applied change or a fidelity gate, and owns the record that they share.
 actor PhaseRunner {
     nonisolated let lab: CaseLab
     private(set) var record: CaseRecord
@@ -10,14 +10,14 @@ actor PhaseRunner {
         self.record = record
     }
 
-    /// - Parameter system: The same lab, if a change has given it other probes.
+    /// - Parameter system: Replaces the lab's system for these phases, because a change may bring other probes.
     func run(_ phases: [any Phase], on system: (any SystemUnderTest)? = nil) async throws {
         var lab = lab
         lab.system = system ?? lab.system
         try await update { [lab] record in try await lab.run(phases, filling: &record) }
     }
 
-    /// Keeps what `body` adds to the record, even if it throws.
+    /// Lets `body` edit the record, and keeps the edits even if `body` throws.
     func update(_ body: @Sendable (inout CaseRecord) async throws -> Void) async rethrows {
         var filled = record
         defer { record = filled }

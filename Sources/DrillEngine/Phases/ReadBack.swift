@@ -3,7 +3,7 @@ import Foundation
 import Judges
 import Ledger
 
-/// Ends the writing, and reads every write back from every store.
+/// Stops the clients, and reads every write back from every store.
 struct ReadBack: Phase {
     let cause = Verdict.Cause.ledger
     var occasion = LedgerRecord.Occasion.recovered
@@ -12,7 +12,7 @@ struct ReadBack: Phase {
         if occasion == .recovered { lab.say("reading every write back") }
         try await lab.clients.end()
         do { try await lab.clients.readBack() } catch {
-            // The verdict must agree with the ledger's last reading, even with one that was cut off.
+            // The verdict must agree with the ledger's last reading, even if that reading was interrupted.
             if occasion == .booted { try? Self.enter(.broken, in: lab, &record) }
             throw error
         }

@@ -7,7 +7,7 @@ struct Reboot: Phase {
     let cause = Verdict.Cause.restart
     /// How long its services may take to start.
     let timeout: Duration
-    /// What the lab had to show after the recovery; nil after a change.
+    /// The checks that followed the recovery, which are repeated after the boot; nil after a change.
     var settling: Settle?
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
@@ -41,7 +41,7 @@ struct Reboot: Phase {
         }
     }
 
-    /// Does what the lab must be able to do; unlike a reading that goes wrong, an error in it fails the case.
+    /// Runs work that must succeed after the boot; an error in it fails the case, instead of making it unproven.
     private func demanding(of lab: CaseLab, _ record: CaseRecord, _ body: () async throws -> Void)
         async throws
     {
@@ -50,7 +50,7 @@ struct Reboot: Phase {
             where
             !(Task.isCancelled || error is DrillEnding || error is BoundaryError || error is EvidenceError)
         {
-            // An error of the boot that is no timeout has the errors of the failed units already.
+            // A `FailedBoot` that is not a timeout already contains the errors of the failed units.
             guard record.change != nil, (error as? FailedBoot)?.isTimeout != false else {
                 throw Objection.failed(
                     .health, "\(error)", after: error.isExpiredWait ? lab.wait(since: began) : nil)

@@ -1,9 +1,9 @@
 import Evidence
 import Judges
 
-/// Runs a drill's case before a change, so that the change meets the data which its section restores.
+/// Runs a drill's case before a change, so that the change is applied to the data that the section restores.
 ///
-/// The drill's own verdict judges that restore, so here it is only waited for.
+/// The drill's own verdict judges that restore, so here it only has to finish.
 struct RestoreFirst: Phase {
     let cause = Verdict.Cause.start
     let one: DrillCase
@@ -34,9 +34,10 @@ struct RestoreFirst: Phase {
         guard let ending = first.ending else { return }
         try Task.checkCancellation()
         lab.backupOutput.show(ending.reason)
+        let shownEnding = first.mayQuoteBackup ? ending.withheld : ending
         throw Objection.unproven(
             .section,
-            "nothing was applied, since \(one.drill) has not restored the lab: \(first.mayQuoteBackup ? ending.withheld : ending)",
+            "nothing was applied, since \(one.drill) has not restored the lab: \(shownEnding)",
             next: "drillctl run \(one.drill)")
     }
 }

@@ -4,7 +4,7 @@ import Surveys
 
 /// Runs the scheduled jobs after a recovery that has changed settings, accounts or roles.
 ///
-/// It comes last, since a job may stop a service, and no quiet run repeats it.
+/// This phase comes last, because a job may stop a service, and quiet runs do not run these jobs.
 struct SaveAgain: Phase {
     let cause = Verdict.Cause.backup
 
@@ -22,7 +22,7 @@ struct SaveAgain: Phase {
         }
         try await record.doubting(cause, "it is not known what the jobs save after the recovery") { record in
             let saved = try await lab.runJobs(jobs, surveyedAs: last, &record)
-            // A job that is gone is a difference of the survey.
+            // If a job has disappeared, the survey already reports that.
             guard !saved.jobs.isEmpty else { return }
             record.survey?.savedBefore = try await healthy.savedData(by: jobs, in: .beside) {
                 lab.say("running the scheduled jobs without the fault, to see what they save")

@@ -9,7 +9,7 @@ import Surveys
 struct Settle: Phase {
     let cause = Verdict.Cause.health
     let fault: (any FaultInjector)?
-    /// What must hold after the recovery, besides the lab's health.
+    /// The case's own check after the recovery, in addition to the lab's health.
     let expectation: Scenario.Check?
     let plan: DrillPlan
 
@@ -24,26 +24,21 @@ struct Settle: Phase {
         try await awaitWrites(since: served, in: lab) { [record] in await lostData(in: lab, record) }
     }
 
-    /// Waits only until the lab is healthy, and serves its clients.
+    /// Waits until the lab is healthy and accepts writes, without recording anything.
     func awaitService(in lab: CaseLab) async throws {
         try await awaitWrites(since: health(of: lab).at, in: lab) { [] }
     }
 
-    /// Waits until the fault is gone, and records it if that is not known.
+    /// Waits until the fault is gone; if that cannot be checked, the record gets a doubt or a note.
     @discardableResult
     func awaitEndOfFault(in lab: CaseLab, _ record: inout CaseRecord) async throws -> FaultEnd {
         let began = lab.now
         let end: FaultEnd
         do {
-            end =
-                if let fault = fault as? any RecheckedFault {
-                    try await fault.awaitEnd(
-                        within: plan.isByHand && record.followed == nil ? plan.settling : nil)
-                } else {
-                    try await fault?.askUntilGone(within: plan.settling) ?? .gone
-                }
+            end = try await endOfFault(record)
         } catch let error as FaultRemains {
             let wait = lab.wait(since: began)
+            // A fault on a folder is harmless if the service has moved out of that folder with all its files.
             if let (machine, path) = error.folder, let after = await survey(of: lab, record),
                 let home = record.survey?.before.newHome(of: path, on: machine, in: after)
             {
@@ -68,17 +63,27 @@ struct Settle: Phase {
         return end
     }
 
+    /// Waits for the end of the fault, in the way that this kind of fault supports.
+    private func endOfFault(_ record: CaseRecord) async throws -> FaultEnd {
+        guard let rechecked = fault as? any RecheckedFault else {
+            return try await fault?.askUntilGone(within: plan.settling) ?? .gone
+        }
+        let personIsStillWorking = plan.isByHand && record.followed == nil
+        return try await rechecked.awaitEnd(within: personIsStillWorking ? plan.settling : nil)
+    }
+
+    /// The first words of the reason if the lab does not recover.
     private var complaint: String {
         "not healthy after \(plan.isByHand ? "the recovery by hand" : "the section was followed")"
     }
 
-    /// Waits until the lab is healthy, and takes that as the end of the recovery; returns when the probes held.
+    /// Waits until the lab is healthy, and records the recovery time; returns the moment when the probes succeeded.
     private func recover(in lab: CaseLab, _ record: inout CaseRecord) async throws -> Double {
         let began = lab.now
         var (seen, served) = try await health(of: lab)
-        // What was healthy before a wait may have broken meanwhile, above all while a person works on the lab.
+        // The lab may break again during the wait for the baseline, especially while a person works on it.
         while try await returnsToBaseline(lab) { (seen, served) = try await health(of: lab) }
-        // A lab that is still broken is the truer reason, so this one has waited until now.
+        // A missing loss notice is reported only now, because an unhealthy lab would be the more important reason.
         if let silence = record.section.silence {
             throw Objection.failed(.section, Explanation([silence]), withoutOutput: Explanation([silence]))
         }
@@ -88,15 +93,16 @@ struct Settle: Phase {
             "healthy again" + (fault is any RecheckedFault ? "; checking that the fault is gone" : ""),
             seen: seen.inOneLine)
         record.healthy = healthy
-        record.draft.recoverySeconds =
-            healthy - (record.injected ?? 0) - (record.draft.waitedSeconds ?? 0) + record.section.humanSeconds
+        let sinceFault = healthy - (record.injected ?? 0)
+        let delayedByDrill = record.draft.waitedSeconds ?? 0
+        record.draft.recoverySeconds = sinceFault - delayedByDrill + record.section.humanSeconds
         await lab.probing.stop(in: lab, &record)
         return served
     }
 
-    /// Waits until the lab is healthy and as the case expects; returns what was seen, and when.
+    /// Waits until the lab is healthy and the case's own check succeeds; returns the observations and their time.
     private func health(of lab: CaseLab) async throws -> (seen: [String: String], at: Double) {
-        // Only a person switches a machine on.
+        // Waiting cannot help if a probe needs a machine that is off, unless a person can still switch it on.
         if !plan.isByHand, let words = try await (lab.system as? any ProbedSystem)?.probeWithoutMachine() {
             throw Objection.failed(cause, "\(complaint): \(words)", withoutOutput: "\(complaint): \(words)")
         }
@@ -104,17 +110,20 @@ struct Settle: Phase {
         do {
             let seen = try await lab.system.becomesHealthy(within: plan.settling)
             let served = lab.now
-            return (seen.merging(try await expectation?() ?? [:]) { $1 }, served)
+            let expected = try await expectation?() ?? [:]
+            return (seen.merging(expected) { _, new in new }, served)
         } catch let error where error is WaitError || error is Unhealthy {
+            let withoutOutput: Explanation? = (error as? Unhealthy).map { unhealthy in
+                "\(complaint): \(unhealthy.names.joined(separator: ", "))"
+            }
+            let waitBegan = (error as? WaitError).map { lab.now - $0.waited.seconds } ?? began
             throw Objection.failed(
-                cause, "\(complaint): \(error)",
-                withoutOutput: (error as? Unhealthy).map {
-                    "\(complaint): \($0.names.joined(separator: ", "))"
-                },
-                after: lab.wait(since: (error as? WaitError).map { lab.now - $0.waited.seconds } ?? began))
+                cause, "\(complaint): \(error)", withoutOutput: withoutOutput,
+                after: lab.wait(since: waitBegan))
         }
     }
 
+    /// Waits until every store acknowledges a write sent after `moment`; `hint` adds facts to a failure.
     private func awaitWrites(since moment: Double, in lab: CaseLab, hint: () async -> [String]) async throws {
         let began = lab.now
         do { try await lab.clients.getThrough(since: moment) } catch let error as WaitError {
@@ -125,12 +134,13 @@ struct Settle: Phase {
         }
     }
 
-    /// The data that is gone or has become less.
+    /// Describes the data that has disappeared or shrunk since the first survey.
     private func lostData(in lab: CaseLab, _ record: CaseRecord) async -> [String] {
         guard let rules = record.rules, let after = await survey(of: lab, record) else { return [] }
         return record.survey?.compare(after, by: rules).differences.filter(\.isLostData).facts ?? []
     }
 
+    /// Surveys the lab with its data; nil if this case does not judge data, or if the survey fails.
     private func survey(of lab: CaseLab, _ record: CaseRecord) async -> LabSurvey? {
         guard record.rules?.areEnforced == true, record.surveysData, let first = record.survey?.before else {
             return nil

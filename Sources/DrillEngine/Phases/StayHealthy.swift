@@ -5,20 +5,23 @@ import Judges
 /// Watches the units and containers that have died since the fault or the change.
 struct WatchCrashes: Phase {
     let cause = Verdict.Cause.health
-    /// For a change: whether all that has started since is watched, and nothing that kept dying before it.
+    /// Set for a change: newly started services are watched too, and crash loops from before the change are ignored.
     var watchesNew = false
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let system = lab.system as? any ProbedSystem, let injected = record.injected else { return }
         let restless = record.crashes.restless
         let isWithheld = record.withholdsOutput
-        let finding = try await CrashWatch(
+        let watch = CrashWatch(
             services: {
-                try await system.services(since: injected, in: lab.evidence.journal, onlyDeaths: !watchesNew)
-                    .filter { !watchesNew || !restless.contains($0.name) }
-            }, isNew: { watchesNew && ($0.uptime ?? .infinity) < lab.now - injected },
-            say: { lab.say(isWithheld ? "watching what was restarted" : $0) }
-        ).run()
+                let services = try await system.services(
+                    since: injected, in: lab.evidence.journal, onlyDeaths: !watchesNew)
+                guard watchesNew else { return services }
+                return services.filter { service in !restless.contains(service.name) }
+            },
+            isNew: { service in watchesNew && (service.uptime ?? .infinity) < lab.now - injected },
+            say: { line in lab.say(isWithheld ? "watching what was restarted" : line) })
+        let finding = try await watch.run()
         record.crashes.dying = finding.dying.filter { !restless.contains($0.name) }.map(\.withLastDeath)
         record.crashes.stillDying = finding.dying.filter { restless.contains($0.name) }.map(\.withLastDeath)
         record.crashes.down = finding.down.map(\.withLastDeath)
@@ -27,27 +30,27 @@ struct WatchCrashes: Phase {
     }
 }
 
-/// Checks that the lab's health lasts: nothing keeps dying, and the probes hold again.
+/// Checks that the lab stays healthy: no service keeps dying, and the probes succeed again.
 struct StayHealthy: Phase {
     let cause = Verdict.Cause.health
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let system = lab.system as? any ProbedSystem, record.injected != nil else { return }
-        // Side by side, so that a calm lab pays for only one of the two.
-        async let holds = system.isStillHealthy()
+        // The probes and the crash watch run at the same time, which saves time in a stable lab.
+        async let probesSucceed = system.isStillHealthy()
         try await lab.run([WatchCrashes()], filling: &record)
-        guard await !holds || record.crashes.didWait else { return }
+        guard await !probesSucceed || record.crashes.didWait else { return }
         let began = lab.now
         let complaint = "the lab did not stay healthy"
         do {
-            // A probe may miss once in a healthy lab, as when a job's pod is just starting.
+            // A probe may fail once in a healthy lab, for example when a job's pod is just starting.
             _ = try await lab.system.becomesHealthy(within: .seconds(15) * lab.slowdown)
         } catch let error where error is WaitError || error is Unhealthy {
             throw Objection.failed(
                 cause, "\(complaint): \(error)", withoutOutput: Explanation([complaint]),
                 after: lab.wait(since: began))
         }
-        if await !holds {
+        if await !probesSucceed {
             record.draft.note("A probe failed once more after the recovery, and then succeeded again.")
         }
     }

@@ -4,7 +4,7 @@ import Judges
 import Runbooks
 import Surveys
 
-/// Damage from before the fault must not be blamed on the section.
+/// The reason for damage from before the fault, which must not be blamed on the section.
 private let unhealthy = "the lab was not healthy at the start"
 
 /// Surveys the lab before the clients start, so that their writes are additions, which only the ledger judges.
@@ -43,18 +43,15 @@ struct FirstSurvey: Phase {
     }
 }
 
-/// Waits until each store has taken a write, and notes what keeps dying even now.
+/// Starts the clients, waits until each store has accepted a write, and records crash loops that already exist.
 struct StartClients: Phase {
     let cause = Verdict.Cause.start
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         async let services = try? (lab.system as? any ProbedSystem)?.services(
             since: [Service].memory, onlyDeaths: true)
-        try await provingNothing(
-            cause, record.isDrill ? unhealthy : "the base's lab was not healthy at the start"
-        ) {
-            try await lab.clients.begin()
-        }
+        let complaint = record.isDrill ? unhealthy : "the base's lab was not healthy at the start"
+        try await provingNothing(cause, complaint) { try await lab.clients.begin() }
         record.crashes.restless = await services?.restless ?? []
     }
 }
@@ -65,12 +62,13 @@ struct Steady: Phase {
     let scenario: Scenario
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        // The probes of a manifest have held without any client, and so need not wait for the first writes.
-        async let early = scenario.rules != nil && scenario.history == .zero ? scenario.steady() : nil
+        // The probes of a manifest do not depend on the clients, so they can run while the clients start.
+        let checksEarly = scenario.rules != nil && scenario.history == .zero
+        async let early = checksEarly ? scenario.steady() : nil
         try await StartClients().run(in: lab, &record)
         let began = lab.now
-        let checked: Result<[String: String]?, any Error>
-        do { checked = .success(try await early) } catch { checked = .failure(error) }
+        let earlyCheck: Result<[String: String]?, any Error>
+        do { earlyCheck = .success(try await early) } catch { earlyCheck = .failure(error) }
         try await provingNothing(cause, unhealthy) {
             if scenario.history > .zero {
                 lab.say("clients write for \(scenario.history.inWords) before anything happens")
@@ -78,18 +76,21 @@ struct Steady: Phase {
                 // Without a recent acknowledged write, a store would have nothing to lose.
                 try await lab.clients.getThrough(since: began)
             }
-            let seen = if let seen = try checked.get() { seen } else { try await scenario.steady() }
-            if let backup = scenario.backup {
-                lab.say("taking a backup while clients write")
-                record.backedUp = lab.now
-                record.ledger.backupInterval = backup.productionInterval?.seconds
-                do { try await backup.take() } catch let error as JobNeverRuns {
-                    throw Objection.failed(.backup, "\(error)")
-                }
-                await lab.trace(\.afterBackup, &record)
-                try await lab.clients.getThrough(since: lab.now)
-            }
+            let seen = if let seen = try earlyCheck.get() { seen } else { try await scenario.steady() }
+            if let backup = scenario.backup { try await take(backup, in: lab, &record) }
             try lab.mark(.steady(.init(seen: seen, seconds: lab.now)))
         }
+    }
+
+    /// Takes the backup, and waits until each store has acknowledged a write that the backup does not contain.
+    private func take(_ backup: Scenario.Backup, in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        lab.say("taking a backup while clients write")
+        record.backedUp = lab.now
+        record.ledger.backupInterval = backup.productionInterval?.seconds
+        do { try await backup.take() } catch let error as JobNeverRuns {
+            throw Objection.failed(.backup, "\(error)")
+        }
+        await lab.trace(\.afterBackup, &record)
+        try await lab.clients.getThrough(since: lab.now)
     }
 }

@@ -17,17 +17,18 @@ struct Survey: Phase {
         }
         lab.say("comparing the lab with its state before \(record.event)")
         let began = lab.now
-        let length = lab.draft.age
-        // A warning is not worth a long wait, and a person has said that he is done.
+        let ageBeforeSurvey = lab.draft.age
+        // The wait is short if a difference only causes a warning, or if a person has already finished the recovery.
         let timeout = min(settling, .seconds(rules.areEnforced ? 120 : 5) * lab.slowdown)
-        let (after, found): (LabSurvey, SurveyComparison)
-        var all: SurveyComparison?
+        let after: LabSurvey
+        let found: SurveyComparison
+        var fullComparison: SurveyComparison?
         do {
             (after, found) = try await system.survey(
                 untilLike: survey.before, withData: record.surveysData, within: timeout
-            ) {
-                let comparison = survey.compare($0, by: rules)
-                all = comparison
+            ) { current in
+                let comparison = survey.compare(current, by: rules)
+                fullComparison = comparison
                 return rules.counted(of: comparison)
             }
         } catch  where !rules.areEnforced && !Task.isCancelled {
@@ -35,19 +36,19 @@ struct Survey: Phase {
         }
         if survey.readings.isEmpty { survey.seconds += lab.now - began }
         if record.surveysData { survey.reasonToRestart = found.reasonToRestart }
-        // No quiet run repeats the wait for a service that never came.
-        survey.readings.append(
-            .init(after, length: found.mayPass ? length : lab.draft.age, wait: lab.wait(since: began)))
-        survey.readings[survey.readings.count - 1].comparison = all
+        // A quiet run must last as long as the case did, but without the wait for a service that never started.
+        let length = found.mayPass ? ageBeforeSurvey : lab.draft.age
+        survey.readings.append(.init(after, length: length, wait: lab.wait(since: began)))
+        survey.readings[survey.readings.count - 1].comparison = fullComparison
         record.survey = survey
         guard lab.draft.keepsLab, record.isDrill, !found.differences.isEmpty else { return }
-        // Whoever keeps the lab wants to see it as it has failed, and not after a boot.
+        // A lab that is kept for inspection must stay as it failed, so the survey is judged now, before any boot.
         try await AskQuietRuns().run(in: lab, &record)
         if let failure = Ruling.failedSurvey(in: record) { throw failure }
     }
 }
 
-/// Adds the quiet runs that may explain what differs; a new one takes the place of the case's own sandbox.
+/// Adds the quiet runs that may explain the differences; a new quiet run may replace the case's own sandbox.
 struct AskQuietRuns: Phase {
     let cause = Verdict.Cause.survey
 
@@ -56,7 +57,7 @@ struct AskQuietRuns: Phase {
     }
 }
 
-/// Tries in the base's lab whether the files that a change has overwritten are made again by their service.
+/// Tests in the base's lab whether a service recreates the files that a change has overwritten.
 struct TryRemakingFiles: Phase {
     let cause = Verdict.Cause.survey
 
@@ -84,10 +85,10 @@ struct TryRemakingFiles: Phase {
 }
 
 extension CaseLab {
-    /// Where a sandbox of the base gets its room once the phases are over.
+    /// Where a further sandbox of the base runs after the phases: beside the case's sandbox, or in its place.
     var placeOfNextSandbox: QuietRuns.Place { draft.keepsLab ? .beside : .instead(of: system.sandbox) }
 
-    /// Records the traces of the lab's files as they are now, if anything will be made of them.
+    /// Records the current traces of the lab's files under `moment`, if the judges will use them.
     func trace(_ moment: WritableKeyPath<CaseHistory, LabSurvey>, _ record: inout CaseRecord) async {
         guard round != .second, record.rules?.areEnforced == true, record.surveysData,
             var survey = record.survey,

@@ -2,24 +2,19 @@ import Evidence
 import Judges
 import Machines
 
-/// Ends the probes and the clients, and records how the case has ended and what the host has done to it.
+/// Stops the probes and the clients, and records how the case ended and how the host disturbed it.
 struct WindUp: Phase {
     let cause = Verdict.Cause.check
-    /// What the body of the drill has thrown.
+    /// The error that the body of the drill threw, if any.
     let error: (any Error)?
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.ending = ending(of: record, isRefused: lab.draft.refusal != nil)
         await lab.probing.stop(in: lab, &record)
-        if let ending = record.ending, ending.result == .failed, let began = record.confirmed,
-            !record.mayQuoteBackup, let system = lab.system as? any ProbedSystem
-        {
-            for cause in await system.likelyCauses(of: ending.reason, since: lab.now - began) {
-                record.draft.advise(cause)
-            }
-        }
-        let wasStruck = record.isDrill ? record.confirmed != nil && error != nil : record.injected != nil
-        if wasStruck, lab.system is any ProbedSystem, record.ledger.readings.isEmpty,
+        await addLikelyCauses(in: lab, &record)
+        let wasDisturbed = record.isDrill ? record.confirmed != nil && error != nil : record.injected != nil
+        // The ledger may show a loss even if the case ended before it read the writes back.
+        if wasDisturbed, lab.system is any ProbedSystem, record.ledger.readings.isEmpty,
             await lab.clients.readBackBrokenLab()
         {
             try? ReadBack.enter(.broken, in: lab, &record)
@@ -31,16 +26,28 @@ struct WindUp: Phase {
         lab.learnSecrets()
     }
 
-    /// What a phase has thrown counts even if the body of a drill has caught it, or has thrown something else.
+    /// Adds the likely causes of a failure to the verdict as advice.
+    private func addLikelyCauses(in lab: CaseLab, _ record: inout CaseRecord) async {
+        guard let ending = record.ending, ending.result == .failed, let began = record.confirmed,
+            !record.mayQuoteBackup, let system = lab.system as? any ProbedSystem
+        else { return }
+        for cause in await system.likelyCauses(of: ending.reason, since: lab.now - began) {
+            record.draft.advise(cause)
+        }
+    }
+
+    /// Chooses the objection that ended the case.
+    ///
+    /// A phase's error counts even if the body of the drill caught it, or threw another error.
     private func ending(of record: CaseRecord, isRefused: Bool) -> Objection? {
         guard let error else { return record.ending }
         // While the sandboxes are being closed, an error says nothing about the runbook.
-        let thrown = Objection(
-            OpenSandboxes.areClosing ? CancellationError() : error, cause: isRefused ? .start : cause)
+        let reportedError: any Error = OpenSandboxes.areClosing ? CancellationError() : error
+        let thrown = Objection(reportedError, cause: isRefused ? .start : cause)
         guard thrown.cause != .cutOff else { return record.cutOff ?? thrown }
-        // The ruling finds a final objection by itself.
-        let final = Ruling.finalObjection(to: record)
-        guard let ending = record.ending else { return final == nil ? thrown : nil }
-        return ending == final ? nil : ending
+        // `Ruling` finds a final objection in the record again, so that objection is not stored as the ending.
+        let finalObjection = Ruling.finalObjection(to: record)
+        guard let ending = record.ending else { return finalObjection == nil ? thrown : nil }
+        return ending == finalObjection ? nil : ending
     }
 }

@@ -5,7 +5,7 @@ struct CaseBoard {
     private struct Row {
         let id: Int
         let title: String
-        /// The last thing that it has said, and when it said the first; nil while it waits for its turn.
+        /// The case's last progress message, and the time of its first; nil while the case waits for its turn.
         var phase: (words: String, since: ContinuousClock.Instant)?
     }
 
@@ -43,7 +43,7 @@ struct CaseBoard {
         let counts = Verdict.Result.allCases.filter(results.contains).map { kind in
             "\(results.count { $0 == kind }) \(kind.rawValue)"
         }
-        // With `--no-parallel`, cases that are still to come have not begun, so none left is not worth saying.
+        // "0 to go" is not printed, because with `--no-parallel` later cases are not on the board yet.
         return [counts.joined(separator: ", "), rows.isEmpty ? "" : "\(rows.count) to go"]
             .filter { !$0.isEmpty }.joined(separator: "; ")
     }

@@ -8,7 +8,7 @@ import Synchronization
 /// At a terminal each running case has one live line. Elsewhere its lines are printed as they come, and begin with its
 /// name.
 package final class Reporter: Sendable {
-    /// How much is said.
+    /// How much the reporter prints.
     package enum Level: Sendable {
         /// Errors only.
         case quiet
@@ -24,7 +24,9 @@ package final class Reporter: Sendable {
     /// The longest time without a line during a run; the next tick may be a second later.
     static let longestSilence = Duration.seconds(65)
 
-    /// The silences at the level `brief`; the last one repeats. Some CI services end a job that is silent for 10 min.
+    /// The pauses between reminders at the level `brief`; the last pause repeats.
+    ///
+    /// Some CI services end a job that is silent for 10 minutes.
     private static let briefSilences: [Duration] = [.seconds(120), .seconds(240), .seconds(480)]
 
     /// The case that a task works for.
@@ -36,7 +38,7 @@ package final class Reporter: Sendable {
         var level = Level.normal
         var showsCases = false
         var board = CaseBoard()
-        /// What the run is doing while no case has begun.
+        /// A description of the run's work before the first case begins.
         var preparation: String?
         var lastLine = ContinuousClock.now
         /// How often a line has ended a long silence.
@@ -125,7 +127,7 @@ package final class Reporter: Sendable {
         return try await Self.$currentCase.withValue(id) { try await body() }
     }
 
-    /// Says what came of this task's case, and how the run stands.
+    /// Reports the result of this task's case, and the tally of the run.
     package func endCase(as result: Verdict.Result) { end(Self.currentCase, as: result) }
 
     private func end(_ id: Int?, as result: Verdict.Result?) {
@@ -133,14 +135,14 @@ package final class Reporter: Sendable {
             guard let id, let title = state.board.remove(id, counting: result), state.level != .quiet else {
                 return
             }
-            let line = result.map {
-                "\(title): \(state.screen.painted($0.rawValue, $0.color)) (so far \(state.board.tally))"
+            let line = result.map { result in
+                "\(title): \(state.screen.painted(result.rawValue, result.color)) (so far \(state.board.tally))"
             }
             Self.show(state.level == .brief ? [] : [line].compactMap(\.self), in: &state)
         }
     }
 
-    /// Moves the live lines' times on; where there are none, says what is being done if nothing was said for long.
+    /// Updates the times in the live lines; without live lines, prints the current activity after a long silence.
     func tick(at now: ContinuousClock.Instant) {
         state.withLock { state in
             guard state.level != .quiet else { return }
@@ -155,7 +157,7 @@ package final class Reporter: Sendable {
             guard isOverdue else { return }
             state.reminders += 1
             let running = state.board.running(at: now).prefix(state.level == .brief ? 1 : .max)
-            let lines = running.map { "\($0.title): \($0.phase) … \($0.time) so far" }
+            let lines = running.map { row in "\(row.title): \(row.phase) … \(row.time) so far" }
             Self.show(
                 lines.isEmpty ? ["\(state.program): waiting for a slot; \(state.board.tally)"] : lines,
                 in: &state)

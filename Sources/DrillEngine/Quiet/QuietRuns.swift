@@ -3,9 +3,9 @@ import Foundation
 import Judges
 import Machines
 
-/// What makes the quiet runs of one case.
+/// A source of quiet runs for one case.
 protocol QuietLab: Sendable {
-    /// All that goes into such a run; cases with the same key share it.
+    /// The cache key with all inputs of a run; cases with the same key share the run.
     func key(of plan: QuietRun.Plan) throws -> CacheKey
     /// Goes through the stages of a plan in a new sandbox, for as long as `goesOn` wants another one.
     func run(_ plan: QuietRun.Plan, in place: QuietRuns.Place, goesOn: (QuietRun) async throws -> Bool)
@@ -29,7 +29,7 @@ struct QuietRuns: Sendable {
         private var known: [QuietRun.Plan: [QuietRun]] = [:]
         private var isBusy = false
 
-        /// The caller who comes first makes them; if he is cancelled, the next one does.
+        /// Returns the runs of a plan; the first caller makes them, or the next caller if the first is cancelled.
         func runs(of plan: QuietRun.Plan, make: @Sendable () async throws -> [QuietRun]) async throws
             -> [QuietRun]
         {
@@ -55,21 +55,21 @@ struct QuietRuns: Sendable {
 
     /// The runs with which the case begins.
     ///
-    /// Only these decide what is done in its sandbox, such as whether it is restarted. So that is the same with any cache.
+    /// Only these runs decide what is done in the case's sandbox, such as a restart, so the cache cannot affect that.
     func plain(in place: Place, say: @Sendable (String) -> Void) async throws -> [QuietRun] {
         try await shared.runs(of: plainPlan) {
             if let runs = await cachedPlainRuns() { return runs }
             say("quiet run: running the lab without a fault, to see what changes by itself")
             var runs: [QuietRun] = []
-            try await make(plainPlan, in: place) {
-                runs.append($0)
+            try await make(plainPlan, in: place) { run in
+                runs.append(run)
                 return true
             }
             return runs
         }
     }
 
-    /// Adds runs to a record until they explain all that differs in it, or it may use no other.
+    /// Adds quiet runs to a record until they explain all its differences, or no further run is allowed.
     func explain(_ record: inout CaseRecord, in place: Place, say: (String) -> Void) async throws {
         var open = QuietRunNeed(of: record)
         while let need = open {
@@ -91,7 +91,7 @@ struct QuietRuns: Sendable {
         }
     }
 
-    /// Nil unless the cache has each of them.
+    /// The plain runs from the cache; nil if any of them is missing.
     func cachedPlainRuns() async -> [QuietRun]? {
         var runs: [QuietRun] = []
         for stage in plainPlan.stages {
@@ -114,8 +114,8 @@ struct QuietRuns: Sendable {
     }
 
     private func cached(_ plan: QuietRun.Plan) async -> QuietRun? {
-        try? await cache.data(kind: Self.kind, key: lab.key(of: plan)).map {
-            try JSONDecoder().decode(QuietRun.self, from: $0)
+        try? await cache.data(kind: Self.kind, key: lab.key(of: plan)).map { data in
+            try JSONDecoder().decode(QuietRun.self, from: data)
         }
     }
 

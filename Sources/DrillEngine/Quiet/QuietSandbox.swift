@@ -73,13 +73,13 @@ struct QuietSandbox {
         return failures == 0
     }
 
-    /// At first every service is waited for, and then only those that should start.
+    /// Surveys the lab after a boot; the first try waits for every service, the second only for those that should start.
     private func surveyAfterBoot(_ stage: QuietRun.Plan) async throws -> QuietRun {
         var churn = Churn()
         for seconds in [stage.seconds == 0 ? 30 : 0, 90] {
             let (booted, _) = try await system.survey(
                 untilLike: first, within: .seconds(seconds) * slowdown, readsTwice: false
-            ) { SurveyComparison(from: first, to: $0, churn: churn) }
+            ) { current in SurveyComparison(from: first, to: current, churn: churn) }
             churn = Churn(from: first, running: running, booted: booted)
             guard churn.boot.late.isEmpty else { continue }
             var run = QuietRun(stage, churn: churn)

@@ -6,7 +6,7 @@ import Surveys
 extension RestoredQuietLab {
     private static let kindOfSavedData = "saved-data"
 
-    /// What the scheduled jobs of the healthy lab save; `begins` is called unless the cache has that.
+    /// Returns the data that the healthy lab's scheduled jobs save; `begins` is called only on a cache miss.
     func savedData(by jobs: any ScheduledJobs, in place: QuietRuns.Place, begins: () -> Void) async throws
         -> SavedData
     {
@@ -31,7 +31,7 @@ extension RestoredQuietLab {
         ) { _ in }
         // A job may have failed by chance, and would then excuse its failure after each later change.
         let isRepeatable = seen.jobs.allSatisfy { $0.failure == nil || $0.neverRuns == true }
-        // The host may have its cron library next time.
+        // An unreadable schedule is not cached, because the host may have the cron library next time.
         if isRepeatable, seen.jobs.allSatisfy({ $0.unreadSchedule == nil }) {
             try? await fixture.environment.cache.store(
                 JSONEncoder().encode(seen), kind: Self.kindOfSavedData, key: key(of: jobs))

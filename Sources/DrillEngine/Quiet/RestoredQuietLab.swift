@@ -9,13 +9,13 @@ import Surveys
 struct RestoredQuietLab: QuietLab {
     let fixture: DrillFixture
     let profile: any SurveyedProfile
-    /// How progress names the case.
+    /// The case's name in progress messages.
     let title: String
     /// The case whose backup is taken; nil if the profile does not have it.
     var one: DrillCase?
     /// The plain requests of its section.
     var requests: [Section] = []
-    /// For a change, what runs in the place of a case's backup.
+    /// For a change, the scheduled jobs, which run instead of a case's backup.
     var jobs: (any ScheduledJobs)?
 
     var isRecorded: Bool { fixture.subject.settings.recordings != nil }

@@ -23,7 +23,7 @@ struct Specification: Codable, Sendable {
         try await confirm(in: system)
     }
 
-    /// Leaves out what varies in the same lab with other data, since only that one was asked after a boot.
+    /// Drops the answers that vary in `other`, the same lab with other data, which was also asked after a boot.
     mutating func leaveOutWhatVaries(in other: Specification) { answers.leaveOut(other.answers.varying) }
 
     /// Asks once more, and leaves out the answers that are not the same.
@@ -56,7 +56,7 @@ extension QuietRuns {
         return data.flatMap { try? JSONDecoder().decode(Specification.self, from: $0) }
     }
 
-    /// Caches a specification, unless a busy host may have thinned it out.
+    /// Caches a specification, unless it may lack answers because the host was busy.
     func keep(_ specification: Specification) async {
         guard !specification.mayBeChance else { return }
         try? await cache.store(

@@ -1,5 +1,5 @@
-/// A profile whose lab may reach hosts outside the sandbox while it is drilled, which every verdict then says.
+/// A profile whose lab may reach hosts outside the sandbox during a drill; every verdict lists these hosts.
 package protocol DownloadingProfile: Profile {
-    /// Their names, with wildcards; empty, as by default, if there are none.
+    /// The names of the reachable hosts, which may contain wildcards; empty by default.
     var hostsDuringDrills: [String] { get }
 }

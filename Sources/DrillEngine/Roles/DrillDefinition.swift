@@ -5,9 +5,9 @@ package import Runbooks
 public struct DrillDefinition: Sendable {
     /// Its name in RECOVERY_MAP.md, and that of its suite.
     public let name: String
-    /// What goes wrong, in one sentence.
+    /// One sentence that describes the fault.
     public let breaks: String
-    /// What makes it fail, in one sentence.
+    /// One sentence that says when the drill fails.
     public let fails: String
     /// Its cases; each starts from a freshly restored lab.
     public let cases: [DrillCase]
@@ -27,13 +27,13 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     public let drill: String
     /// Its name in verdicts and in RECOVERY_MAP.md.
     public private(set) var name: String
-    /// What a provider must be able to represent for it.
+    /// The capabilities that a provider must have to run this case.
     public let needs: Set<Capability>
-    /// What happens in it, in a few lines for `drillctl explain`.
+    /// A description of the case in a few lines, for `drillctl explain`.
     public let details: [String]
     /// Whether the lab recovers from it without the section.
     public let healsItself: Bool
-    /// Words of the step after which it strikes again; nil if it strikes once.
+    /// Words that identify the step after which the fault is injected again; nil if it is injected once.
     public let relapse: String?
     /// Whether it also needs machines that enforce limits of memory and processes.
     package var needsLimits = false
@@ -41,15 +41,15 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     package var limitsContainers = false
     /// Whether its section restores files of production, so that nothing may leave its sandbox.
     package var readsRealBackups = false
-    /// What its manifest says about its bad night; nil if it has no manifest.
+    /// The manifest's settings for the bad-night variants of this case; nil without a manifest.
     package var night: NightTerms?
-    /// Whether `once` holds for a step whose text does not warn the reader.
+    /// Whether a step marked `once` is skipped on a repeat even if its text does not warn the reader.
     package var trustsOnce = false
-    /// The labels of what its recovery is meant to change.
+    /// The labels of the survey items that the recovery is allowed to change.
     package var mayDiffer: [String] = []
     /// Why the machines are not restarted after its recovery; nil if they are.
     package var skipRestart: String?
-    /// What is different in it; nil for a plain case.
+    /// The bad-night variant that this case runs; nil for a plain case.
     package private(set) var variant: NightVariant?
 
     /// Describes a case; see the properties.
@@ -71,18 +71,19 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// The case as its profile declares it.
     package var plain: DrillCase { with(nil) }
 
-    /// One of the variants of its plain case, or that case itself.
+    /// Returns this case with another bad-night variant, or the plain case if `other` is nil.
     package func with(_ other: NightVariant?) -> DrillCase {
-        var one = self
-        one.name = other?.name ?? variant?.plainCase ?? name
-        one.variant = other
-        return one
+        var copy = self
+        copy.name = other?.name ?? variant?.plainCase ?? name
+        copy.variant = other
+        return copy
     }
 
     /// The names of the capabilities that it needs and a provider lacks, sorted.
     public func missing(from provider: any Provider) -> [String] {
         let lacksLimits = needsLimits && !provider.enforcesLimits(limitsContainers: limitsContainers)
         let limits = lacksLimits ? [ResourceLimits.name] : []
-        return (needs.subtracting(provider.capabilities).map(\.rawValue) + limits).sorted()
+        let capabilities = needs.subtracting(provider.capabilities).map(\.rawValue)
+        return (capabilities + limits).sorted()
     }
 }

@@ -1,13 +1,13 @@
-/// One real thing going wrong in one lab.
+/// Injects one real fault into one lab.
 ///
-/// Nothing undoes it: the section recovers from it, and the sandbox is thrown away with whatever is left. An exit
-/// status confirms nothing, so ``confirm()`` uses another vantage than ``inject()``.
+/// The fault is never undone: the section recovers from it, and the sandbox is deleted afterwards. A successful exit
+/// status does not prove the fault, so ``confirm()`` must observe it from another place than ``inject()`` used.
 public protocol FaultInjector: Sendable {
-    /// What goes wrong, in a few words, as verdicts record it.
+    /// The kind of fault in a few words, as verdicts record it.
     var kind: String { get }
-    /// What it hits.
+    /// The part of the lab that the fault hits.
     var target: String { get }
-    /// From where it is confirmed.
+    /// The place from which ``confirm()`` observes the fault.
     var vantage: String { get }
     /// How many seconds of acknowledged writes each store may lose to it, by the store's name.
     var allowedLoss: [String: Double] { get }
@@ -16,11 +16,11 @@ public protocol FaultInjector: Sendable {
     /// The stores that must take a write after the fault, before a person touches a machine.
     var survivors: Set<String> { get }
 
-    /// Does what is slow; outage, recovery and loss are counted from the injection, which follows.
+    /// Does the slow work before the injection, so that it does not count as outage, recovery time or loss.
     func prepare() async throws
-    /// Makes it go wrong.
+    /// Injects the fault.
     func inject() async throws
-    /// Sees from elsewhere that it went wrong, and returns what was seen.
+    /// Observes from another place that the fault took effect, and returns the observation.
     ///
     /// - Throws: An error if it is not seen in time; the case is then unproven.
     func confirm() async throws -> String
@@ -33,13 +33,13 @@ public protocol FaultInjector: Sendable {
 extension FaultInjector {
     /// Nothing may be lost.
     public var allowedLoss: [String: Double] { [:] }
-    /// Nothing is promised.
+    /// By default, no store has to accept writes before the section begins.
     public var bystanders: Set<String> { [] }
-    /// Nothing is promised.
+    /// By default, no store has to accept writes before a person touches a machine.
     public var survivors: Set<String> { [] }
-    /// Nothing is needed.
+    /// By default, there is nothing to prepare.
     public func prepare() async throws {}
-    /// It cannot tell.
+    /// By default, the injector cannot check whether the fault is gone.
     public func isGone() async throws -> Bool? { nil }
 
     /// The same fault with nothing injected, which must leave its case unproven.

@@ -1,10 +1,10 @@
 public import Machines
 
-/// One question about a lab, such as whether its nodes are Ready.
+/// One health check of a lab, such as whether its nodes are Ready.
 public protocol Probe: Sendable {
-    /// What is asked, and from where, in a few words.
+    /// A few words that say what the probe checks, and from where.
     var summary: String { get }
-    /// The pause between two checks while its answer is awaited.
+    /// The pause between two checks while the engine waits for the probe to succeed.
     var interval: Duration { get }
 
     /// Checks once, and returns what was seen.
@@ -20,7 +20,7 @@ extension Probe {
 
 /// One step that turns blank machines into a lab, such as a playbook.
 public protocol Provisioner: Sendable {
-    /// What it does, for progress messages.
+    /// A short description of the step, for progress messages.
     var summary: String { get }
 
     /// Configures the machines.

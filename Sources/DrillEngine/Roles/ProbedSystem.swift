@@ -1,28 +1,28 @@
 package import Basics
 package import Operator
 
-/// A lab whose author may not have thought of every probe, so that the engine checks it beyond what he wrote.
+/// A lab in which the engine also watches units and containers, because its probes may not cover everything.
 ///
-/// Every lab of a manifest is one.
+/// Every lab that a manifest describes conforms to this protocol.
 package protocol ProbedSystem: SystemUnderTest {
-    /// Its probes, each of which throws unless it holds, and asks no controller to do anything.
+    /// The lab's probes; each check throws if it fails, and asks no controller to do anything.
     var probes: [(name: String, check: @Sendable () async throws -> Void)] { get }
-    /// Whether something that kept dying even before the fault makes a case unproven, and is not only noted.
+    /// Whether a crash loop from before the fault makes a case unproven; otherwise it is only noted.
     var mustBeginCalm: Bool { get }
 
-    /// Asks its probes once more, shortly after they have held.
+    /// Runs the probes once more, shortly after they have succeeded.
     func isStillHealthy() async -> Bool
-    /// Its units and containers, with what has happened to them in the last so many seconds.
+    /// Returns the lab's units and containers, with their deaths in the last `seconds`.
     ///
-    /// - Parameter onlyDeaths: Whether those may be left out that have not died, which is much faster.
+    /// - Parameter onlyDeaths: Whether services that have not died may be left out, which is much faster.
     func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service]
-    /// The services that have broken in the last so many seconds, with what they have printed.
+    /// Returns the services that broke in the last `seconds`, with their output.
     func brokenServices(since seconds: Double) async -> [BrokenService]
-    /// Why no wait can make it healthy: a probe needs a machine that is off; nil if none does.
+    /// Describes a probe that cannot succeed because it needs a machine that is off; nil if there is none.
     func probeWithoutMachine() async throws -> String?
-    /// What may have made a section fail that began so many seconds ago, in sentences.
+    /// Returns sentences with possible causes of the failure of a section that began `seconds` ago.
     func likelyCauses(of failure: String, since seconds: Double) async -> [String]
-    /// What the sandbox lacks and production has, if a step has failed for that.
+    /// Explains a step that failed because the sandbox lacks something that production has; otherwise nil.
     func lack(shownBy step: StepRecord) async -> Explanation?
 }
 
@@ -35,19 +35,19 @@ extension ProbedSystem {
 
 /// A systemd unit, a container of Docker, or a container of a pod.
 package struct Service: Decodable, Sendable, Equatable {
-    /// An end that nobody asked for.
+    /// An unplanned exit of a service.
     package struct Death: Decodable, Sendable, Equatable {
-        /// Its time as the service's manager writes it, which tells it from the next one.
+        /// The time of the exit as the service's manager writes it; it distinguishes one death from the next.
         package var id: String
         /// How it ended, such as `exit 137`.
         package var how: String
-        /// For how many seconds it had run, as far as they lie in the time that was asked about.
+        /// How many seconds the service had run, counted only within the requested period.
         package var lived: Double
-        /// How often it has died.
+        /// How often the service has died.
         package var count: Int
     }
 
-    /// What it is and where, such as `unit nginx.service on web`.
+    /// The service's kind, name and machine, such as `unit nginx.service on web`.
     package var name: String
     /// The name that it keeps when it is replaced, as a pod is.
     package var workload: String
@@ -61,33 +61,33 @@ package struct Service: Decodable, Sendable, Equatable {
     package var memoryLimit: String?
 }
 
-/// A fault that is asked for again after the recovery.
+/// A fault that the engine checks again after the recovery.
 package protocol RecheckedFault: FaultInjector {
-    /// Finds out what else can see the fault, while it is certain to be there.
+    /// Looks for further ways to detect the fault, while the fault is known to be present.
     func didConfirm() async
-    /// Waits until the lab's controllers have reacted to it, as they have long before an operator begins.
+    /// Waits until the lab's controllers have reacted to the fault, as they would before a real operator begins.
     ///
-    /// - Returns: What still goes on when the time is over.
+    /// - Returns: A description of any reaction that is still in progress at the timeout.
     func awaitReactions() async -> String?
     /// Waits until the fault is gone.
     ///
     /// - Parameter timeout: A longer wait than the fault's own, for a person who is still at work.
     /// - Throws: ``FaultRemains`` if it is still there.
     func awaitEnd(within timeout: Duration?) async throws -> FaultEnd
-    /// Lets the fault stay on a folder that its service has left.
+    /// Stops checking a folder for the fault, because its service has moved to another folder.
     func forget(folder path: String, on machine: String)
 }
 
 /// The fault is still there after the recovery.
 package struct FaultRemains: Error, CustomStringConvertible {
-    /// How that is said.
+    /// The words with which the error's message begins.
     static let words = "the fault is still there"
 
-    /// What shows it.
+    /// The observation that shows the fault.
     let sign: String
-    /// What to do if the fault only seems to be there.
+    /// Advice for the case that this observation is misleading.
     let next: String?
-    /// The folder that it is on, if it harms nothing else.
+    /// The folder that has the fault, if the fault affects nothing else.
     let folder: (machine: String, path: String)?
 
     package init(_ sign: String, next: String? = nil, folder: (machine: String, path: String)? = nil) {
@@ -96,17 +96,20 @@ package struct FaultRemains: Error, CustomStringConvertible {
         self.folder = folder
     }
 
-    package var description: String { "\(Self.words): \(sign)" + (next.map { "; next: \($0)" } ?? "") }
+    package var description: String {
+        let advice = next.map { "; next: \($0)" } ?? ""
+        return "\(Self.words): \(sign)" + advice
+    }
 }
 
-/// What was found of a fault after the recovery, if that does not fail the case.
+/// The results of checking a fault after the recovery that do not fail the case.
 package enum FaultEnd: Sendable, Equatable {
-    /// It was gone when the lab was healthy.
+    /// The fault was already gone when the lab became healthy.
     case gone
-    /// It went away only afterwards, so the recovery took until now.
+    /// The fault went away after the lab became healthy, so the recovery took until now.
     case goneLate
-    /// It is not known to be gone, for this reason, and the case is unproven.
+    /// The fault may still be there, for this reason, so the case is unproven.
     case unproven(String)
-    /// It is not known to be gone, but the case is judged without that, with this note.
+    /// The fault may still be there, but the verdict only gets this note.
     case noted(String)
 }

@@ -29,7 +29,7 @@ public protocol Profile: Sendable {
     func plan(for row: RecoveryMap.Row, case name: String, on provider: any Provider) throws -> DrillPlan
     /// The addresses that no sandbox may reach.
     func production() throws -> ProdAddresses
-    /// What builds and restores its checkpoint; tools that it needs are fetched first.
+    /// Fetches the necessary tools, and returns the builder that builds and restores the checkpoint.
     func builder(
         on provider: any Provider, cache: Cache, runs: RunFolders, progress: BringUp
     ) async throws -> CheckpointBuilder
@@ -40,10 +40,10 @@ public protocol Profile: Sendable {
 }
 
 extension Profile {
-    /// None.
+    /// By default, a profile has no fidelity gates.
     public var gates: [FidelityGate] { [] }
 
-    /// Those in its folder.
+    /// By default, the files in the profile's folder.
     public var profileFiles: ProfileFiles { ProfileFiles(folder: folder) }
 
     /// The drill of a name, ignoring case.

@@ -1,9 +1,9 @@
 public import Foundation
 package import Judges
 
-/// What happens to one lab in one case, and what is expected of the recovery beyond health and the ledger.
+/// The fault of one case, its preparation, and the checks of the recovery besides health and the ledger.
 public struct Scenario: Sendable {
-    /// Work on the lab that tells what it saw, by part.
+    /// A check of the lab, which returns an observation for each part that it checked.
     public typealias Check = @Sendable () async throws -> [String: String]
 
     /// A backup that is taken while clients write, and the stores whose later writes may be lost.
@@ -12,7 +12,7 @@ public struct Scenario: Sendable {
         public var stores: Set<String>
         /// How often production takes such a backup; nil if that is not known.
         public var productionInterval: Duration?
-        /// Takes it.
+        /// Takes the backup.
         public var take: @Sendable () async throws -> Void
 
         /// Describes a backup; see the properties.
@@ -26,20 +26,20 @@ public struct Scenario: Sendable {
         }
     }
 
-    /// What a section must print about writes that nobody can bring back; one that hides a loss has failed.
+    /// The message that a section must print about lost writes; a section that hides a loss fails.
     public struct LossNotice: Sendable {
         /// Words that one of its steps must print.
         public var words: String
         /// Whether more may be lost than RECOVERY_MAP.md allows, because something else was broken unnoticed.
         public var mayExceedBudget = false
-        /// Finds the time of the last surviving write in what the steps printed; nil if they need not tell it.
+        /// Reads the time of the last surviving write from the steps' output; nil if they need not print it.
         public var lastSurvivor: (@Sendable ([String]) -> Date?)?
 
         /// Demands these words, and nothing else.
         public init(words: String) { self.words = words }
     }
 
-    /// What goes wrong.
+    /// The fault to inject.
     public var fault: any FaultInjector
     /// Brings the lab into the state in which the case begins, before the clients start.
     public var arrange: (@Sendable () async throws -> Void)?
@@ -51,17 +51,17 @@ public struct Scenario: Sendable {
     public var backup: Backup?
     /// A second fault, which strikes after the step with these words; the section then starts over.
     public var relapse: (after: String, fault: any FaultInjector)?
-    /// What the section must say about a loss.
+    /// The message that the section must print about lost writes.
     public var lossNotice: LossNotice?
-    /// Waits for what must hold after the recovery in this case, besides the lab's health.
+    /// Waits for this case's own conditions after the recovery, in addition to the lab's health.
     public var expect: Check?
-    /// Whether the lab recovers without the section, which only finds that out.
+    /// Whether the lab recovers by itself, so that the section only has to verify the recovery.
     public var healsItself = false
-    /// Finds the files of production that the section restores, and shows them to it.
+    /// Finds the production backups that the section restores, and makes them visible to its steps.
     package var realBackups: (@Sendable () async throws -> RealBackups)?
-    /// The case as its profile has it; nil for a lab that is not surveyed.
+    /// The case as its profile declares it; nil for a lab that is not surveyed.
     package var declared: DrillCase?
-    /// What else is demanded of the recovery; nil for a lab that is not surveyed.
+    /// Further rules by which the recovery is judged; nil for a lab that is not surveyed.
     package var rules: RecoveryRules?
 
     /// A scenario with nothing but its fault and the check before it.

@@ -1,6 +1,6 @@
 package import DrillManifest
 
-/// A profile that brings stand-ins by itself, which every verdict names beside those of `parity.yml`.
+/// A profile with built-in stand-ins; every verdict lists them together with the stand-ins of `parity.yml`.
 package protocol StandInProfile: Profile {
     var builtInStandIns: [ParityManifest.Component] { get }
 }

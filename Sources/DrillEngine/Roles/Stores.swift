@@ -12,7 +12,7 @@ public struct Stores: Sendable {
     public var timeout: Duration
     /// Stores in the form of the first release, whose secrets are all in one file.
     package var builtIn: (stores: [StorePlan], credentials: String) = ([], "")
-    /// The stores whose one write may outlast the clients' last tries, so that silence at the end proves nothing.
+    /// The stores in which one write may take longer than the clients' last tries; a missing answer proves nothing.
     package var slow: Set<String> = []
 
     /// Describes the stores; see the properties.
@@ -22,6 +22,6 @@ public struct Stores: Sendable {
         self.timeout = timeout
     }
 
-    /// The names of all of them.
+    /// The names of all stores.
     public var names: [String] { builtIn.stores.map(\.store.rawValue) + clients.map(\.name) }
 }

@@ -5,38 +5,39 @@ import Surveys
 extension SurveyedSystem {
     /// Surveys the lab once nothing in it is starting any more, so that each case begins from the same state.
     ///
-    /// What takes longer than 15 s to start is not waited for.
+    /// It waits at most 15 s for services that are starting.
     func settledSurvey(withData: Bool = true, after earlier: LabSurvey? = nil) async throws -> LabSurvey {
         let slowdown = sandbox.provider.slowdown
-        let until = ContinuousClock.now + .seconds(15) * slowdown
+        let deadline = ContinuousClock.now + .seconds(15) * slowdown
         return try await eventually(
             "the lab is surveyed", within: .seconds(300) * slowdown, every: .seconds(1)
         ) {
             do {
                 let found = try await survey(withData: withData, after: earlier)
-                return found.starting.isEmpty || .now > until ? found : nil
-            } catch  where .now > until {
+                let mayUseSurvey = found.starting.isEmpty || .now > deadline
+                return mayUseSurvey ? found : nil
+            } catch  where .now > deadline {
                 throw Hopeless("\(error)")
             }
         }
     }
 
-    /// Surveys the lab until `compare` finds it as it was, or the time is over; returns the last attempt.
+    /// Surveys the lab until `compare` finds no difference or the time is over, and returns the last survey.
     ///
-    /// Only a service gets all the time. Data that differs is read once more, since a standby may lag.
+    /// Only a missing service gets the whole timeout. Data that differs is read once more, since a standby may lag.
     func survey(
         untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration, readsTwice: Bool = true,
         by compare: (LabSurvey) -> SurveyComparison
     ) async throws -> (survey: LabSurvey, comparison: SurveyComparison) {
-        let until = ContinuousClock.now + timeout
-        var isFirst = readsTwice
+        let deadline = ContinuousClock.now + timeout
+        var mayReadAgain = readsTwice
         while true {
             let found = try await settledSurvey(withData: withData, after: before)
             let comparison = compare(found)
-            guard (comparison.mayPass && .now < until) || (isFirst && !comparison.differences.isEmpty) else {
-                return (found, comparison)
-            }
-            isFirst = false
+            let waitsForService = comparison.mayPass && .now < deadline
+            let readsAgain = mayReadAgain && !comparison.differences.isEmpty
+            guard waitsForService || readsAgain else { return (found, comparison) }
+            mayReadAgain = false
             try await Task.sleep(for: min(timeout, .seconds(2)))
         }
     }

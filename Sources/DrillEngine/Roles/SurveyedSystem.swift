@@ -2,17 +2,17 @@ package import Basics
 package import Machines
 package import Surveys
 
-/// A lab that the engine reads for itself, before a fault and after the recovery.
+/// A lab whose services and data the engine reads before a fault and after the recovery.
 ///
-/// Every lab of a manifest is one.
+/// Every lab that a manifest describes conforms to this protocol.
 package protocol SurveyedSystem: ProbedSystem {
-    /// Reads what runs in it and, if asked, its data; an earlier survey shows where else to look.
+    /// Reads the running services, and optionally the data; `earlier` supplies further places to read.
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey
-    /// Reads quickly what shows later which files were touched.
+    /// Takes a quick survey, from which the judges later see which files were touched.
     func traces(after first: LabSurvey) async -> LabSurvey
-    /// Restarts the machines that run, does what follows every boot, and waits until the lab is healthy.
+    /// Restarts the running machines, runs the steps that follow every boot, and waits until the lab is healthy.
     ///
-    /// - Returns: The names of those machines.
+    /// - Returns: The names of the restarted machines.
     func restart() async throws -> [String]
     /// Runs a trial, which may harm the lab, and returns the ids of the files that its service has made again.
     func remadeFiles(in trial: RemakeTrial) async throws -> Set<String>
@@ -27,7 +27,7 @@ package protocol SurveyedProfile: Profile {
     /// Whether its schema lets a difference fail a case, and has the machines restarted after a recovery.
     var judgesBySurvey: Bool { get }
 
-    /// Adds all that decides, besides the checkpoint, what changes by itself in its lab.
+    /// Adds to a cache key all inputs, besides the checkpoint, that affect the result of a quiet run.
     func addSurveyInputs(to key: inout CacheKey, withBackupOf one: DrillCase?) throws
 }
 
@@ -40,10 +40,11 @@ package struct FailedBoot: Error, Explained, CustomStringConvertible {
     /// Whether more time might have helped.
     let isTimeout: Bool
 
-    /// - Parameter units: The last error of each unit that has failed, by words such as `unit nginx.service on web`.
+    /// - Parameter units: The last error of each failed unit, by a name such as `unit nginx.service on web`.
     package init(_ health: Unhealthy, units: [String: String]) {
         names = Set(health.names + units.keys)
-        explanation = Explanation(units.sorted(by: <).map { "\($0) has failed: \($1)" }) + health.explanation
+        let unitFailures = units.sorted(by: <).map { unit, error in "\(unit) has failed: \(error)" }
+        explanation = Explanation(unitFailures) + health.explanation
         isTimeout = units.isEmpty
     }
 }

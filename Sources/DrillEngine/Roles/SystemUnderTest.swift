@@ -5,33 +5,33 @@ public import Evidence
 public import Machines
 public import Operator
 
-/// A restored lab, as far as a drill needs to know it.
+/// The interface through which a drill uses a restored lab.
 ///
-/// None of this recovers it: only the runbook does.
+/// No method here recovers the lab: only the runbook does.
 public protocol SystemUnderTest: Sendable {
     /// The machines that it runs on.
     var sandbox: Sandbox { get }
     /// The stores that clients write to throughout a case.
     var stores: Stores { get }
-    /// What a person can do at its machines.
+    /// The manual steps that a person can do at the machines.
     var manualSteps: ManualSteps { get }
 
     /// Lays out the operator's files, tools and variables.
     ///
-    /// - Parameter isDrilled: Whether a drill uses them, and so must not see files that no commit has.
+    /// - Parameter isDrilled: Whether a drill uses the root; a drill must not see uncommitted files.
     func operatorRoot(isDrilled: Bool) throws -> OperatorRoot
-    /// What happens to this lab in a case.
+    /// Returns the fault and the checks of a case in this lab.
     func scenario(of one: DrillCase) throws -> Scenario
     /// Waits until the lab is healthy, redundancy included.
     ///
-    /// - Returns: What was seen, by part.
-    /// - Throws: `WaitError` or ``Unhealthy`` with everything that is not.
+    /// - Returns: An observation for each part that was checked.
+    /// - Throws: `WaitError` or ``Unhealthy``, which lists every unhealthy part.
     func becomesHealthy(within timeout: Duration) async throws -> [String: String]
-    /// How the lab looks from outside right now, for a person.
+    /// Describes for a person how the lab looks from outside right now.
     func status() async -> String
-    /// Records what a recovery must leave as it is.
+    /// Records the state that a recovery must not change.
     func baseline() async throws -> any Baseline
-    /// Does what a person does by hand, such as switching a machine on.
+    /// Performs a manual step, such as switching a machine on.
     func perform(_ step: ManualAction) async throws -> ManualActionReport
     /// The end of each machine's log, and any other log that may explain a case that did not pass.
     func lastLogs() async -> [JournalEntry.Logged]
@@ -51,13 +51,13 @@ extension SystemUnderTest {
 ///
 /// It is recorded once in a run, because all sandboxes of a run come from one checkpoint.
 public protocol Baseline: Sendable {
-    /// What is different now in a sandbox, in words; nil if nothing is.
+    /// Describes how a sandbox now differs from the baseline; nil if it does not.
     func change(in sandbox: Sandbox) async throws -> String?
 }
 
 /// Everything that kept a lab from being healthy.
 public struct Unhealthy: Error, Explained, CustomStringConvertible {
-    /// All of it, in one line.
+    /// All failed checks, in one line.
     public let description: String
     /// The names of the failed checks: for a manifest, the probes' names.
     let names: [String]
@@ -67,6 +67,9 @@ public struct Unhealthy: Error, Explained, CustomStringConvertible {
     public init(_ parts: [String]) {
         explanation = Explanation(parts)
         description = explanation.sentence
-        names = parts.map { String($0.prefix { $0 != ":" }) }
+        names = parts.map { part in
+            let name = part.prefix { character in character != ":" }
+            return String(name)
+        }
     }
 }

@@ -12,7 +12,7 @@ public enum CaseSelection {
         text.split(separator: ";").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
     }
 
-    /// The cases of some drills, or of all if none is named, that match one of the texts, or all if there is none.
+    /// Returns the cases of the named drills that match any of the texts; an empty list does not restrict the result.
     ///
     /// A text matches the case of that name or, if there is none, every case whose name contains it.
     ///
@@ -25,7 +25,7 @@ public enum CaseSelection {
         return try cases(among: all, matching: texts)
     }
 
-    /// The same among some cases; the name of a plain case also means its variants.
+    /// Returns the cases in `all` that match any of the texts; the name of a plain case also selects its variants.
     ///
     /// A variant with a single break is chosen only by a text that matches nothing else.
     static func cases(among all: [DrillCase], matching texts: [String]) throws -> [DrillCase] {
@@ -33,10 +33,9 @@ public enum CaseSelection {
         guard !texts.isEmpty else { return usual }
         let chosen = try texts.flatMap { text in
             let matches = [usual, all].flatMap { cases in
-                [
-                    cases.filter { $0.name == text || $0.plain.name == text },
-                    cases.filter { $0.name.lowercased().contains(text.lowercased()) },
-                ]
+                let exact = cases.filter { one in one.name == text || one.plain.name == text }
+                let partial = cases.filter { one in one.name.lowercased().contains(text.lowercased()) }
+                return [exact, partial]
             }
             guard let found = matches.first(where: { !$0.isEmpty }) else {
                 throw DrillError(
@@ -48,7 +47,7 @@ public enum CaseSelection {
         return all.filter(chosen.contains)
     }
 
-    /// The cases and the fidelity gates that names and texts mean; all of both if there is neither.
+    /// Returns the cases and fidelity gates that the names and texts select; all of them if both lists are empty.
     ///
     /// - Throws: `DrillError` for a name or a text that matches nothing.
     public static func casesAndGates(
@@ -57,9 +56,9 @@ public enum CaseSelection {
         func means(_ name: String, _ gate: FidelityGate) -> Bool {
             name.lowercased() == gate.name.lowercased()
         }
-        let drills = names.filter { name in !profile.gates.contains { means(name, $0) } }
+        let drills = names.filter { name in !profile.gates.contains { gate in means(name, gate) } }
         let gates = profile.gates.filter { gate in
-            names.isEmpty ? texts.isEmpty : names.contains { means($0, gate) }
+            names.isEmpty ? texts.isEmpty : names.contains { name in means(name, gate) }
         }
         guard names.isEmpty || !drills.isEmpty else { return ([], gates) }
         return (try cases(of: profile, drills: drills, matching: texts), gates)
@@ -80,8 +79,8 @@ public enum CaseSelection {
             let names = profile.drills.map(\.name) + profile.gates.map(\.name)
             throw DrillError(
                 "no drill is called \(name)",
-                lastSeen: NearestName.to(name, among: names).map {
-                    "the most similar name in profile \(profile.name) is \($0)"
+                lastSeen: NearestName.to(name, among: names).map { nearest in
+                    "the most similar name in profile \(profile.name) is \(nearest)"
                 },
                 next: "name one of \(names.joined(separator: ", "))")
         }
@@ -90,7 +89,7 @@ public enum CaseSelection {
 }
 
 extension DrillEnvironment {
-    /// How a case is listed if this provider cannot represent it, or it is a variant that does not apply; otherwise nil.
+    /// Returns the entry for a skipped case if the provider cannot run it or its variant does not apply; otherwise nil.
     public func skipping(_ one: DrillCase) -> SkippedCase? {
         if let variant = one.variant, let obstacle = variant.obstacle {
             var skipped = SkippedCase(drill: one.drill, case: one.name, missingCapabilities: [], command: "")

@@ -14,8 +14,8 @@ extension Checkout {
             // The gate compares links and submodules by git's ids.
             let tree = try WorkingTree(of: folder)
             let own = tree.paths.filter { !tree.ofSubmodules.contains($0) }.map(materials.path)
-            let links: [String: String] = own.reduce(into: [:]) {
-                $0[$1] = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/\($1)")
+            let links: [String: String] = own.reduce(into: [:]) { links, file in
+                links[file] = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/\(file)")
             }
             digests = try materials.digests(
                 of: own.filter { links[$0] == nil }, links: links, in: path,

@@ -49,13 +49,13 @@ public actor CurrentRun {
     /// The folders of the run's evidence and of its checkpoint's secrets; nil until it is opened.
     package nonisolated var folders: (evidence: URL, secrets: String)? { places.withLock(\.self) }
 
-    /// Records the run's first proof, whether or not it holds.
+    /// Records the run's first isolation check, whether or not it succeeded.
     static func keep(_ proof: [BoundaryCheck], in run: EvidenceRun) throws {
         guard run.record.boundary.isEmpty else { return }
         try run.update { $0.boundary = proof }
     }
 
-    /// Throws if the run's first proof of the isolation did not hold: then nothing more is injected in this run.
+    /// Throws if the run's first isolation check failed, so that no further fault is injected in this run.
     static func mayGoOn(_ record: RunRecord) throws {
         try IsolationPolicy(of: record).admit(
             record.boundary,
@@ -64,8 +64,8 @@ public actor CurrentRun {
 
     /// Restores a lab for a case, runs `body` with it and the draft of the case's verdict, and ends the lab.
     ///
-    /// - Throws: What `body` throws, or what kept the case from getting a lab. Then the case is unproven in the run's
-    ///   evidence, unless the run was cut off.
+    /// - Throws: The error of `body`, or the error that prevented the lab from starting. Without a lab, the case is
+    ///   recorded as unproven, unless the run was interrupted.
     public nonisolated(nonsending) func withLab<Value>(
         for plan: DrillPlan, of fixture: DrillFixture, _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
@@ -77,7 +77,7 @@ public actor CurrentRun {
         _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
         var hasLab = false
-        // Beside the restore; an error comes again when the evidence is opened.
+        // The digests are computed during the restore. If that fails, opening the evidence reports the error.
         Task { [digests] in _ = try? await digests.value(fixture.digests) }
         do {
             let spare = await fixture.spare?.take()
@@ -128,8 +128,8 @@ public actor CurrentRun {
             try await inspection.proveIsolation { try Self.keep($0, in: run) }
         } catch {
             try Task.checkCancellation()
-            // Beginning a case makes the run's record final, and that still lacks what runs in the guests. So there is
-            // no draft.
+            // Beginning a case makes the run's record final. If the record still lacks the observations of the guests
+            // and later cases may go on, this case must not begin, so it gets no draft.
             if run.record.observed.isEmpty, (try? Self.mayGoOn(run.record)) != nil { throw error }
             draft.refusal = error
             return draft

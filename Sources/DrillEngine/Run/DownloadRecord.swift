@@ -3,7 +3,7 @@ package import Evidence
 import Foundation
 package import Machines
 
-/// What a lab fetched and was refused while it was provisioned: the content of `downloads.json`.
+/// The content of `downloads.json`: the downloads that were made or refused while a lab was provisioned.
 ///
 /// It has hosts and ports only, because any other part of a URL can hold a secret.
 package struct DownloadRecord: Codable, Sendable, Equatable {
@@ -19,7 +19,7 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
         package let rule: String?
         /// How many there were; an HTTPS connection counts as one.
         package var requests = 0
-        /// What the sandbox received from the host, with headers.
+        /// The number of bytes that the sandbox received from the host, including headers.
         package var bytes = 0
 
         /// Makes an entry that has no requests yet.
@@ -40,15 +40,15 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
     /// Makes a record of these entries.
     package init(entries: [Entry]) { self.entries = entries }
 
-    /// Leaves it in the secret store, the one folder that every checkpoint has as plain files.
+    /// Saves the record in the secret store, the only folder that every checkpoint has as plain files.
     ///
-    /// It is added to what is there, which is the record of the saved steps.
+    /// The entries are added to the existing record, which comes from the provisioning steps that were saved earlier.
     package func save(in sandbox: Sandbox) throws {
         let file = SharedPath("\(sandbox.safe)/.\(Self.fileName)")
         var all = (try? JSONDecoder().decode(Self.self, from: file.data()))?.entries ?? []
         for entry in entries {
-            let same = all.firstIndex {
-                ($0.host, $0.port, $0.outcome, $0.rule ?? "") == (
+            let same = all.firstIndex { known in
+                (known.host, known.port, known.outcome, known.rule ?? "") == (
                     entry.host, entry.port, entry.outcome, entry.rule ?? ""
                 )
             }

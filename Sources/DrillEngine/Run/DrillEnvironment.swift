@@ -9,7 +9,7 @@ public struct DrillEnvironment: Sendable {
     public let checkout: Checkout
     /// The lab.
     public let profile: any Profile
-    /// What makes its machines.
+    /// The provider that creates the lab's machines.
     public let provider: any Provider
     /// Where image, provisioned disks and checkpoints are kept.
     public let cache: Cache
@@ -17,13 +17,13 @@ public struct DrillEnvironment: Sendable {
     public let runs: RunFolders
     /// Reports a line of progress.
     public let say: @Sendable (String) -> Void
-    /// What the operator has asked for.
+    /// The operator's settings.
     package var settings = Settings.current
     /// The entries of `--may-differ`, for the gate `Plan`.
     package var mayDiffer: [String] = []
     /// Whether a project on a built-in base is deployed once and saved, and not at each restore.
     package var savesDeployment = true
-    /// What sees which data the lab's scheduled jobs save.
+    /// Runs the lab's scheduled jobs, and finds out which data they save.
     package var jobs: (any ScheduledJobs)?
 
     /// Opens the caches of this user; nothing is built or started yet.
@@ -52,7 +52,7 @@ public struct DrillEnvironment: Sendable {
         .standard(in: checkout.stateFolder, environment: settings.variables)
     }
 
-    /// What builds and restores the profile's checkpoint.
+    /// Returns the builder that builds and restores the profile's checkpoint.
     public func builder() async throws -> CheckpointBuilder {
         try await builder(reportingTo: BringUp(timings: timings, say: say))
     }

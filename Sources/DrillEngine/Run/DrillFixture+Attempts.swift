@@ -7,7 +7,7 @@ import Runbooks
 extension DrillFixture {
     package typealias Ending = (verdict: Verdict, evidence: EvidenceCase)
 
-    /// Drills a case: once, or several times if it has failed after many breaks.
+    /// Drills a case; if it fails after many breaks, further attempts search for the single break that causes this.
     func drill(_ plan: DrillPlan, in run: CurrentRun, _ body: @Sendable (CaseRun) async throws -> Void)
         async throws
         -> Ending
@@ -50,15 +50,15 @@ extension DrillFixture {
         async throws -> Ending
     {
         try await showing(label) {
-            try await run.withLab(labelled: label, of: self) {
-                try await conclude(work($0, $1), in: $0, of: run)
+            try await run.withLab(labelled: label, of: self) { sandbox, draft in
+                try await conclude(work(sandbox, draft), in: sandbox, of: run)
             }
         }
     }
 
     private func showing(_ label: CaseLabel, _ work: () async throws -> Ending) async throws -> Ending {
         try await Reporter.shared.showingCase(label.title) {
-            // Unless it has its result by then.
+            // This has no effect if the case has already reported its result.
             defer { report(.unproven) }
             return try await work()
         }

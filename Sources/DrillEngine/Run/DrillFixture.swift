@@ -5,7 +5,7 @@ public import Machines
 
 /// A profile whose checkpoint is ready, so that its cases can run, each in a sandbox of its own.
 public struct DrillFixture: Sendable {
-    /// What became of a case.
+    /// The outcome of a request to run a case.
     public enum Outcome: Sendable {
         /// It ran, with this verdict and evidence.
         case ran(Verdict, EvidenceCase)
@@ -15,7 +15,7 @@ public struct DrillFixture: Sendable {
 
     /// The project, profile and host.
     public let environment: DrillEnvironment
-    /// What restores the checkpoint.
+    /// The builder that restores the checkpoint.
     public let builder: CheckpointBuilder
     /// The healthy lab that every case begins with.
     public let checkpoint: Checkpoint
@@ -56,13 +56,13 @@ public struct DrillFixture: Sendable {
         plan.caseName = one.name
         plan.variant = one.variant
         adjust(&plan)
-        let (verdict, evidence) = try await drill(plan, in: run) {
-            try await body($0, $0.system.scenario(of: one.plain))
+        let (verdict, evidence) = try await drill(plan, in: run) { caseRun in
+            try await body(caseRun, caseRun.system.scenario(of: one.plain))
         }
         return .ran(verdict, evidence)
     }
 
-    /// What takes the checkpoint's secrets out of a text.
+    /// Returns a redactor that removes the checkpoint's secrets from a text.
     public func redactor() throws -> Redactor {
         try Redactor(environment.profile.secrets(in: checkpoint.safe))
     }
@@ -78,19 +78,20 @@ public struct DrillFixture: Sendable {
         let limits = try checkpoint.limits + [LeftOutTasks(of: checkpoint)?.sentence].compactMap(\.self)
         record.providerLimits = limits.isEmpty ? nil : limits
         // A change is applied to the lab of its base, so the hosts of both are reachable at some time.
-        let hosts = [environment, subject].flatMap {
-            ($0.profile as? any DownloadingProfile)?.hostsDuringDrills ?? []
+        let hosts = [environment, subject].flatMap { project in
+            (project.profile as? any DownloadingProfile)?.hostsDuringDrills ?? []
         }
         record.reachableHosts = hosts.isEmpty ? nil : Set(hosts).sorted()
         record.profile = environment.profile.name
         record.wallLowered = try IsolationPolicy().isLowered
         record.shelf = shelf
-        record.accelerator = checkpoint.virtualization.map {
-            .init(name: $0.accelerator.rawValue, tried: $0.tried, reason: $0.reason)
+        record.accelerator = checkpoint.virtualization.map { chosen in
+            .init(name: chosen.accelerator.rawValue, tried: chosen.tried, reason: chosen.reason)
         }
         let commit = await Commit(of: subject.checkout)
         record.commit = commit.id
-        record.dirty = try isOutOfDate() || commit.dirty || commit != preparedAt ?? commit
+        let hasOtherCommit = commit != preparedAt ?? commit
+        record.dirty = try isOutOfDate() || commit.dirty || hasOtherCommit
         record.gameDay = subject.settings.gameDay
         record.digests = digests
         if record.digests.clones?.values.contains(ProfileFiles.Clone.edited) == true { record.dirty = true }
@@ -106,7 +107,7 @@ public struct DrillFixture: Sendable {
         return run
     }
 
-    /// Whether the program or the lab was built from other files than those that are there now; says so if it was.
+    /// Checks whether the sources of the program or the lab changed after the build, and reports it if they did.
     private func isOutOfDate() throws -> Bool {
         let checkout = subject.checkout
         let newer = checkout.isSourceOfThisProgram ? BuildAge.own.newerSource(in: checkout.path) : nil

@@ -6,11 +6,11 @@ import Machines
 
 /// The checks of a restored sandbox before anything is broken: whether its isolation holds, and what really runs in it.
 struct Inspection: Sendable {
-    /// What was observed in the guests, compared with the parity manifest.
+    /// The observations of the guests, compared with the parity manifest.
     struct Parity: Codable, Sendable {
         /// Each component with what was expected and what was seen.
         let observations: [ParityObservation]
-        /// What is not as in prod.
+        /// The components that differ from production.
         let substitutions: [Substitution]
         var taken = Timestamp.now
 
@@ -19,14 +19,15 @@ struct Inspection: Sendable {
         /// The observed versions by component.
         var versions: [String: String] {
             Dictionary(
-                observations.compactMap { seen in seen.observed.map { (seen.component, $0) } },
+                observations.compactMap { seen in seen.observed.map { version in (seen.component, version) }
+                },
                 uniquingKeysWith: { first, _ in first })
         }
 
-        /// What differs from the declarations in `parity.yml`, in words; nil if nothing does.
+        /// Describes the differences from `parity.yml`; nil if there are none.
         var drift: String? {
-            let drifts = observations.filter { $0.comparison == .drift }.map {
-                "\($0.component) is declared \($0.expected ?? "absent"), seen \($0.observed ?? "nothing")"
+            let drifts = observations.filter { $0.comparison == .drift }.map { drift in
+                "\(drift.component) is declared \(drift.expected ?? "absent"), seen \(drift.observed ?? "nothing")"
             }
             return drifts.isEmpty
                 ? nil : "the lab is not as parity.yml declares: \(drifts.joined(separator: "; "))"
@@ -45,14 +46,14 @@ struct Inspection: Sendable {
         async let ofMachines = sandbox.proveMachines()
         let proof = try await BoundaryProof.prove(
             sandbox.namespace, operator: system.operatorRoot(isDrilled: false), prod: profile.production())
-        let checks = try await (proof.checks + ofMachines).map {
-            BoundaryCheck(check: $0.check, ok: $0.ok, seen: $0.seen, seconds: $0.seconds)
+        let checks = try await (proof.checks + ofMachines).map { result in
+            BoundaryCheck(check: result.check, ok: result.ok, seen: result.seen, seconds: result.seconds)
         }
         try keep(checks)
         try IsolationPolicy().admit(checks)
     }
 
-    /// What runs in every restore of a checkpoint; if that is as declared, the runs of the next 15 minutes use it too.
+    /// Observes the guests of a checkpoint; a result without drift is cached and reused for 15 minutes.
     func observe(onceFor fixture: DrillFixture) async throws -> Parity {
         guard let profile = profile as? any SurveyedProfile else { return try await observe() }
         var key = CacheKey()
@@ -86,7 +87,10 @@ struct Inspection: Sendable {
             for (place, component) in together.enumerated() {
                 group.addTask { (place, try await observe(component)) }
             }
-            return try await group.reduce(into: [Int: ParityObservation]()) { $0[$1.0] = $1.1 }
+            return try await group.reduce(into: [Int: ParityObservation]()) { byPlace, result in
+                let (place, observation) = result
+                byPlace[place] = observation
+            }
         }
         var observations: [ParityObservation] = []
         // Only a command that has run alone shows drift: beside the others, it may have hit its own timeout.
@@ -97,8 +101,8 @@ struct Inspection: Sendable {
                 observations.append(try await observe(component))
             }
         }
-        let builtIn = ((profile as? any StandInProfile)?.builtInStandIns ?? []).filter {
-            manifest.component($0.component) == nil
+        let builtIn = ((profile as? any StandInProfile)?.builtInStandIns ?? []).filter { standIn in
+            manifest.component(standIn.component) == nil
         }
         return Parity(
             observations: observations, substitutions: (manifest.components + builtIn).substitutions)
@@ -122,7 +126,7 @@ struct Inspection: Sendable {
                         : "\(name): exit \(answer.exit)"
                 }
             }
-            return try await group.reduce(into: Set()) { $0.insert($1) }
+            return try await group.reduce(into: Set()) { answers, answer in answers.insert(answer) }
         }
         return ParityObservation(
             component: component.component, prod: component.prod, expected: here.version,
@@ -138,10 +142,11 @@ extension Profile {
 extension [ParityManifest.Component] {
     /// Everything that is not the same as in prod, as verdicts declare it.
     fileprivate var substitutions: [Substitution] {
-        filter { $0.kind != .same }.map {
+        filter { $0.kind != .same }.map { declared in
             Substitution(
-                component: $0.component, standIn: $0.standIn, reason: $0.reason ?? "not stated",
-                cannotShow: $0.cannotShow ?? [])
+                component: declared.component, standIn: declared.standIn,
+                reason: declared.reason ?? "not stated",
+                cannotShow: declared.cannotShow ?? [])
         }
     }
 }

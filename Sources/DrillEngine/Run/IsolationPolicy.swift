@@ -34,7 +34,7 @@ struct IsolationPolicy: Sendable {
 
     /// Checks that the isolation holds, except for what may fail if it was lowered.
     ///
-    /// - Parameter refusal: What the error says if it does not hold.
+    /// - Parameter refusal: The error's message if the isolation check failed.
     /// - Throws: ``DrillError`` naming each check that failed and had to hold; nothing is injected then.
     func admit(
         _ proof: [BoundaryCheck], or refusal: String = "the isolation check failed, so no fault was injected"
@@ -42,12 +42,12 @@ struct IsolationPolicy: Sendable {
         let broken = proof.filter { !$0.ok }
         let fatal = broken.filter { !isLowered || !Self.isLowerable($0) }
         guard !fatal.isEmpty else { return }
-        let may = broken.allSatisfy(Self.isLowerable)
+        let loweringWouldHelp = broken.allSatisfy(Self.isLowerable)
         throw DrillError(
             refusal,
             lastSeen: fatal.map { "\($0.check): \($0.seen)" }.joined(separator: "\n"),
             next: "run `drillctl doctor`"
-                + (may
+                + (loweringWouldHelp
                     ? "; \(Self.variable)=lowered runs the drill anyway, but the gate refuses its verdicts"
                     : ""))
     }

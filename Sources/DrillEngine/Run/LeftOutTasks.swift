@@ -2,7 +2,7 @@ import Boundary
 import Foundation
 package import Machines
 
-/// What `ansible.leaveOut` kept from running when a lab was provisioned, which every verdict of that lab names.
+/// The tasks that `ansible.leaveOut` skipped while a lab was provisioned; every verdict of that lab lists them.
 package struct LeftOutTasks: Codable, Sendable {
     /// The manifest's names of tasks and modules.
     private let entries: [String]
@@ -27,7 +27,7 @@ package struct LeftOutTasks: Codable, Sendable {
         self = try JSONDecoder().decode(Self.self, from: saved.data())
     }
 
-    /// Leaves it in the secret store, the one folder that every checkpoint has as plain files.
+    /// Saves the record in the secret store, the only folder that every checkpoint has as plain files.
     package func save(in sandbox: Sandbox) throws {
         try SharedPath("\(sandbox.safe)/\(Self.fileName)").replace(with: JSONEncoder().encode(self))
     }

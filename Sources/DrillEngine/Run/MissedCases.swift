@@ -2,8 +2,8 @@ import Evidence
 
 /// The cases of a run that got no lab to work in, because it did not come up or could not be inspected.
 ///
-/// Each is entered as unproven. Left out, it would be in no table and in no count of flakes, and the run would look as
-/// if all had passed.
+/// Each such case is recorded as unproven. Otherwise it would be missing from all tables, and the run would look as if
+/// every case had passed.
 ///
 /// The first case that begins makes `run.json` final, and only a lab can tell what belongs there. So these cases wait
 /// until another one has got its lab. If none does, the run has no verdict at all.
@@ -30,7 +30,7 @@ actor MissedCases {
 
     /// Enters the cases that wait, since the run's record is complete.
     ///
-    /// - Parameter blank: What all verdicts of the run have in common.
+    /// - Parameter blank: A verdict with the fields that all verdicts of the run share.
     /// - Throws: `EvidenceError` if one cannot be written.
     func open(_ run: EvidenceRun, blank: Verdict) throws {
         ready = (run, blank)

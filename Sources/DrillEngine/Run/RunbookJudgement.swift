@@ -38,7 +38,7 @@ extension CheckedProfile {
 /// The one judgement of a runbook's sections, which `runbook check`, `validate`, `watch` and every drill share.
 package struct RunbookJudgement: Sendable {
     package let sections: [SectionFinding]
-    /// What could not be checked, in sentences.
+    /// Sentences that name the checks which could not be made.
     package let notChecked: [String]
     private let stoppingWeight: Finding.Weight
 
@@ -48,7 +48,9 @@ package struct RunbookJudgement: Sendable {
     package init(
         of runbook: Runbook, rows: [RecoveryMap.Row]?, profile: CheckedProfile, only cases: [DrillCase]? = nil
     ) async throws {
-        let chosen = cases.map { Dictionary(grouping: $0, by: \.drill).mapValues { $0.map(\.plain.name) } }
+        let chosen = cases.map { cases in
+            Dictionary(grouping: cases, by: \.drill).mapValues { ofDrill in ofDrill.map(\.plain.name) }
+        }
         let (sections, skipped) = try await ShellLint.check(
             RunbookCheck.findings(runbook: runbook, map: rows, profile: profile, only: chosen),
             variables: profile.variables)
@@ -59,20 +61,22 @@ package struct RunbookJudgement: Sendable {
         stoppingWeight = profile.stoppingWeight
     }
 
-    /// What keeps a drill of a section from starting.
+    /// The problems that prevent a drill of this section from starting.
     package func obstacles(in section: SectionFinding) -> [RunbookProblem] {
         section.problems { $0.weight >= stoppingWeight }
     }
 
-    /// What keeps any drill from starting, each once.
+    /// The problems that prevent any drill from starting, without duplicates.
     package var obstacles: [RunbookProblem] { ofDrilledSections(obstacles) }
 
     /// The findings with which a drill still starts under an older schema, each once.
     package var tolerated: [RunbookProblem] {
-        ofDrilledSections { $0.problems { !$0.isNote && $0.weight < stoppingWeight } }
+        ofDrilledSections { section in
+            section.problems { finding in !finding.isNote && finding.weight < stoppingWeight }
+        }
     }
 
-    /// The same, each with the first schema that refuses it.
+    /// The tolerated findings, each with the first schema that refuses it.
     fileprivate var toleratedWithSchemas: [String] {
         let findings = sections.flatMap(\.findings)
         return tolerated.map { problem in
@@ -82,7 +86,7 @@ package struct RunbookJudgement: Sendable {
         }
     }
 
-    /// What a drill leaves out although a person might do it, each once.
+    /// The parts of the runbook that a drill skips although a person might do them, without duplicates.
     package var notPlayed: [RunbookProblem] { ofDrilledSections { $0.problems(where: \.isLeftOut) } }
 
     private func ofDrilledSections(_ problems: (SectionFinding) -> [RunbookProblem]) -> [RunbookProblem] {

@@ -1,7 +1,7 @@
 package import DrillManifest
 
 extension Selection {
-    /// What FILTER, CASES and STALE ask of `make drill`.
+    /// The selection that FILTER, CASES and STALE make for `make drill`.
     ///
     /// - Parameter tests: The names of all tests, since FILTER may also name a suite's test.
     /// - Throws: `DrillError` if FILTER matches no drill of the profile.
@@ -13,10 +13,11 @@ extension Selection {
         guard let pattern = try? Regex("^Drills\\..*(\(filter))").wordBoundaryKind(.simple) else {
             throw DrillError("FILTER='\(filter)' is not a valid regular expression")
         }
-        drills = (profile.drills.map(\.name) + (cases.isEmpty ? profile.gates.map(\.name) : [])).filter {
-            name in
+        let names = profile.drills.map(\.name) + (cases.isEmpty ? profile.gates.map(\.name) : [])
+        drills = names.filter { name in
             let suite = "Drills.\(name)/"
-            return ([suite] + tests.filter { $0.hasPrefix(suite) }).contains { $0.contains(pattern) }
+            let testsOfSuite = tests.filter { test in test.hasPrefix(suite) }
+            return ([suite] + testsOfSuite).contains { id in id.contains(pattern) }
         }
         guard !drills.isEmpty else {
             throw DrillError(
@@ -25,7 +26,7 @@ extension Selection {
         }
     }
 
-    /// What the suites of `swift test` drill: CASES, among the drills that `make drill` has chosen if it started them.
+    /// The selection for the suites of `swift test`: CASES, limited to the drills that `make drill` chose, if any.
     package init(ofTests settings: Settings) {
         self.init(
             drills: CaseSelection.names(in: settings.chosenByMake ?? ""),
@@ -41,11 +42,12 @@ extension Selection {
     package func refuseEmpty(
         _ suite: String, filters: [String], of profile: any Profile, among profiles: () -> [any Profile]
     ) throws {
-        let busy = try choose(from: profile).names + profile.gates.map(\.name)
+        let suitesWithCases = try choose(from: profile).names + profile.gates.map(\.name)
         let patterns = filters.compactMap { try? Regex($0) }
-        guard !patterns.isEmpty,
-            !busy.contains(where: { name in patterns.contains { "Drills.\(name)/".contains($0) } })
-        else { return }
+        let selectsAnyCase = suitesWithCases.contains { name in
+            patterns.contains { pattern in "Drills.\(name)/".contains(pattern) }
+        }
+        guard !patterns.isEmpty, !selectsAnyCase else { return }
         func has(_ profile: any Profile) -> Bool {
             (profile.drills.map(\.name) + profile.gates.map(\.name)).contains(suite)
         }
@@ -57,8 +59,8 @@ extension Selection {
         }
         throw DrillError(
             "profile \(profile.name) has no \(suite), so nothing would be drilled",
-            next: profiles().first(where: has).map {
-                "profile \($0.name) has it: DRILL_PROFILE=\($0.name) swift test …"
+            next: profiles().first(where: has).map { other in
+                "profile \(other.name) has it: DRILL_PROFILE=\(other.name) swift test …"
             })
     }
 }

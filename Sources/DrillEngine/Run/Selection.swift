@@ -2,7 +2,7 @@ package import DrillManifest
 import Foundation
 import Runbooks
 
-/// What a command, a variable or a game day asks to be drilled; all of them choose by ``choose(from:in:)``.
+/// The drills and cases that a command, a variable or a game day asks for; ``choose(from:in:)`` resolves them.
 package struct Selection: Sendable {
     /// The cases and fidelity gates that a selection means, in the profile's order.
     package struct Chosen: Sendable {
@@ -66,14 +66,17 @@ package struct Selection: Sendable {
         if isBadNight {
             let runbook = try profile.runbook()
             let map = try map()
-            let night = try all.flatMap {
-                try [$0] + $0.variants
-                    + $0.singleBreaks(in: runbook, of: map.row(profile: profile.name, drill: $0.drill))
+            let night = try all.flatMap { one in
+                try [one] + one.variants
+                    + one.singleBreaks(in: runbook, of: map.row(profile: profile.name, drill: one.drill))
             }
             all = try CaseSelection.cases(among: night, matching: cases)
             if drills.isEmpty, !cases.isEmpty { gates = [] }
         }
-        let chosen = all.filter { one in !isOneEach || all.first { $0.drill == one.drill }?.plain == one.plain
+        let chosen = all.filter { one in
+            guard isOneEach else { return true }
+            let firstOfDrill = all.first { other in other.drill == one.drill }
+            return firstOfDrill?.plain == one.plain
         }
         return Chosen(cases: chosen, gates: gates)
     }

@@ -1,7 +1,7 @@
 import DrillManifest
 import Evidence
 
-/// The beginnings of a verdict, and the reason if nothing may be injected.
+/// The part of a verdict that is known before a case begins, and any reason not to inject a fault.
 public struct VerdictDraft: Sendable {
     /// The verdict, which does not name its drill and case yet.
     var verdict = Verdict(drill: "", case: "")
@@ -14,11 +14,11 @@ public struct VerdictDraft: Sendable {
     var hasDrift = false
     /// The parts of the lab that must not change, as they were before anything happened; nil if they could not be read.
     var baseline: (any Baseline)?
-    /// What shows a case which parts of its lab change by themselves.
+    /// Returns the source of a case's quiet runs, which show the parts of the lab that change by themselves.
     var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
     /// Whether the sandbox must still be there after the verdict; otherwise a quiet run may take its place.
     package var keepsLab = true
-    /// What was read of the sandbox before the case has asked for it.
+    /// A survey that was taken while the sandbox waited for its case.
     var earlyReading: EarlyReading?
     /// The entries of `--may-differ`.
     var mayDiffer: [String] = []

@@ -15,10 +15,11 @@ struct StartingOver {
         let steps = plan.section.steps
         let only = plan.onlyBreak ?? plan.variant?.afterStep
         let began = lab.now
-        var said = [String]()
+        var outputs = [String]()
         var done = 0
         var section = plan.section
         while done < only ?? steps.count {
+            // The finished steps that this pass repeats; steps marked `once` were removed from `section`.
             let repeated = done - (steps.count - section.steps.count)
             let passBegan = lab.now
             var breaking = player
@@ -31,7 +32,7 @@ struct StartingOver {
                 return await lab.stepWatch.seesNoChange()
             }
             let printed = try await breaking.follow(section, filling: &record)
-            said = said + printed
+            outputs += printed
             done = done + printed.count - repeated
             // Otherwise a step that undoes itself could be set right by the last pass, and a second restore would lose
             // new writes only by chance.
@@ -40,12 +41,11 @@ struct StartingOver {
             }
             record.section.breaks.append(done)
             lab.say("the operator starts over after step \(done), in a new shell")
-            section = steps.prefix(done).filter { isSkipped($0, notingIn: &record.draft) }
-                .reduce(plan.section) { $0.removing(step: $1) }
+            let skipped = steps.prefix(done).filter { step in isSkipped(step, notingIn: &record.draft) }
+            section = skipped.reduce(plan.section) { remaining, step in remaining.removing(step: step) }
         }
-        let unbroken = steps.indices.filter { !record.section.breaks.contains($0 + 1) }.map {
-            "\(steps[$0].position)"
-        }
+        let unbroken = steps.indices.filter { index in !record.section.breaks.contains(index + 1) }
+            .map { index in "\(steps[index].position)" }
         if only == nil, !unbroken.isEmpty {
             record.draft.note(
                 "The section is slow, so the operator did not start over after the steps that were seen to change "
@@ -53,7 +53,7 @@ struct StartingOver {
         }
         record.draft.addWait(lab.now - began)
         record.section.humanSeconds = 0
-        return try await said + player.follow(section, filling: &record)
+        return try await outputs + player.follow(section, filling: &record)
     }
 
     /// Whether an operator who has done a step skips it; the verdict says why.

@@ -23,7 +23,7 @@ actor StepWatch {
         unread = first.unread
     }
 
-    /// Reads the lab before a step, if a break after it would repeat so many seconds of work that it is worth saving.
+    /// Surveys the lab before a step, but only if a break after it would repeat enough `seconds` of work to be worth it.
     func begin(ifWorth seconds: Double) async {
         last = seconds > Self.slowPass ? await read() : nil
     }
@@ -41,13 +41,15 @@ actor StepWatch {
         Dictionary(grouping: survey.items) { "\($0.label) in \($0.within)" }
     }
 
-    /// A new item is named by what contains it, since the clients add other ones each time.
+    /// Names the differences; a new item is named by its container, because the clients add other items each time.
     private static func changes(from before: LabSurvey, to after: LabSurvey) -> Set<String> {
         let old = byName(before)
         let new = byName(after)
-        let added = new.filter { old[$0.key] == nil }.flatMap(\.value).map {
-            "new \($0.kind) in \($0.place): \($0.within)"
+        let added = new.filter { old[$0.key] == nil }.flatMap(\.value).map { item in
+            "new \(item.kind) in \(item.place): \(item.within)"
         }
-        return Set(added + old.keys.filter { old[$0] != new[$0] }.map { new[$0] == nil ? "no \($0)" : $0 })
+        let changed = old.keys.filter { name in old[name] != new[name] }
+        let changedOrRemoved = changed.map { name in new[name] == nil ? "no \(name)" : name }
+        return Set(added + changedOrRemoved)
     }
 }
