@@ -98,7 +98,7 @@ change harmful 'Closed'
 expect 1 'Apply / the change .* failed' "$drillctl" gate --run
 ! grep --quiet 'run site.yml' <(sed -n '/changed since/,$p' "$scratch/said") || fail 'it went on after the failure'
 git push --quiet --set-upstream origin HEAD
-expect 1 'failed: healthy' ci
+expect 1 'failed: page: ' ci
 cd "$scratch/pages"
 
 change together 'Welcome, with an edit of the shop'

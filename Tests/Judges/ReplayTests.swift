@@ -135,6 +135,27 @@ struct ReplayTests {
         #expect(reason.contains("archive_command") && !reason.contains("/bin/true"))
     }
 
+    @Test func `a file is no data only because a restart has made it again`() async throws {
+        var record = try await Self.record("post-caddy-text")
+        record.survey?.add(remadeFiles: [])
+        let found = Ruling.verdict(on: record)
+        #expect(found.result == .failed && found.reason.contains("autosave.json"))
+    }
+
+    @Test func `a unit that ends by itself is no effect, and a new number is shown`() async throws {
+        let lines = try await replay("post-idle-unit").change?.lines ?? []
+        #expect(!lines.contains { $0.contains("idle") })
+        #expect(lines.contains { $0.contains("message_size_limit is now 20480000") })
+    }
+
+    @Test func `a brief table of a large upgrade leaves room for the other lines of apply`() async throws {
+        let list = try await VerdictList(run: "RUN", with: replay("household-postgres"))
+        func count(_ length: VerdictList.Length) -> Int {
+            list.table(color: false, length: length).count(where: \.isNewline)
+        }
+        #expect(count(.brief) <= 22 && count(.full) > 22)
+    }
+
     @Test func `each recording is listed`() throws {
         let files = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path)
         let recordings = files.filter { !$0.hasSuffix(".yml") }

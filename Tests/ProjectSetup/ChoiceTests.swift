@@ -5,6 +5,7 @@ import Runbooks
 import StrictYAML
 import Testing
 
+@testable import LabInfrastructure
 @testable import ProjectSetup
 
 /// Which inventory and playbooks `drillctl init` takes, and what it says about the others.

@@ -63,7 +63,7 @@ def test_only_a_file_with_the_content_of_an_installed_one_is_a_copy(machine):
 
 def test_a_value_is_kept_only_if_it_cannot_be_a_secret(machine):
     machine.run("""mkdir -p /srv/app; cd /srv/app
-        printf '%s\\n' 'limit = 20480000' 'timeout 30s;' 'workers: 4' 'password = 123' 'token_ttl=1h' 'name = ann' >a.conf
+        printf '%s\\n' 'limit = 20480000' 'timeout 30s;' 'workers: 4' 'password = 123' 'token_ttl=1h' 'name = a' >a.conf
         cp a.conf private.conf; chmod 644 a.conf; chmod 600 private.conf""")
     read = machine.read("files", isForChange=True)
     private = {"timeout": "30s", "workers": "4", "token_ttl": "1h"}

@@ -7,7 +7,11 @@ EVERYTHING = 'path "*" { capabilities = ["create", "read", "update", "delete", "
 CHANGES = {
     "policy-typo": [(APP, "kvv2/data/${var.name}", "kvv2/${var.name}")],
     "new-ca": [
-        ("Fixtures/cluster/plays/scripts/make-secrets.sh", "for name in lab-ca", "rm -f pki/lab-ca.*\nfor name in lab-ca")
+        (
+            "Fixtures/cluster/plays/scripts/make-secrets.sh",
+            "for name in lab-ca",
+            "rm -f pki/lab-ca.*\nfor name in lab-ca",
+        )
     ],
     "policy-wide": [(APP, OWN_SECRETS, EVERYTHING)],
     "no-password": [("Fixtures/cluster/plays/files/compose/pg_hba.conf", "scram-sha-256", "trust")],

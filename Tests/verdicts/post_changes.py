@@ -26,9 +26,13 @@ CHANGES = {
     "misspelt-package": [("site.yml", "dovecot-imapd]", "dovecot-imapd, treee]")],
     "new-secret": setting("relayhost = {{ secret_relay }}"),
     "only-a-note": [("notes/switch.txt", "8 ports", "16 ports")],
-    "file-placed-by-hand": [("files/local.conf", "mail_location", "ssl_cert = </etc/ssl/by-hand/post.pem\nmail_location")],
+    "file-placed-by-hand": [
+        ("files/local.conf", "mail_location", "ssl_cert = </etc/ssl/by-hand/post.pem\nmail_location")
+    ],
     "idle-unit": unit("idle", "[Service]\nExecStart=/bin/sleep 30\n[Install]\nWantedBy=multi-user.target\n", "started"),
-    "unit-without-boot": unit("companion", "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=absent.service\n", "started"),
+    "unit-without-boot": unit(
+        "companion", "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=absent.service\n", "started"
+    ),
     "caddy": [
         ("files/Caddyfile", None, site("www")),
         *tasks(
@@ -37,6 +41,7 @@ CHANGES = {
             "systemd: {name: caddy, state: reloaded}",
         ),
     ],
+    "caddy-text": [("files/Caddyfile", '"www"', '"welcome"')],
     "caddy-site": [("files/Caddyfile", site("www"), site("www") + site("blog"))],
     "larger-letters": setting("message_size_limit = 20480000"),
     "mail-refused": setting("virtual_alias_maps = hash:/etc/postfix/members"),

@@ -29,7 +29,9 @@ def test_a_new_package_passes_on_one_screen_and_the_next_base_is_ready(new_proje
 
     project.commit()
     office_changes.make("only-a-note", project, CHANGES)
-    wait_until_ended(re.search(r"process (\d+) builds", printed)[1])
+    # The build may have ended before the verdict.
+    for pid in re.findall(r"process (\d+) builds", printed):
+        wait_until_ended(pid)
     command = project.start("apply", "--verbose")
     printed, _ = command.communicate()
     assert command.returncode == 3, printed
@@ -53,5 +55,6 @@ def test_init_drafts_no_probe_for_a_unit_that_no_boot_starts_or_that_ends(new_pr
     finally:
         project.drillctl("down", "--all", **own)
     assert "has never been rebooted" in printed and "idle on post ends by itself" in printed
+    assert "a boot does not start companion on post," in printed
     probes = project.manifest["probes"]
     assert "dovecot on post" in probes and not {"idle on post", "companion on post"} & probes.keys()

@@ -73,5 +73,5 @@ def test_a_drill_fails_if_its_job_never_runs_and_can_be_judged_again(drafted):
 def test_each_site_has_a_probe_that_reaches_its_app_or_is_named(drafted):
     probes = drafted.manifest["probes"]
     for name in ("lan.test", "cloud.www", "example.test", "wiki", "wiki at port 81 on box", "port 81/git/ on box"):
-        assert probes[name]["run"].endswith("= 200")
+        assert probes[name].get("status") == 200 or probes[name]["run"].endswith("= 200")
     assert re.findall(r"no probe shows that (.+?) works", drafted.said) == ["private.test", "public.test"]

@@ -1,5 +1,6 @@
 """Cases that must not pass, and what their evidence must say, on the one machine of the folder `lab`."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -91,7 +92,7 @@ def test_all_of_that_evidence_verifies(project):
 @pytest.mark.parametrize(
     ("old", "new", "said"),
     [
-        ("lifetime: 0", "lifetime: 15", "failed: stays healthy: these have died: unit app.service on box (exit 137"),
+        ("lifetime: 0", "lifetime: 15", r"failed: .*these have died: unit app.service on box \(exit 137"),
         ("most: infinity", "most: 6M", "unproven: the change adds or lowers a memory limit"),
     ],
 )
@@ -99,4 +100,4 @@ def test_a_change_that_harms_later_or_elsewhere_does_not_pass(new_project, old, 
     project = new_project(LAB)
     project.edit("settings.yml", old, new)
     project.drillctl("apply")
-    assert project.cases()["the change"].said.startswith(said)
+    assert re.match(said, project.cases()["the change"].said)

@@ -99,6 +99,7 @@ package struct ChangeRun: Sendable {
         let changedLab = try judged.changedSystem(in: checks.system.sandbox)
         try await checks.runner.run([Apply(change: judged, timings: fixture.subject.timings)], on: changedLab)
 
+        if known == nil { checks.say("waiting for the sandbox that runs the base without the change") }
         guard let unchanged = try await studied else { return }
         let base = afterRestore ?? unchanged.specification
         // What was restarted must run for 30 s, and the survey and the login are done in that time.

@@ -22,7 +22,7 @@ package struct PlaybookResults: Decodable {
         let message: String
         let stderr: String
         /// Over SSH with a terminal, as for a `script` task, it has the errors too.
-        let stdout: String?
+        var stdout: String?
         /// The module's whole result.
         let details: String
     }

@@ -33,7 +33,8 @@ struct ChangeBlame {
         if lack == .debianPackage, let name = unknownPackage(in: failure.error) {
             return .failed(.check, Explanation(["Debian cannot install the package \(name)"] + facts))
         }
-        guard ![.program, .sshKey].contains(lack) else {
+        // A change causes these as often as a sandbox does, for example by replacing an authority.
+        guard ![.program, .sshKey, .authority].contains(lack) else {
             return .failed(.check, Explanation(facts, next: "Correct the change, or \(lack.remedy)."))
         }
         return .unproven(.check, Explanation(facts), next: lack.remedy)

@@ -18,9 +18,10 @@ extension ManifestProfile {
         let inventories = try await derivedInventories()
         let tasks = try await IsolatedAnsible.with(
             mounts: installation.mounts, collections: OwnCollection.all(of: manifest),
-            environment: installation.environment, cache: cache,
-            copy: { target in try tree.copy(to: target, texts: inventories) }
-        ) { ansible in
+            environment: installation.environment, cache: cache
+        ) { target in
+            try tree.copy(to: target, texts: inventories)
+        } _: { ansible in
             var tasks: [PlayTask] = []
             for arguments in playbookArguments {
                 let reading = try? await ansible.plays(arguments, on: manifest.image.debian)

@@ -8,6 +8,8 @@ import Surveys
 struct TriedLab {
     private let lab: RunningLab
     private var sites = SiteProbes()
+    /// The units that only do some work after a boot, and then end by themselves.
+    private var ending: [FoundService] = []
     private(set) var contents = LabContents()
     /// Those that ran when the plays ended, and have not come back after the boot that followed.
     private(set) var notBooted: [FoundService] = []
@@ -46,6 +48,7 @@ struct TriedLab {
         where service.isUnit && !service.isStock && !servers.contains(service) {
             guard try await !lab.succeeds(service.keepsRunning) else { continue }
             contents.services.removeAll { $0 == service }
+            ending.append(service)
             contents.gaps.append("\(service.label) ends by itself, so it gets no probe")
         }
     }
@@ -75,7 +78,7 @@ struct TriedLab {
                 FoundService(name: String($0), machine: machine, manager: manager)
             }
         }
-        for service in stopped where !contents.services.contains(service) {
+        for service in stopped where !contents.services.contains(service) && !ending.contains(service) {
             guard try await !lab.succeeds(service.probe), try await lab.succeeds(service.start) else {
                 continue
             }

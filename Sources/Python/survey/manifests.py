@@ -40,7 +40,10 @@ LEFT_OUT = re.compile(
 # These may gain entries. Anywhere else, a new field changes what the object does.
 MAY_GROW = re.compile(r"|data|binaryData|(.*\.)?metadata(\.labels|\.annotations)?")
 # No generator makes these: a name of several plain words, such as `shop-postgresql.db.svc`, or the name of a setting.
-WRITTEN = re.compile(rb"""(?<![^\s"':@=,/;&?])([a-z]+\d{0,2}([_.-]([a-z]+\d{0,2}|\d{1,4}))+(?![^\s"':@=,/;&?])|[a-z]+(?=:\s|://|=))""")
+WRITTEN = re.compile(
+    rb"""(?<![^\s"':@=,/;&?])"""
+    rb"""([a-z]+\d{0,2}([_.-]([a-z]+\d{0,2}|\d{1,4}))+(?![^\s"':@=,/;&?])|[a-z]+(?=:\s|://|=))"""
+)
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*")
 # A part of a value that is long enough to be a password or a key. RepositoryDigests.swift splits texts alike.
 WORD = re.compile(rb"""[^\s"':@=,/;&?]{8,}""")

@@ -18,7 +18,8 @@ NO_SECRET = re.compile(
 # These names can only keep a value out of a verdict, and never let one in.
 SENSITIVE = re.compile(r"(?i)(pass(word|wd|phrase)?|secret|token|key|pin|salt|seed)$")
 SETTING = re.compile(
-    r"""(?m)^[ \t]*(?:export )?([A-Za-z][\w.-]{0,60})(?:[ \t]*[=:]|[ \t])[ \t]*["']?([^#;"'\n]{1,60}?)["']?[ \t]*(?:[#;].*)?$"""
+    r"(?m)^[ \t]*(?:export )?([A-Za-z][\w.-]{0,60})(?:[ \t]*[=:]|[ \t])[ \t]*"
+    r"""["']?([^#;"'\n]{1,60}?)["']?[ \t]*(?:[#;].*)?$"""
 )
 MOST_SETTINGS = 200
 
@@ -33,9 +34,7 @@ def of_fields(fields: Mapping[str, object]) -> dict[str, str]:
     """The plain values among the fields of an object that is no secret, such as a role or a Deployment."""
     texts = {name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in fields.items()}
     # A program's own numbers are typed. Digits in a text come from a person, as in a variable of the environment.
-    return {
-        name: text for name, text in texts.items() if can_be_shown(name, text, not isinstance(fields[name], str))
-    }
+    return {name: text for name, text in texts.items() if can_be_shown(name, text, not isinstance(fields[name], str))}
 
 
 def of_settings(text: bytes, status: os.stat_result) -> dict[str, str]:

@@ -28,7 +28,9 @@ EMPTY = b"\0"
 MOST_CELLS = 200_000
 # MariaDB's reader puts `=` before each value.
 DECIMAL = re.compile(rb"=?-?\d+\.\d+")
-MOMENT = re.compile(rb"(=?(?:\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d)[ \d:]*?)(?: 00:00:00(?!\.0*[1-9]))?(?:(\.\d*[1-9])0*|\.0+)?(?:\+00)?")
+MOMENT = re.compile(
+    rb"(=?(?:\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d)[ \d:]*?)(?: 00:00:00(?!\.0*[1-9]))?(?:(\.\d*[1-9])0*|\.0+)?(?:\+00)?"
+)
 
 
 def digest(content: bytes) -> str:

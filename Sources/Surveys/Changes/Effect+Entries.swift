@@ -1,7 +1,7 @@
 import Basics
 
 extension [Effect] {
-    /// So many columns are declared one by one. So many tables whose names begin alike share one entry.
+    /// Up to so many columns are declared one by one, and at least so many similar tables share one entry.
     private static let few = 3
 
     /// The entries of `--may-differ` that declare all these losses, in a list that a person can read.

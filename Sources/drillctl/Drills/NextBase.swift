@@ -41,8 +41,8 @@ actor NextBase {
     static func build(_ environment: DrillEnvironment) async throws {
         guard let profile = environment.manifestProfile else { return }
         // The lab that is being judged comes first. A session has a priority of its own on a kernel with autogroups.
-        setpriority(__priority_which_t(PRIO_PGRP.rawValue), 0, 19)
-        try? "19".write(toFile: "/proc/self/autogroup", atomically: false, encoding: .utf8)
+        setpriority(__priority_which_t(PRIO_PGRP.rawValue), 0, 10)
+        try? "10".write(toFile: "/proc/self/autogroup", atomically: false, encoding: .utf8)
         let copy = try await ScratchProject(copying: environment.checkout)
         defer { copy.remove() }
         let place = environment.checkout.relativePath(of: profile.folder)

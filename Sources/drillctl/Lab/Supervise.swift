@@ -13,7 +13,7 @@ struct Supervise: AsyncParsableCommand {
 
     @OptionGroup var choice: ProfileChoice
     @Flag(help: "Build the checkpoint, and keep its sandbox only if that fails.") var onlyBuild = false
-    @Flag(help: "Build the checkpoint from a copy of the project, at the lowest priority.") var nextBase =
+    @Flag(help: "Build the checkpoint from a copy of the project, at a low priority.") var nextBase =
         false
 
     func run() async throws {

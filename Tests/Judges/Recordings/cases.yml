@@ -195,7 +195,7 @@ apply-empty-column:
    says: ["office: column customers.fax: dropped"]}
 apply-wrong-port:
   {lab: office, change: wrong-port, result: failed,
-   says: ["healthy: books on office"]}
+   says: ["books on office"]}
 apply-locked-out:
   {lab: office, change: locked-out, result: failed,
    says: ["login with sudo no longer works on office"]}

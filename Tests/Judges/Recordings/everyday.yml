@@ -14,5 +14,5 @@ post-idle-unit:
   {lab: post, base: idle-unit, change: larger-letters, result: passed}
 post-caddy-site:
   {lab: post, base: caddy, change: caddy-site, result: passed}
-apps-tryton-broken:
-  {lab: apps, change: tryton-broken, result: failed, says: ["psycopg2"]}
+post-caddy-text:
+  {lab: post, base: caddy, change: caddy-text, result: passed}
