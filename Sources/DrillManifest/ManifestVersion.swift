@@ -74,7 +74,7 @@ extension ProfileManifest {
         package var limitsContainers: Bool { self >= .three }
 
         /// The least weight of a finding of `runbook check` that stops a run.
-        package var stoppingWeight: Finding.Weight {
+        package var stoppingWeight: RunbookFinding.Weight {
             switch self {
             case .one: .blocking
             case .two: .undrillable
@@ -84,7 +84,7 @@ extension ProfileManifest {
         }
 
         /// The first schema under which a finding of some weight stops a run.
-        package static func first(refusing weight: Finding.Weight) -> Version {
+        package static func first(refusing weight: RunbookFinding.Weight) -> Version {
             [.one, .two, .three].first { $0.stoppingWeight <= weight } ?? .four
         }
 

@@ -23,7 +23,7 @@ public struct Section: Sendable, Hashable {
     /// The problems that keep the section from being followed to the letter, whatever the placeholders' values are.
     public let problems: [RunbookProblem]
     /// How its text was read: what is not played, what is played elsewhere, and what the author has to decide.
-    public internal(set) var findings: [Finding] = []
+    public internal(set) var findings: [RunbookFinding] = []
     /// The settings that matter while it is followed.
     package var context = Context()
 

@@ -8,7 +8,7 @@ import Testing
 @Suite struct ShellLintTests {
     private func check(
         _ markdown: String, _ settings: String = "", shellCheck: String = "shellcheck"
-    ) async throws -> (findings: [Finding], notChecked: [String]) {
+    ) async throws -> (findings: [RunbookFinding], notChecked: [String]) {
         let runbook = try Runbook(
             text: markdown, name: "R.md", settings: RunbookSettings(YAMLNode(parsing: settings, file: "p")))
         let checked = try await ShellLint.check(

@@ -9,7 +9,7 @@ struct BelongingTests {
         "pi2": ["/var/log", "/var/backups", "/etc/systemd/system/wiki.service"],
     ])
 
-    private func findings(_ script: String, isBuilt: Bool = false) throws -> [Finding] {
+    private func findings(_ script: String, isBuilt: Bool = false) throws -> [RunbookFinding] {
         var wild = try Wild(sh: script, Wild.wide)
         wild.profile.operatorPrograms = .operatorSide(tools: ["kubectl"])
         wild.profile.operatorFolders = ["/home/operator", "/tmp", "/dev", "/etc/hosts"]

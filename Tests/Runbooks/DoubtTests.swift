@@ -7,7 +7,7 @@ import Testing
     private static let block = "```bash\nrm -f /srv/lock\n```"
 
     /// The kinds of the findings that are no notes; `BLOCK` in the text stands for a block.
-    private func asked(_ text: String, _ settings: String = Wild.wide) throws -> [Finding.Kind] {
+    private func asked(_ text: String, _ settings: String = Wild.wide) throws -> [RunbookFinding.Kind] {
         try Wild(text.replacing("BLOCK", with: Self.block), settings).checked().flatMap(\.findings)
             .filter { !$0.isNote }.map(\.kind)
     }
@@ -97,8 +97,8 @@ import Testing
             ("Then <kbd>ssh pi1 date</kbd>.", .inlineCommand),
             ("Führen Sie diesen Befehl niemals aus, er zerstört alle Daten.", .undecided),
             ("このコマンドは絶対に実行しないでください。", .undecided),
-        ] as [(String, Finding.Kind)])
-    func proseThatIsNotPlayedOrNotUnderstoodGetsANote(_ text: String, _ kind: Finding.Kind) throws {
+        ] as [(String, RunbookFinding.Kind)])
+    func proseThatIsNotPlayedOrNotUnderstoodGetsANote(_ text: String, _ kind: RunbookFinding.Kind) throws {
         let findings = try Wild(text + "\n\n" + Self.block, Wild.wide).checked().flatMap(\.findings)
         #expect(findings.map(\.kind) == [kind] && findings.map(\.isNote) == [true])
     }

@@ -62,8 +62,8 @@ import Testing
             ("ssh pi1 true && exit 0", .syntax), ("exit", .syntax),
             ("./scripts/unseal-all.sh", .missingProgram),
             ("bash unseal.sh", .missingProgram),
-        ] as [(String, Finding.Kind)])
-    func aLineIsNamed(_ line: String, _ kind: Finding.Kind) throws {
+        ] as [(String, RunbookFinding.Kind)])
+    func aLineIsNamed(_ line: String, _ kind: RunbookFinding.Kind) throws {
         let findings = try Wild(sh: "date\n" + line).checked().flatMap(\.findings)
         #expect(findings.map(\.kind) == [kind])
         #expect(findings.map(\.line) == [5] && findings.allSatisfy { !$0.isNote })
@@ -138,8 +138,8 @@ import Testing
             ("!!! danger \"Never run this\"\n\n    ```sh\n    b\n    ```", .doNotRun),
             ("```sh {\"excludeFromRunAll\":\"true\"}\nb\n```", .doNotRun),
             ("```sh\n# don't run in prod\nb\n```", .doNotRun),
-        ] as [(String, Finding.Kind)])
-    func aChoiceOrAWarningStopsTheWideReading(_ text: String, _ kind: Finding.Kind) throws {
+        ] as [(String, RunbookFinding.Kind)])
+    func aChoiceOrAWarningStopsTheWideReading(_ text: String, _ kind: RunbookFinding.Kind) throws {
         let wild = try Wild("```sh\na\n```\n\n" + text, Wild.wide)
         #expect(try wild.named(kind).count == 1)
         #expect(throws: RunbookError.self) { try wild.section().boundSteps(with: [:]) }

@@ -17,7 +17,9 @@ struct OwnWordsTests {
         return wild
     }
 
-    private func findings(_ text: String) throws -> [Finding] { try wild(text).checked().flatMap(\.findings) }
+    private func findings(_ text: String) throws -> [RunbookFinding] {
+        try wild(text).checked().flatMap(\.findings)
+    }
 
     /// The same runbook after one round of suggestions, with `store` for each machine that is left open.
     private func suggested(_ text: String) throws -> Wild {

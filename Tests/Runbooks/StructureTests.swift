@@ -10,7 +10,7 @@ struct StructureTests {
         return try Wild(fenced, Wild.wide + "\n" + settings, isWhole: isWhole)
     }
 
-    private func questions(_ text: String, _ settings: String = "") throws -> [Finding.Kind] {
+    private func questions(_ text: String, _ settings: String = "") throws -> [RunbookFinding.Kind] {
         let findings = try wild(text, settings).checked().flatMap(\.findings).filter { !$0.isNote }
         #expect(findings.allSatisfy { $0.weight == .question }, "\(findings)")
         return findings.map(\.kind)
@@ -87,8 +87,8 @@ struct StructureTests {
         arguments: [
             ("«date»Or, by hand:«id»", .alternative), ("Never run this:«id»", .doNotRun),
             ("«#!/bin/sh\nid»", .undecided), ("«# Install the system\n# Restore the data»", .doesNothing),
-        ] as [(String, Finding.Kind)])
-    func aPlaceDoesNotSayWhetherABlockRuns(text: String, kind: Finding.Kind) throws {
+        ] as [(String, RunbookFinding.Kind)])
+    func aPlaceDoesNotSayWhetherABlockRuns(text: String, kind: RunbookFinding.Kind) throws {
         #expect(try questions(text, "steps: [{heading: Vault is sealed, on: pi1}]") == [kind])
     }
 

@@ -59,8 +59,10 @@ import Testing
         #expect(try wild.named(.missingProgram) == [line] && !wild.isDrillable())
     }
 
-    @Test(arguments: [("docker restart postgres", Finding.Kind.login), ("swift --version", .missingProgram)])
-    func whatOnlyTheHostHasIsNotTheOperators(_ line: String, _ kind: Finding.Kind) throws {
+    @Test(arguments: [
+        ("docker restart postgres", RunbookFinding.Kind.login), ("swift --version", .missingProgram),
+    ])
+    func whatOnlyTheHostHasIsNotTheOperators(_ line: String, _ kind: RunbookFinding.Kind) throws {
         var wild = try Wild(sh: "kubectl get nodes | jq . | awk 1\n" + line)
         wild.profile.operatorPrograms = .operatorSide(tools: ["kubectl", "docker"])
         #expect(try wild.checked().flatMap(\.findings).map(\.kind) == [kind])

@@ -48,11 +48,11 @@ struct Wild {
     }
 
     /// The text of each line that has a finding of a kind.
-    func named(_ kind: Finding.Kind) throws -> [String] {
+    func named(_ kind: RunbookFinding.Kind) throws -> [String] {
         try checked().flatMap(\.findings).filter { $0.kind == kind }.map { text.lines[$0.line - 1].trimmed }
     }
 
-    func messages(_ kind: Finding.Kind) throws -> [String] {
+    func messages(_ kind: RunbookFinding.Kind) throws -> [String] {
         try checked().flatMap(\.findings).filter { $0.kind == kind }.map(\.message)
     }
 

@@ -6,7 +6,7 @@
 /// Scripts/wall-trace.sh has the options that this needs.
 public struct SocketTrace: Sendable {
     /// A forbidden call outside the wall.
-    public struct Finding: Sendable, Hashable, CustomStringConvertible {
+    public struct ForbiddenCall: Sendable, Hashable, CustomStringConvertible {
         /// The line of the trace.
         public var line: Int
         /// The thread, as the host numbers it.
@@ -21,7 +21,7 @@ public struct SocketTrace: Sendable {
     }
 
     /// The forbidden calls, in order.
-    public let findings: [Finding]
+    public let findings: [ForbiddenCall]
     /// How many sockets were opened outside the wall, all told.
     public let outside: Int
     /// How many sockets were opened behind it.
@@ -35,7 +35,7 @@ public struct SocketTrace: Sendable {
     /// - Throws: ``TraceError`` when a line is none of strace's, or nothing was traced: it would prove nothing.
     public init(_ trace: String, host: String) throws {
         let reading = try TraceReading(trace, host: host)
-        var findings: [Finding] = []
+        var findings: [ForbiddenCall] = []
         var outside = 0
         var behind = 0
         for call in reading.calls {
@@ -46,7 +46,7 @@ public struct SocketTrace: Sendable {
             let program = reading.program(call.thread, at: call.began)
             if call.name == "io_uring_setup", program.hasPrefix("/usr/bin/qemu-") { continue }
             findings.append(
-                Finding(
+                ForbiddenCall(
                     line: call.began, thread: call.thread, program: program,
                     call: "\(call.name)(\(call.arguments))"))
         }

@@ -40,7 +40,7 @@ package struct RunbookJudgement: Sendable {
     package let sections: [SectionFinding]
     /// Sentences that name the checks which could not be made.
     package let notChecked: [String]
-    private let stoppingWeight: Finding.Weight
+    private let stoppingWeight: RunbookFinding.Weight
 
     /// Judges a whole runbook, or only what some cases play.
     ///

@@ -23,7 +23,7 @@ public struct CheckedProfile {
     public var addressCheck: (String) -> String? = { _ in nil }
 
     /// The least weight of a finding that keeps a drill from starting.
-    package var stoppingWeight = Finding.Weight.blocking
+    package var stoppingWeight = RunbookFinding.Weight.blocking
     /// The words that a step must print, by drill and case.
     package var mustReport: [String: [String: String]] = [:]
     /// The folder of this host that the operator has as `~/lab`.

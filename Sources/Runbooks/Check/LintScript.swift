@@ -29,19 +29,19 @@ package struct LintScript: Sendable, Hashable {
     package var lineCount: Int { origins.count }
 
     /// The finding for what bash says about one of its lines, counted from 1.
-    package func syntaxError(_ complaint: String, line: Int) -> Finding {
+    package func syntaxError(_ complaint: String, line: Int) -> RunbookFinding {
         // At the end of the text, bash names a line that is not there.
         let origin = line > origins.count ? origins.first ?? 1 : self.origin(of: line)
-        return Finding(
+        return RunbookFinding(
             .blocking, .syntax, line: origin,
             "bash cannot parse the block: \(complaint); fix it, or set `run: never`",
             suggest: .rule(.block, line: origin, "run: never"))
     }
 
     /// The finding for a variable that is read in one of its lines, counted from 1, and set in none.
-    package func unset(_ name: String, line: Int) -> Finding {
+    package func unset(_ name: String, line: Int) -> RunbookFinding {
         let place = isOnMachine ? "this login" : "the section"
-        return Finding(
+        return RunbookFinding(
             sourcesFiles ? .note : .undrillable, .unsetVariable, line: origin(of: line),
             "$\(name) is never set in "
                 + "\(place)\(sourcesFiles ? ", unless by a file that it reads" : ""), and no shell profile "

@@ -16,7 +16,7 @@ struct PathCheck {
     init(profile: CheckedProfile) { self.profile = profile }
 
     /// The first path of a command that the operator's side does not have.
-    func onOperatorSide(_ command: ShellScript.Command, calls: [Call], line: Int) -> Finding? {
+    func onOperatorSide(_ command: ShellScript.Command, calls: [Call], line: Int) -> RunbookFinding? {
         let paths = calls.filter { $0.place == .here }.flatMap(Self.paths) + command.redirections.map(\.text)
         guard let own = profile.operatorFolders,
             let path = paths.first(where: { path in
@@ -25,21 +25,21 @@ struct PathCheck {
         else { return nil }
         let machines = profile.machineFiles?.machines(withPath: path)
         guard machines != [] else {
-            return Finding(
+            return RunbookFinding(
                 .question, .login, line: line,
                 "\(path.quoted) is neither on the operator's side nor on a machine; correct the path, or let "
                     + "a play make it and set `on: MACHINE`",
                 suggest: .rule(.block, line: line, "on: MACHINE"))
         }
         let place = "on: \(machines?.only ?? "MACHINE")"
-        return Finding(
+        return RunbookFinding(
             .question, .login, line: line,
             "\(path.quoted) is not on the operator's side, where this is typed; set `\(place)`",
             suggest: .rule(.block, line: line, place))
     }
 
     /// A note on a path that a machine is to read, and that none had; only the drill shows if a fault or a job makes it.
-    mutating func onMachine(_ calls: [Call], line: Int) -> Finding? {
+    mutating func onMachine(_ calls: [Call], line: Int) -> RunbookFinding? {
         guard let files = profile.machineFiles else { return nil }
         made += calls.filter { !ReadOnlyCommands.reads($0) }.flatMap(Self.paths)
         let read = calls.filter { ReadOnlyCommands.reads($0) && !["[", "test"].contains($0.name) }
@@ -47,7 +47,7 @@ struct PathCheck {
             files.machines(withPath: path) == [] && !made.suffix(200).contains { Self.overlap(path, $0) }
         }
         return missing.map {
-            Finding(
+            RunbookFinding(
                 .note, .login, line: line,
                 "no machine had \($0.quoted) when the lab was built; check the path")
         }

@@ -74,7 +74,7 @@ private struct Checker {
     struct Play {
         let labels: [Label]
         var rows: [RecoveryMap.Row]
-        var findings: [Finding]
+        var findings: [RunbookFinding]
     }
 
     let runbook: Runbook
@@ -115,7 +115,7 @@ private struct Checker {
                     "line \($0.line) has the same title, so no drill can tell them apart; rename one"
                 }
                 ?? "\(row.drill) tests \"\(row.section)\", which this title nearly matches; name it under `sections`"
-            let finding = Finding(
+            let finding = RunbookFinding(
                 .blocking, .title, line: label.line, message,
                 suggest: similar.count > 1 ? nil : .entry(of: "sections", key: row.drill, value: label.title))
             return Play(labels: [label], rows: [row], findings: [finding])
@@ -123,13 +123,13 @@ private struct Checker {
     }
 
     /// Asks about a drill that follows one numbered step, unless the settings have chosen that.
-    private func otherSteps(besides labels: [Label], of row: RecoveryMap.Row) -> [Finding] {
+    private func otherSteps(besides labels: [Label], of row: RecoveryMap.Row) -> [RunbookFinding] {
         let chosen = builder.rules.played
         guard chosen[row.drill] == nil, chosen[row.section] == nil, let label = labels.first,
             let steps = builder.sequences[label.line]
         else { return [] }
         return [
-            Finding(
+            RunbookFinding(
                 .question, .title, line: label.line,
                 "this is one of \(steps.count) numbered headings, and \(row.drill) follows no other; "
                     + "name all that it must follow under `sections`",
@@ -140,7 +140,7 @@ private struct Checker {
     private func missing(_ row: RecoveryMap.Row) -> SectionFinding {
         let nearest = builder.outline.nearestHeading(to: row.section)
         let hint = nearest.map { " (the nearest is \"\($0.title)\" at line \($0.line))" } ?? ""
-        let finding = Finding(
+        let finding = RunbookFinding(
             .blocking, .title, line: row.line,
             "\(runbook.path) has no section \"\(row.section)\"\(hint); make the two titles match, "
                 + "or name the heading under `sections`",
@@ -158,7 +158,7 @@ private struct Checker {
         if result.runs.contains(where: \.isEmpty) {
             let which = result.stepCount == 0 ? "" : " in one of its cases"
             result.add([
-                Finding(
+                RunbookFinding(
                     .undrillable, .doesNothing, line: result.line,
                     "there is no step to follow\(which); give it a shell block or an item")
             ])
@@ -186,7 +186,7 @@ private struct Checker {
         Dictionary(grouping: UnusedSettings(in: builder.outline, rules: builder.rules).problems, by: \.file)
             .sorted { $0.key < $1.key }.map { file, problems in
                 let findings = problems.map {
-                    Finding(.undrillable, .setting, line: $0.line ?? 1, $0.message)
+                    RunbookFinding(.undrillable, .setting, line: $0.line ?? 1, $0.message)
                 }.inOrder
                 return SectionFinding(
                     file: file, title: "(settings)", line: findings[0].line, drills: drills,
@@ -196,15 +196,15 @@ private struct Checker {
     }
 
     /// A note on the first heading whose prose is in no known language.
-    private func notUnderstood(_ labels: [Label]) -> [Finding] {
+    private func notUnderstood(_ labels: [Label]) -> [RunbookFinding] {
         let wording = builder.rules.wording
-        let notes = labels.compactMap { label -> Finding? in
+        let notes = labels.compactMap { label -> RunbookFinding? in
             let prose = builder.outline.prose.on(label.lines, by: \.line).filter { !$0.isTable }.prefix(40)
             let texts = prose.map { one in one.code.reduce(one.text) { $0.replacing($1, with: "") } }
             guard let first = prose.first, !wording.understands(texts.joined(separator: " ")) else {
                 return nil
             }
-            return Finding(
+            return RunbookFinding(
                 .note, .undecided, line: first.line,
                 "this prose was not understood, so warnings, alternatives and host names in it are "
                     + "not detected; read the plan carefully, or add its language under `words`")
@@ -218,7 +218,7 @@ private struct Checker {
         guard result.stepCount > 0 || !result.findings.isEmpty else { return [] }
         if map != nil, result.stepCount > 0 || !result.reasons.isEmpty {
             result.add([
-                Finding(.undrillable, .title, line: result.line, RunbookCheck.noDrill)
+                RunbookFinding(.undrillable, .title, line: result.line, RunbookCheck.noDrill)
             ])
         }
         return [result]
@@ -236,7 +236,7 @@ private struct Checker {
         }
         if let known = map?.flatMap(\.cases) {
             findings += named.filter { !known.contains($0.name) }.map { name, line in
-                Finding(
+                RunbookFinding(
                     .undrillable, .setting, line: line,
                     "`cases` names \"\(name)\", which the map does not have; it has "
                         + Set(drills.isEmpty ? known : cases).sorted().joined(separator: "; "))
@@ -264,13 +264,13 @@ private struct Checker {
 
     func preamble() -> [SectionFinding] {
         var findings = runbook.problemsBeforeSections.map {
-            Finding(.refused, .markdown, line: $0.line ?? 1, $0.message)
+            RunbookFinding(.refused, .markdown, line: $0.line ?? 1, $0.message)
         }
         findings += builder.plan.findings.on(0...(runbook.sections.first?.line ?? .max) - 1, by: \.line)
             .filter { $0.weight != .refused }
         if runbook.sections.isEmpty {
             findings.append(
-                Finding(.refused, .title, line: 1, "there is no heading; each disaster needs its own"))
+                RunbookFinding(.refused, .title, line: 1, "there is no heading; each disaster needs its own"))
         }
         guard !findings.isEmpty else { return [] }
         return [

@@ -20,7 +20,7 @@ public struct SectionFinding: Sendable, Hashable {
     /// The drills that play it, according to the map.
     public let drills: [String]
     /// All that was found, by line, notes included.
-    public package(set) var findings: [Finding]
+    public package(set) var findings: [RunbookFinding]
     var part = Part.section
     /// The cases, if they differ in their steps.
     var cases: [String] = []
@@ -34,7 +34,7 @@ public struct SectionFinding: Sendable, Hashable {
     var variables: Set<String> = []
 
     /// The kinds of findings that the settings accept, by line.
-    var accepted: [Int: Set<Finding.Kind>] = [:]
+    var accepted: [Int: Set<RunbookFinding.Kind>] = [:]
 
     /// The steps that any case plays.
     public var steps: [Step] {
@@ -55,7 +55,7 @@ public struct SectionFinding: Sendable, Hashable {
     public var reasons: [RunbookProblem] { problems { !$0.isNote } }
 
     /// Some of its findings, each with the file's name.
-    package func problems(where isMeant: (Finding) -> Bool) -> [RunbookProblem] {
+    package func problems(where isMeant: (RunbookFinding) -> Bool) -> [RunbookProblem] {
         findings.filter(isMeant).map { RunbookProblem(file: file, line: $0.line, message: $0.message) }
     }
 
@@ -72,19 +72,21 @@ public struct SectionFinding: Sendable, Hashable {
     }
 
     /// How much of each kind is not played; a kind of which all is played is left out.
-    var omissions: [(kind: Finding.Omission, count: Int)] {
-        Finding.Omission.allCases.map { kind in (kind, findings.count { $0.omission == kind }) }.filter {
+    var omissions: [(kind: RunbookFinding.Omission, count: Int)] {
+        RunbookFinding.Omission.allCases.map { kind in (kind, findings.count { $0.omission == kind }) }.filter
+        {
             $0.1 > 0
         }
     }
 
-    package mutating func add(_ more: [Finding]) {
+    package mutating func add(_ more: [RunbookFinding]) {
         let weighed = more.map { finding in
             guard finding.weight != .refused, accepted[finding.line]?.contains(finding.kind) == true else {
                 return finding
             }
             let what = finding.message.prefix { $0 != ";" }
-            return Finding(.note, finding.kind, line: finding.line, "\(what); the settings accept that")
+            return RunbookFinding(
+                .note, finding.kind, line: finding.line, "\(what); the settings accept that")
         }
         findings = (findings + weighed).inOrder
     }

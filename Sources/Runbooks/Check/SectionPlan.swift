@@ -25,7 +25,7 @@ struct SectionPlan {
         return ["\(location)  \(section.title)  \(verdict)"] + details.map { "    " + $0 }
     }
 
-    private static let leftOut: Set<Finding.Kind> = [.notRun, .inlineCommand, .proseStep]
+    private static let leftOut: Set<RunbookFinding.Kind> = [.notRun, .inlineCommand, .proseStep]
 
     private var verdict: String {
         let omitted = section.omissions.map { kind, count in
@@ -79,7 +79,7 @@ struct SectionPlan {
     }
 
     /// A line for each message, at the first line that has it.
-    private func eachOnce(_ findings: [Finding]) -> [String] {
+    private func eachOnce(_ findings: [RunbookFinding]) -> [String] {
         let lines = Dictionary(grouping: findings, by: \.message).mapValues { $0.map(\.line) }
         return findings.filter { lines[$0.message]?.first == $0.line }.map { finding in
             let others = lines[finding.message, default: []].dropFirst().map(String.init)

@@ -2,7 +2,7 @@ import Foundation
 
 /// Finds what would go wrong when the steps of one section run in a profile's sandbox.
 struct StepCheck {
-    private(set) var findings: [Finding] = []
+    private(set) var findings: [RunbookFinding] = []
     private let section: Section
     private let profile: CheckedProfile
     /// The functions and aliases that earlier steps have defined.
@@ -35,10 +35,11 @@ struct StepCheck {
     }
 
     private mutating func report(
-        _ kind: Finding.Kind, _ line: Int, _ message: String, suggest suggestion: Finding.Suggestion? = nil,
-        weight: Finding.Weight = .undrillable
+        _ kind: RunbookFinding.Kind, _ line: Int, _ message: String,
+        suggest suggestion: RunbookFinding.Suggestion? = nil,
+        weight: RunbookFinding.Weight = .undrillable
     ) {
-        findings.append(Finding(weight, kind, line: line, message, suggest: suggestion))
+        findings.append(RunbookFinding(weight, kind, line: line, message, suggest: suggestion))
     }
 
     private mutating func checkManual(_ step: Step, played: Set<String>) {
@@ -99,7 +100,8 @@ struct StepCheck {
         guard let watch = step.watch, !isLogin else { return }
         for change in AdaptedScript(block.script, watch: watch).changes {
             findings.append(
-                Finding(.note, .endless, line: block.firstLine + change.line, "this command \(change.words)"))
+                RunbookFinding(
+                    .note, .endless, line: block.firstLine + change.line, "this command \(change.words)"))
         }
     }
 
@@ -164,7 +166,7 @@ struct StepCheck {
         guard programs.has(program) == false else { return }
         let side = isOnMachine ? "on the machines" : "on the operator's side"
         let place = "on: \(profile.machineFiles?.machines(withProgram: call.name).only ?? "MACHINE")"
-        let (fix, suggestion): (String, Finding.Suggestion) =
+        let (fix, suggestion): (String, RunbookFinding.Suggestion) =
             if programs.has(call.name) == true {
                 (
                     "it is installed as `\(call.name)`, so map the path to that name under `values`",
@@ -187,7 +189,7 @@ struct StepCheck {
                 )
             }
         findings.append(
-            Finding(
+            RunbookFinding(
                 hasSourced && !program.has("/") ? .note : .undrillable, .missingProgram, line: line,
                 "`\(program)` is not \(side); \(fix)",
                 suggest: suggestion))
@@ -230,7 +232,7 @@ struct StepCheck {
             ? "`\(written)` is beside the runbook, but not in the sandbox; name it under `files`"
             : "`\(written)` is not beside the runbook; put it there, and name it under `files`"
         findings.append(
-            Finding(
+            RunbookFinding(
                 hasMoved ? .note : .undrillable, .missingProgram, line: line, message, suggest: .file(path)))
     }
 
@@ -310,7 +312,7 @@ struct StepCheck {
     }
 
     private mutating func reportHost(
-        _ host: String, line: Int, mayBeDownload: Bool = false, weight: Finding.Weight = .undrillable
+        _ host: String, line: Int, mayBeDownload: Bool = false, weight: RunbookFinding.Weight = .undrillable
     ) {
         let network = LabNetwork.isAddress(host) ? ", or name its network under `networks`" : ""
         let download =
@@ -328,7 +330,7 @@ struct StepCheck {
     ) {
         let text = script.text(command.range).quoted
         let words = command.words.map(\.text)
-        let never = Finding.Suggestion.rule(.command, line: line, "run: never")
+        let never = RunbookFinding.Suggestion.rule(.command, line: line, "run: never")
         if calls.contains(where: \.isEditor) {
             report(
                 .needsPerson, line,
@@ -363,7 +365,7 @@ struct StepCheck {
             )
         }
         guard step.watch == nil else { return }
-        let watch = Finding.Suggestion.setting("watch", "10s")
+        let watch = RunbookFinding.Suggestion.setting("watch", "10s")
         if command.backgroundEnd != nil {
             guard !script.commands.contains(where: { ["wait", "kill"].contains($0.words.first?.text) }) else {
                 return

@@ -35,7 +35,7 @@ public enum Suggestions {
     }
 
     static func entries(
-        for suggestion: Finding.Suggestion, in outline: Outline
+        for suggestion: RunbookFinding.Suggestion, in outline: Outline
     ) -> [(group: String, identity: String, text: String)] {
         switch suggestion {
         case .setting(let key, let value): return [("", key, "\(key): \(value)")]
@@ -56,7 +56,7 @@ public enum Suggestions {
 
     /// Whether a suggestion leaves out the last block with which a section changes anything.
     private static func switchesOff(
-        _ section: SectionFinding, by suggestion: Finding.Suggestion, in outline: Outline
+        _ section: SectionFinding, by suggestion: RunbookFinding.Suggestion, in outline: Outline
     ) -> Bool {
         guard case .rule(.block, let line, "run: never") = suggestion,
             let block = outline.blocks.on(line...line, by: \.line).first

@@ -2,7 +2,7 @@
 ///
 /// A setting that says whether a block is played answers it, and so does the mark of its item.
 struct Doubts {
-    private(set) var findings: [Finding] = []
+    private(set) var findings: [RunbookFinding] = []
     private let entries: [StepPlan.Entry]
     private let rules: RuleBook
 
@@ -42,7 +42,7 @@ struct Doubts {
         entries.first { $0.rule.on == nil } ?? entries.first
     }
 
-    private func usualWeight(isCertain: Bool) -> Finding.Weight {
+    private func usualWeight(isCertain: Bool) -> RunbookFinding.Weight {
         isCertain && rules.settings.reading == .wide ? .refused : .undrillable
     }
 
@@ -58,7 +58,7 @@ struct Doubts {
             let script = entry.step.block?.script ?? ""
             let isAboutIt =
                 remark.position == .leadIn || remark.quotes.isEmpty || script.has(anyOf: remark.quotes)
-            let (kind, weight): (Finding.Kind, Finding.Weight)
+            let (kind, weight): (RunbookFinding.Kind, RunbookFinding.Weight)
             if remark.warns(against: entry.step), isAboutIt {
                 kind = .doNotRun
                 weight = usualWeight(isCertain: remark.isCertain(.warning))
@@ -100,11 +100,12 @@ struct Doubts {
     }
 
     private mutating func report(
-        _ condition: Remark, about subject: StepRule.Subject, at line: Int, weight: Finding.Weight = .question
+        _ condition: Remark, about subject: StepRule.Subject, at line: Int,
+        weight: RunbookFinding.Weight = .question
     ) {
         let what = subject == .heading ? "what follows" : "the \(subject.rawValue)"
         findings.append(
-            Finding(
+            RunbookFinding(
                 weight, .alternative, line: line,
                 "\(what) runs whether or not \(condition.text.quoted) is true; "
                     + (weight == .note ? "`cases` can limit it" : "give it its `cases`, or set `run`"),
@@ -119,7 +120,7 @@ struct Doubts {
             let command = remark.subject.lowerBound
             guard !rules.rule(forCommandAt: command).decides else { continue }
             let isSecondVariant = variants.dropFirst().contains { $0.line == remark.line }
-            func ask(_ kind: Finding.Kind, by cue: Cue) {
+            func ask(_ kind: RunbookFinding.Kind, by cue: Cue) {
                 let weight = entry.rule.weight(ofDoubt: usualWeight(isCertain: remark.isCertain(cue)))
                 report(kind, remark.text, line: remark.line, weight: weight, about: .command, at: command)
             }
@@ -139,7 +140,7 @@ struct Doubts {
     }
 
     private mutating func report(
-        _ kind: Finding.Kind, _ words: String, line: Int, weight: Finding.Weight,
+        _ kind: RunbookFinding.Kind, _ words: String, line: Int, weight: RunbookFinding.Weight,
         about subject: StepRule.Subject,
         at subjectLine: Int
     ) {
@@ -150,7 +151,7 @@ struct Doubts {
             : "\(words.quoted) reads like an alternative, and would run after the one before it; "
                 + "give each its `cases`, or set `run: never` or `run: always`"
         findings.append(
-            Finding(
+            RunbookFinding(
                 weight, kind, line: line, message,
                 suggest: .rule(subject, line: subjectLine, kind == .doNotRun ? "run: never" : "cases: [CASE]")
             ))

@@ -5,7 +5,7 @@ struct FileContents {
     /// The beginnings of variables that a shell may have exported already, so that setting one is enough.
     private static let inherited = ["PATH", "KUBECONFIG", "VAULT_", "PG", "ANSIBLE_"]
 
-    func finding(for block: CodeBlock, typedAs script: ShellScript) -> Finding? {
+    func finding(for block: CodeBlock, typedAs script: ShellScript) -> RunbookFinding? {
         let commands = script.commands
         guard !commands.isEmpty, !script.writesFile,
             commands.allSatisfy({ $0.words.isEmpty || $0.words[0].text == "export" })
@@ -20,7 +20,7 @@ struct FileContents {
         } else {
             return nil
         }
-        return Finding(
+        return RunbookFinding(
             .question, .undecided, line: block.line,
             "this block only sets variables, \(reason); make the change with a command, or set `run`",
             suggest: .rule(.block, line: block.line, "run: never"))

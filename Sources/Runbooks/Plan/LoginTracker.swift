@@ -9,7 +9,7 @@ struct LoginTracker {
     }
 
     private(set) var steps: [Step] = []
-    private(set) var findings: [Finding] = []
+    private(set) var findings: [RunbookFinding] = []
     private let setting: ValueSetting
     private let isWide: Bool
     private let isStrict: Bool
@@ -63,7 +63,7 @@ struct LoginTracker {
                 rest = block.rest(from: offset)
             } else if entry.isQueries {
                 return findings.append(
-                    Finding(
+                    RunbookFinding(
                         .note, .notRun, line: block.firstLine, "not run: no database client is open here"))
             } else {
                 rest = typeIn(block, of: entry)
@@ -187,7 +187,7 @@ struct LoginTracker {
                 if promptHost != host {
                     let message =
                         "the prompt's `\(host)` is treated as the operator's side; if that is wrong, name it under `hosts`"
-                    findings.append(Finding(.note, .login, line: line, message))
+                    findings.append(RunbookFinding(.note, .login, line: line, message))
                 }
                 logins = []
                 current = []
@@ -205,7 +205,7 @@ struct LoginTracker {
         {
             let message =
                 "the prompt names `\(user)`, but no step has changed to that user; if that matters, set `on: \(user)@\(host)`"
-            findings.append(Finding(.note, .login, line: line, message))
+            findings.append(RunbookFinding(.note, .login, line: line, message))
         }
         // Root's own key is not the operator's, so root's prompt means the lab's user and `sudo`.
         guard prompt.isRoot, current.last?.block != nil else { return current }
@@ -240,7 +240,7 @@ struct LoginTracker {
             logins = [login] + entered
         } else if logins.isEmpty {
             findings.append(
-                Finding(
+                RunbookFinding(
                     .refused, .login, line: line,
                     "\(script.text(command.range).quoted) is typed on the operator's side, which has no other user; "
                         + "choose a machine with `on`", suggest: .rule(.block, line: line, "on: MACHINE"))
@@ -264,7 +264,7 @@ struct LoginTracker {
                 Login.isOne(command, in: script) || Program(command, in: script) != nil
             else { continue }
             findings.append(
-                Finding(
+                RunbookFinding(
                     .blocking, .login, line: line,
                     "\(script.text(command.range).quoted) has no command, so the next lines would run on the "
                         + "operator's side; set `reading: wide`", suggest: .setting("reading", "wide")))
@@ -280,7 +280,7 @@ struct LoginTracker {
                 continue
             }
             findings.append(
-                Finding(
+                RunbookFinding(
                     .refused, .needsPerson, line: line,
                     "\(script.text(command.range).quoted) opens a prompt, and the lines after it would not be typed "
                         + "there; give it its command as an argument, or set `run: never`",

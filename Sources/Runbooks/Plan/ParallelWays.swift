@@ -24,7 +24,7 @@ struct ParallelWays {
     /// Ways are close to each other, and a file may have thousands of headings.
     private static let reach = 8
 
-    private(set) var findings: [Finding] = []
+    private(set) var findings: [RunbookFinding] = []
     private let entries: [StepPlan.Entry]
     private let rules: RuleBook
 
@@ -110,7 +110,7 @@ struct ParallelWays {
 
     private mutating func ask(_ way: String, _ subject: StepRule.Subject, at line: Int, after first: String) {
         findings.append(
-            Finding(
+            RunbookFinding(
                 .question, .alternative, line: line,
                 "\(way) seems to be an alternative to \(first), but both would run; "
                     + "give each its `cases`, or set `run: never` or `run: always`",

@@ -1,6 +1,6 @@
 /// Asks where a command is typed, when words such as "On the master node" name a place that the command is not in.
 struct PlaceDoubts {
-    private(set) var findings: [Finding] = []
+    private(set) var findings: [RunbookFinding] = []
     /// The lines of the remarks that have been followed, or asked about.
     private var settled: Set<Int> = []
     /// The index of each remark's finding, by the remark's line, until a login follows it.
@@ -45,7 +45,7 @@ struct PlaceDoubts {
             let isWarning = remark.cues.needsLabName && !remark.quotesLogin
             asked[remark.line] = findings.count
             findings.append(
-                Finding(
+                RunbookFinding(
                     isCertain ? .blocking : isWarning ? .warning : .undrillable, .login, line: remark.line,
                     "\(remark.text.quoted) seems to name a machine, but line \(line) is typed \(logins.place); "
                         + "set `\(place)` or `on: operator`",
@@ -67,7 +67,7 @@ struct PlaceDoubts {
                 entry.prompts[line]?.host == nil, let earlier = ofRepository[words]
             else { continue }
             findings.append(
-                Finding(
+                RunbookFinding(
                     .question, .login, line: line,
                     "\(words.joined(separator: " ").quoted) is typed on \(host) here, but on the operator's side at line \(earlier); set `on: operator` or `on: \(host)`",
                     suggest: .rule(.block, line: entry.line, "on: operator")))
@@ -84,7 +84,7 @@ struct PlaceDoubts {
         let typed = (logins.compactMap(\.block) + entry.step.blocks).map(\.script).joined()
         guard !typed.has(anyOf: ["\(user)@", "sudo", "su ", "runuser"]) else { return }
         findings.append(
-            Finding(
+            RunbookFinding(
                 .note, .login, line: entry.line,
                 "the text names the user \(user), but this is typed as the one who logs in to \(host); `on: \(user)@\(host)` would change that",
                 suggest: .rule(.block, line: entry.line, "on: \(user)@\(host)")))

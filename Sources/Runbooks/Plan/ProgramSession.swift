@@ -7,7 +7,7 @@ struct ProgramSession {
     let index: Int
     /// Whether a person has done something else since it began.
     var isInterrupted = false
-    private(set) var findings: [Finding] = []
+    private(set) var findings: [RunbookFinding] = []
     private var step: Step
     private let opening: Block
     private let isStrict: Bool
@@ -31,7 +31,7 @@ struct ProgramSession {
         enter(program, at: opening.firstLine)
         guard program.isShell else { return }
         let message = "what follows is typed in the \(program.name) until `exit`, without a terminal"
-        findings.append(Finding(.note, .login, line: opening.firstLine, message))
+        findings.append(RunbookFinding(.note, .login, line: opening.firstLine, message))
     }
 
     /// Takes the lines of a block until the program is left.
@@ -98,7 +98,7 @@ struct ProgramSession {
             refuse(line, "\(text.quoted) needs a person, who cannot be simulated inside the \(program.name)")
         } else if program.name == "container", calls.first.map({ $0.isKubectl || $0.isDocker }) == true {
             findings.append(
-                Finding(
+                RunbookFinding(
                     .undrillable, .login, line: line,
                     "\(text.quoted) is typed in the container, with no `exit` since line \(opening.firstLine); "
                         + "if it is not meant for it, set `on: operator`",
@@ -136,7 +136,7 @@ struct ProgramSession {
 
     private mutating func refuse(_ line: Int, _ message: String) {
         findings.append(
-            Finding(
+            RunbookFinding(
                 .refused, .needsPerson, line: line,
                 "\(message); give the command to the program as an argument, or set `run: never`",
                 suggest: .rule(.command, line: line, "run: never")))

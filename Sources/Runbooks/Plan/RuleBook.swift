@@ -15,7 +15,7 @@ struct RuleBook: Sendable {
     private(set) var played: [String: [Label]] = [:]
     private(set) var placed: [Placed] = []
     /// Mistakes in comments; like others in the text, they stay with their section.
-    private(set) var findings: [Finding] = []
+    private(set) var findings: [RunbookFinding] = []
     private var parts: [Int: StepRule] = [:]
     private var commands: [Int: StepRule] = [:]
 
@@ -64,7 +64,7 @@ struct RuleBook: Sendable {
     }
 
     /// The kinds of findings that the rules accept, by line.
-    var accepted: [Int: Set<Finding.Kind>] {
+    var accepted: [Int: Set<RunbookFinding.Kind>] {
         placed.filter { !$0.rule.accept.isEmpty }.reduce(into: [:]) { all, one in
             for line in one.lines { all[line, default: []].formUnion(one.rule.accept) }
         }
@@ -119,7 +119,7 @@ struct RuleBook: Sendable {
             // A comment above a heading is in the section before, but it is the next one that would run without it.
             let line = outline.subject(of: directive)?.label?.line ?? directive.line
             findings.append(
-                Finding(
+                RunbookFinding(
                     .refused, .setting, line: line, "the comment at line \(directive.line): \(error.message)")
             )
         }

@@ -72,7 +72,7 @@ struct SectionBuilder: Sendable {
         findings += tracker.findings + tracker.steps.flatMap(\.blocks).flatMap(standIns)
         if name == nil, let line = firstChoice(in: labels) {
             findings.append(
-                Finding(
+                RunbookFinding(
                     .refused, .alternative, line: line,
                     "these steps depend on the case, but no case is selected"))
         }
@@ -97,7 +97,7 @@ struct SectionBuilder: Sendable {
         return beside.isEmpty ? text : text + "\n<!-- settings:\n\(beside.joined(separator: "\n"))\n-->\n"
     }
 
-    private func problems(of findings: some Sequence<Finding>) -> [RunbookProblem] {
+    private func problems(of findings: some Sequence<RunbookFinding>) -> [RunbookProblem] {
         findings.filter { $0.weight == .refused }.map {
             RunbookProblem(file: outline.name, line: $0.line, message: $0.message)
         }
@@ -121,10 +121,10 @@ struct SectionBuilder: Sendable {
         return entry
     }
 
-    private func standIns(in block: Block) -> [Finding] {
+    private func standIns(in block: Block) -> [RunbookFinding] {
         block.standIns(wording: rules.wording).map { text, line, likelihood in
             let isRefused = likelihood == .certain || likelihood == .likely && rules.settings.reading == .wide
-            return Finding(
+            return RunbookFinding(
                 isRefused ? .refused : likelihood == .slight ? .note : .undrillable, .placeholder, line: line,
                 Placeholder.unbound(text)
                     + (likelihood == .certain ? "" : ", or map it to itself if it is not a placeholder"),

@@ -19,7 +19,7 @@ struct StepPlan: Sendable {
     }
 
     private(set) var entries: [Entry] = []
-    private(set) var findings: [Finding] = []
+    private(set) var findings: [RunbookFinding] = []
     let siblings: [Siblings]
     private let outline: Outline
     private let rules: RuleBook
@@ -48,11 +48,13 @@ struct StepPlan: Sendable {
         findings += Doubts(about: entries, remarks: remarks, in: outline, rules: rules).findings
         noteParallelWays()
         findings += outline.preformatted.map {
-            Finding(
+            RunbookFinding(
                 omitting: .block, .notRun, line: $0,
                 "not run: an HTML `<pre>`; put it in a fence if it contains commands")
         }
-        findings += outline.problems.map { Finding(.refused, .markdown, line: $0.line ?? 1, $0.message) }
+        findings += outline.problems.map {
+            RunbookFinding(.refused, .markdown, line: $0.line ?? 1, $0.message)
+        }
         findings += StrayCommands(outline: outline, rules: rules).findings(
             besides: findings, played: entries.compactMap(\.step.block))
         findings += excludedCommands() + stepsWithoutCommands()
@@ -60,20 +62,20 @@ struct StepPlan: Sendable {
     }
 
     /// The standard reading refuses nothing that used to run; the wide one runs nothing that is in doubt.
-    private var doubt: Finding.Weight { isWide ? .refused : .undrillable }
+    private var doubt: RunbookFinding.Weight { isWide ? .refused : .undrillable }
 
     private mutating func report(
-        _ weight: Finding.Weight, _ kind: Finding.Kind, _ line: Int, _ message: String,
-        suggest suggestion: Finding.Suggestion? = nil
+        _ weight: RunbookFinding.Weight, _ kind: RunbookFinding.Kind, _ line: Int, _ message: String,
+        suggest suggestion: RunbookFinding.Suggestion? = nil
     ) {
-        findings.append(Finding(weight, kind, line: line, message, suggest: suggestion))
+        findings.append(RunbookFinding(weight, kind, line: line, message, suggest: suggestion))
     }
 
     private mutating func omit(
-        _ omission: Finding.Omission?, _ kind: Finding.Kind, _ line: Int, _ message: String,
-        suggest suggestion: Finding.Suggestion? = nil
+        _ omission: RunbookFinding.Omission?, _ kind: RunbookFinding.Kind, _ line: Int, _ message: String,
+        suggest suggestion: RunbookFinding.Suggestion? = nil
     ) {
-        findings.append(Finding(omitting: omission, kind, line: line, message, suggest: suggestion))
+        findings.append(RunbookFinding(omitting: omission, kind, line: line, message, suggest: suggestion))
     }
 
     private mutating func placeOnceRules() {
@@ -101,13 +103,13 @@ struct StepPlan: Sendable {
     }
 
     /// A note for each numbered title under which nothing is played, and nothing is noted either.
-    private func stepsWithoutCommands() -> [Finding] {
+    private func stepsWithoutCommands() -> [RunbookFinding] {
         let noted = findings.filter { $0.omission != nil }.inOrder
         func isPlayed(_ step: Label) -> Bool { !entries.on(step.lines, by: \.step.position).isEmpty }
         return siblings.flatMap(\.sequences).filter { $0.contains(where: isPlayed) }.joined().filter {
             !isPlayed($0) && noted.on($0.lines, by: \.line).isEmpty && !rules.rule(at: $0.line).decides
         }.map {
-            Finding(
+            RunbookFinding(
                 omitting: .step, .proseStep, line: $0.line, Self.withoutCommand($0.title),
                 suggest: .rule(.heading, line: $0.line, Self.manual))
         }
@@ -122,9 +124,9 @@ struct StepPlan: Sendable {
 
     // MARK: Blocks
 
-    private func excludedCommands() -> [Finding] {
+    private func excludedCommands() -> [RunbookFinding] {
         rules.placed.filter { $0.subject == .command && $0.rule.run == .never }.map {
-            Finding(omitting: .excluded, .notRun, line: $0.lines.lowerBound, Self.excluded)
+            RunbookFinding(omitting: .excluded, .notRun, line: $0.lines.lowerBound, Self.excluded)
         }
     }
 
@@ -189,11 +191,11 @@ struct StepPlan: Sendable {
             let message =
                 "not run: \(subject) may be a command or may be output; set `run: always` or `run: never`"
             let remarks = odd.filter { Vocabulary.isOutput(block.lines[$0]) }.map {
-                Finding.Suggestion.rule(.command, line: block.firstLine + $0, "run: never")
+                RunbookFinding.Suggestion.rule(.command, line: block.firstLine + $0, "run: never")
             }
             let hasCommands =
                 !odd.isEmpty || block.lines.allSatisfy { Vocabulary.mayBeCommand($0.trimmed) && $0.has(" -") }
-            let suggestion = Finding.Suggestion.several(
+            let suggestion = RunbookFinding.Suggestion.several(
                 [.rule(.block, line: block.line, hasCommands ? "run: always" : "run: never")] + remarks)
             if isWide {
                 report(.refused, .undecided, block.line, message, suggest: suggestion)
@@ -216,7 +218,7 @@ struct StepPlan: Sendable {
 
     /// Names what the standard reading would hand to bash although nobody types it.
     private mutating func questionLiteralReading(of block: CodeBlock, _ reading: BlockReading) {
-        let wide = Finding.Suggestion.setting("reading", "wide")
+        let wide = RunbookFinding.Suggestion.setting("reading", "wide")
         if let first = reading.prompts.keys.min() {
             report(
                 .undrillable, .prompt, block.firstLine + first,
@@ -235,7 +237,7 @@ struct StepPlan: Sendable {
     private mutating func question(_ block: CodeBlock, script: ShellScript, lines: [String], rule: StepRule) {
         if script.statements.isEmpty {
             let hasPrompts = lines.contains { Prompt(root: $0) != nil }
-            let weight: Finding.Weight =
+            let weight: RunbookFinding.Weight =
                 hasPrompts || !isWide ? .undrillable : rule.decides ? .note : .question
             report(
                 weight, .doesNothing, block.firstLine,

@@ -4,7 +4,7 @@ struct StrayCommands {
     let rules: RuleBook
 
     /// A note for each, unless a finding names its line already or a setting decides about it.
-    func findings(besides known: [Finding], played: [Block]) -> [Finding] {
+    func findings(besides known: [RunbookFinding], played: [Block]) -> [RunbookFinding] {
         let taken = Set(known.map(\.line) + outline.blocks.flatMap { $0.line...max($0.line, $0.lastLine) })
             .union(played.flatMap { $0.firstLine...max($0.firstLine, $0.lastLine) })
         return outline.source.lines.indices.map { $0 + 1 }.compactMap { line in
@@ -18,7 +18,7 @@ struct StrayCommands {
             }
             let remedy =
                 prose == nil ? "put it in a fence if it is a step" : "if it is a step, set `run: always`"
-            return Finding(
+            return RunbookFinding(
                 omitting: .instruction, .notRun, line: line,
                 "not run: \(command.quoted) is part of the text; \(remedy)",
                 suggest: prose.map { .rule(.prose, line: $0.line, "run: always") })

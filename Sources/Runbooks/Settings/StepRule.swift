@@ -25,7 +25,7 @@ struct StepRule: Sendable, Hashable {
 
     static let keys = ["run", "cases", "on", "manual", "watch", "accept", "once"]
     /// The findings in which the check may be wrong; the others have a setting that says what is meant.
-    private static let acceptable: [Finding.Kind] = [
+    private static let acceptable: [RunbookFinding.Kind] = [
         .missingProgram, .unknownHost, .unsetVariable, .needsPerson, .endless, .background, .syntax, .prompt,
         .login,
     ]
@@ -38,7 +38,7 @@ struct StepRule: Sendable, Hashable {
     var manual: ManualStep?
     var watch: Duration?
     /// The kinds of findings that are only notes here.
-    var accept: Set<Finding.Kind> = []
+    var accept: Set<RunbookFinding.Kind> = []
     /// Why an operator who starts over does not repeat it.
     var once: String?
 
@@ -46,7 +46,9 @@ struct StepRule: Sendable, Hashable {
     var decides: Bool { run != nil || cases != nil || manual != nil }
 
     /// What a doubt about playing this part weighs; before `schema: 4`, `on` answered it too.
-    func weight(ofDoubt usual: Finding.Weight) -> Finding.Weight { on == nil ? usual : .question }
+    func weight(ofDoubt usual: RunbookFinding.Weight) -> RunbookFinding.Weight {
+        on == nil ? usual : .question
+    }
 
     /// This rule, with whatever a rule about a smaller part says otherwise.
     func overridden(by inner: StepRule) -> StepRule {

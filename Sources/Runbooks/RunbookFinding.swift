@@ -1,5 +1,5 @@
 /// Something that the author of a runbook should know about one of its lines, with what to do about it.
-public struct Finding: Sendable, Hashable {
+public struct RunbookFinding: Sendable, Hashable {
     /// What a finding is about; the raw values are those of `--json`.
     public enum Kind: String, Sendable, CaseIterable {
         /// Broken Markdown, such as an unclosed fence.
@@ -131,9 +131,9 @@ public struct Finding: Sendable, Hashable {
     package var isLeftOut: Bool { omission != nil && omission != .excluded }
 }
 
-extension Sequence<Finding> {
+extension Sequence<RunbookFinding> {
     /// Each finding once, by line.
-    var inOrder: [Finding] { Set(self).sorted { ($0.line, $0.message) < ($1.line, $1.message) } }
+    var inOrder: [RunbookFinding] { Set(self).sorted { ($0.line, $0.message) < ($1.line, $1.message) } }
 }
 
 extension StringProtocol {

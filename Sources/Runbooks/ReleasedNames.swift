@@ -1,0 +1,3 @@
+/// The released name of ``RunbookFinding``.
+@available(*, deprecated, renamed: "RunbookFinding")
+public typealias Finding = RunbookFinding
