@@ -169,8 +169,11 @@ let package = Package(
         ),
         module("DrillComponents", ["LabInfrastructure", "LabComponents", "ManifestRuntime"]),
         module(
-            "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", yams],
-            python: ["components": ["watch_reads", "sites"]]),
+            "JobWatching", engineParts + ["DrillEngine", "DrillComponents"],
+            python: ["components": ["watch_reads"]]),
+        module(
+            "ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", "JobWatching", yams],
+            python: ["components": ["sites"]]),
         module("HostDoctor", ["DrillEngine", "DrillComponents", "ContainerProvider"]),
         module("DrillRunner", engineParts + ["DrillEngine", "DrillComponents"]),
         module(
@@ -179,7 +182,7 @@ let package = Package(
         module(
             "DrillKit",
             engineParts + [
-                "DrillEngine", "DrillComponents", "HostDoctor", "ProjectSetup", "ContainerProvider",
+                "DrillEngine", "DrillComponents", "HostDoctor", "JobWatching", "ContainerProvider",
                 "QEMUProvider",
                 subprocess,
             ]),
@@ -196,7 +199,8 @@ let package = Package(
             name: "drillctl",
             dependencies: [
                 "Runbooks", "Evidence", "Gate", "Ledger", "Report", "Boundary", "Machines", "Operator",
-                "DrillKit", "DrillComponents", "GameDay", "ProjectSetup", "keyless", argumentParser,
+                "DrillKit", "DrillComponents", "GameDay", "JobWatching", "ProjectSetup", "keyless",
+                argumentParser,
                 "DrillRunner", "LiveLab", "ContainerProvider", subprocess, system,
             ],
             swiftSettings: strict),
@@ -256,7 +260,7 @@ let package = Package(
             exclude: ["Golden"], swiftSettings: strict),
         tests("DrillEngine", engineParts + ["QEMUProvider"]),
         tests("DrillComponents", engineParts + ["DrillEngine", "ContainerProvider"]),
-        tests("ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", "Gate"]),
+        tests("ProjectSetup", engineParts + ["DrillEngine", "DrillComponents", "Gate", "JobWatching"]),
         tests("DrillKit", ["Runbooks", "Evidence", "Ledger", "Operator", "Machines", "Boundary"]),
     ],
     swiftLanguageModes: [.v6]

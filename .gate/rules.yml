@@ -36,6 +36,7 @@ rules:
       - "Sources/DrillManifest/**"
       - "Sources/DrillRunner/**"
       - "Sources/DrillTesting/**"
+      - "Sources/JobWatching/**"
       - "Sources/Judges/**"
       - "Sources/Questions/**"
       - "Sources/LabComponents/**"

@@ -1,5 +1,6 @@
 import Foundation
 import Runbooks
+import StrictYAML
 
 /// The texts of the files that `drillctl init` writes into `.gate/`.
 enum GateDraft {
@@ -68,7 +69,7 @@ enum GateDraft {
         )
         .filter { !aside.contains($0.replacing("/**", with: "")) }.sorted()
         let lab =
-            "  - paths: &lab \(ProjectDraft.list(tops))\n    classes: [ansible]\n    why: what builds the lab\n"
+            "  - paths: &lab \(YAMLText.list(tops))\n    classes: [ansible]\n    why: what builds the lab\n"
             + inChangedLines.map { rule(for: $0) }.joined()
             + inWholeFile.map { rule(for: $0, more: "    wholeFile: true\n") }.joined()
         return """
@@ -82,10 +83,10 @@ enum GateDraft {
                 classes: [recovery]
                 decided: true
                 why: the gate's configuration and the drills' checks
-              - paths: \(ProjectDraft.list(["drills/**", runbook]))
+              - paths: \(YAMLText.list(["drills/**", runbook]))
                 classes: [recovery]
                 why: the runbook and its drills
-            \(tops.isEmpty ? "" : lab)  - paths: \(ProjectDraft.list(harmless))
+            \(tops.isEmpty ? "" : lab)  - paths: \(YAMLText.list(harmless))
                 harmless: true
                 why: documentation
 

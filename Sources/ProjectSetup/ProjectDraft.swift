@@ -2,6 +2,7 @@ import DrillComponents
 import DrillManifest
 import Evidence
 import Foundation
+import StrictYAML
 
 /// The texts of the files that `drillctl init` writes for a repository.
 struct ProjectDraft {
@@ -94,7 +95,7 @@ struct ProjectDraft {
             \(playbooks)
 
             runbook:
-              path: \(Self.quoted(runbook))
+              path: \(YAMLText.quoted(runbook))
               reading: wide  # Whatever a person would type is a step, and not only fences marked `sh`.\(sequences)\(steps)
 
             # The lab is healthy when all of these exit with 0. They run on the operator's side, or with `on:` on a machine.
@@ -113,7 +114,7 @@ struct ProjectDraft {
     private var sequences: String {
         let entries = procedures.compactMap { own in
             let all = [prefaces[own[0]]].compactMap(\.self) + own
-            return all.count > 1 ? "\n    \(Self.quoted(own[0])): \(Self.list(all))" : nil
+            return all.count > 1 ? "\n    \(YAMLText.quoted(own[0])): \(YAMLText.list(all))" : nil
         }
         guard !entries.isEmpty else { return "" }
         return "\n  sections:  # These headings are one procedure. The key is its title in the map."
@@ -145,9 +146,9 @@ struct ProjectDraft {
         return """
             # What no sandbox may reach. An address here that is no machine's, such as a virtual one, gets a free one of the sandbox.
             production:
-              inventory: \(Self.quoted(inventory))
-              networks: \(Self.list(networks))\(remark)
-              names: \(Self.list((hosts.flatMap(\.aliases) + lab.servers.filter { !$0.isAddress }.map(\.host)).filter { $0.contains(".") }))
+              inventory: \(YAMLText.quoted(inventory))
+              networks: \(YAMLText.list(networks))\(remark)
+              names: \(YAMLText.list((hosts.flatMap(\.aliases) + lab.servers.filter { !$0.isAddress }.map(\.host)).filter { $0.contains(".") }))
             """
     }
 
@@ -157,9 +158,9 @@ struct ProjectDraft {
             let replaced = [host.address.flatMap { $0.contains(":") ? nil : $0 }, host.forwarded].compactMap(
                 \.self)
             let keys = [
-                host.aliases.isEmpty ? nil : "aliases: \(Self.list(host.aliases))",
+                host.aliases.isEmpty ? nil : "aliases: \(YAMLText.list(host.aliases))",
                 replaced.first.map {
-                    "replaces: \(replaced.count == 1 ? Self.quoted($0) : Self.list(replaced))"
+                    "replaces: \(replaced.count == 1 ? YAMLText.quoted($0) : YAMLText.list(replaced))"
                 }, size,
             ]
             return "  \(host.machine): {\(keys.compactMap(\.self).joined(separator: ", "))}"
@@ -178,7 +179,7 @@ struct ProjectDraft {
         let packages = InstalledPackages(by: lab.tasks)
         var lines = [
             "debian: \(lab.system.release)  # If you change it, change parity.yml too.",
-            "user: \(lab.users.count == 1 ? lab.users[0] : Self.list(lab.users))",
+            "user: \(lab.users.count == 1 ? lab.users[0] : YAMLText.list(lab.users))",
         ]
         if hasCluster { lines.append("disk: 16GiB") }
         lines.append(
@@ -187,7 +188,7 @@ struct ProjectDraft {
         let offers = packages.names.map {
             packages.withStandIns.contains($0) ? MissingPackages.standIns[$0] ?? $0 : $0
         }
-        lines.append("offers: \(Self.list(offers.distinct))")
+        lines.append("offers: \(YAMLText.list(offers.distinct))")
         lines += packages.unresolved.map { "# Add the packages that are named by a variable at \($0)" }
         // Both ends need these programs.
         let ofServers =
@@ -198,7 +199,7 @@ struct ProjectDraft {
             let system = lab.system.derivative.map { ", or \($0.name) comes with them" } ?? ""
             lines += [
                 "# Installed before the plays. Your modules need them\(system).",
-                "packages: \(Self.list(stock))",
+                "packages: \(YAMLText.list(stock))",
             ]
         }
         lines += packages.otherSources.map { "# The source at \($0) must be listed under `downloads`." }
@@ -217,17 +218,17 @@ struct ProjectDraft {
         lines +=
             found.wellKnown.isEmpty
             ? ["# downloads:", "#   hosts: [apt, github, pypi.org, files.pythonhosted.org]"]
-            : ["downloads:", "  hosts: \(Self.list(found.wellKnown))"]
+            : ["downloads:", "  hosts: \(YAMLText.list(found.wellKnown))"]
         if !others.isEmpty {
             lines.append(
-                "# Your plays also name these. Add those that are not production's: \(Self.list(others))")
+                "# Your plays also name these. Add those that are not production's: \(YAMLText.list(others))")
         }
         return lines.joined(separator: "\n")
     }
 
     private var ansible: String {
         func key(_ name: String, _ value: String?, else example: String) -> String {
-            value.map { "\(name): \(Self.quoted($0))" } ?? "# \(name): \(example)"
+            value.map { "\(name): \(YAMLText.quoted($0))" } ?? "# \(name): \(example)"
         }
         let forKernels = lab.tasks.filter { $0.kernelWork != nil }.map(\.label).distinct
         let lockouts = lab.tasks.filter { $0.locksOut(lab.users) }.map(\.label).distinct
@@ -235,7 +236,7 @@ struct ProjectDraft {
         var lines = [
             key("version", lab.ansible.version, else: "2.19.15")
                 + "  # Of ansible-core. Without it the host's is used.",
-            "pip: \(Self.list(pip))  # Python packages that your plays need on the operator's side."
+            "pip: \(YAMLText.list(pip))  # Python packages that your plays need on the operator's side."
                 + (pip.first?.hasPrefix("ansible") == true ? " `ansible` has the common collections." : ""),
             key("config", lab.configuration, else: "ansible.cfg"),
             key("requirements", lab.project.requirements.first, else: "requirements.yml"),
@@ -245,11 +246,11 @@ struct ProjectDraft {
         if !preparation.replaced.isEmpty {
             lines.append("# \(preparationFile) takes the place of \(preparation.replaced.inWords).")
         }
-        if !leftOut.isEmpty { lines.append("leaveOut: \(Self.list(leftOut))") }
+        if !leftOut.isEmpty { lines.append("leaveOut: \(YAMLText.list(leftOut))") }
         if !forKernels.isEmpty, !needsVMs {
             lines.append(
                 "# These tasks need a kernel. Leave them out, or run on VMs with `needs: [own-kernel]`.")
-            lines.append("# leaveOut: \(Self.list(leftOut + forKernels))")
+            lines.append("# leaveOut: \(YAMLText.list(leftOut + forKernels))")
         }
         return Self.mapping("ansible", lines)
     }
@@ -259,7 +260,7 @@ struct ProjectDraft {
         let others = lab.playbooks.others
         let found = others.isEmpty ? "None was found" : "Found: \(others.joined(separator: ", "))"
         let todo = "TODO: the playbooks that build the lab, in their order. \(found)"
-        var lines = ["playbook: \(chosen.isEmpty ? Self.quoted(todo) : Self.list(chosen))"]
+        var lines = ["playbook: \(chosen.isEmpty ? YAMLText.quoted(todo) : YAMLText.list(chosen))"]
         if !chosen.isEmpty, !others.isEmpty { lines.append("# Also found: \(others.inWords)") }
         lines.append(
             "\(lab.secrets.isEmpty ? "# " : "")vars: \(standInsFile)  # Values in place of the secrets that Ansible Vault holds."
@@ -284,7 +285,7 @@ struct ProjectDraft {
             # How the sandbox differs from production. Every verdict repeats this.
             components:
               - component: machines
-                prod: \(Self.quoted("the hosts of \(lab.inventory.path)" + (system.map { ", with \($0)" } ?? "")))
+                prod: \(YAMLText.quoted("the hosts of \(lab.inventory.path)" + (system.map { ", with \($0)" } ?? "")))
                 kind: substitution
                 here: {name: Debian machines in a sandbox, version: \(lab.system.release), observe: '\(Self.printsRelease)'}
                 reason: a drill must not touch the real ones
@@ -331,11 +332,4 @@ struct ProjectDraft {
            ```
 
         """
-
-    static func list(_ texts: [String]) -> String { "[\(texts.map(quoted).joined(separator: ", "))]" }
-
-    static func quoted(_ text: String) -> String {
-        text.wholeMatch(of: /[A-Za-z0-9_.\/][A-Za-z0-9_.\/-]*/) != nil
-            ? text : "'\(text.replacing("'", with: "''").replacing("\n", with: " "))'"
-    }
 }

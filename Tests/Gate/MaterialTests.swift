@@ -13,7 +13,7 @@ import Testing
         "DrillManifest",
         "QEMUProvider", "ContainerProvider", "DrillEngine", "DrillComponents", "DrillRunner", "Surveys",
         "Basics", "HostDoctor", "Python", "CCrypto", "Judges", "LabTools", "prefetch",
-        "LabInfrastructure", "LabComponents", "ManifestRuntime", "Questions",
+        "LabInfrastructure", "LabComponents", "ManifestRuntime", "Questions", "JobWatching",
     ]
     private static let lab = ProfileMaterials(profile: "lab", hasManifest: false)
     private static let sources = CorpusEntry.folder.deletingLastPathComponent().deletingLastPathComponent()

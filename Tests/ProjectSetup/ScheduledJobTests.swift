@@ -1,5 +1,6 @@
 import Testing
 
+@testable import JobWatching
 @testable import ProjectSetup
 
 struct ScheduledJobTests {

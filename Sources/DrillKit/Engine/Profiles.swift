@@ -1,8 +1,8 @@
 import ContainerProvider
 import DrillComponents
 public import Foundation
+import JobWatching
 public import Machines
-import ProjectSetup
 import QEMUProvider
 import StrictYAML
 

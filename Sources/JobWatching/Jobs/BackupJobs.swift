@@ -1,17 +1,17 @@
 import Basics
-import DrillComponents
-import DrillEngine
+package import DrillComponents
+package import DrillEngine
 import Foundation
 import Machines
 import Runbooks
 import Surveys
 
 /// The scheduled jobs of a scratch lab, with what each was seen to read and to write.
-struct BackupJobs {
-    struct Job {
-        let scheduled: ScheduledJob
+package struct BackupJobs {
+    package struct Job {
+        package let scheduled: ScheduledJob
         /// The files that it has written, and the files of data that it has read, by their machines.
-        var files: [String: Set<String>] = [:], read: [String: Set<String>] = [:]
+        package var files: [String: Set<String>] = [:], read: [String: Set<String>] = [:]
         /// The databases in one file that were first read once it had started a service again, which may have done that.
         var perhapsRead: [String: Set<String>] = [:]
         /// The labels of the databases that it has read through their servers.
@@ -20,9 +20,9 @@ struct BackupJobs {
         var listed: [String: Set<String>] = [:]
         var writesObjects = false
         /// Where it has left a copy: machines, a bucket, or the operator's side.
-        var places: [String] = []
+        package var places: [String] = []
         /// The earlier jobs whose files it has read, as one does that uploads a dump.
-        var sources: Set<Int> = []
+        package var sources: Set<Int> = []
 
         /// Whether it has made a base backup of PostgreSQL, which reads only a few files if it is incremental.
         var isBaseBackup: Bool { files.values.joined().contains { $0.fileName.hasPrefix("backup_label") } }
@@ -34,7 +34,7 @@ struct BackupJobs {
     private(set) var failures: [Int: NotYet] = [:]
     /// What they have written that may be a copy, by machines.
     private(set) var newCopies: [String: Set<String>] = [:]
-    private(set) var coverage: DataCoverage
+    package private(set) var coverage: DataCoverage
     private let lab: RunningLab, sandbox: Sandbox, survey: LabSurvey
 
     private static let notBackups = [
@@ -43,7 +43,7 @@ struct BackupJobs {
     ]
 
     /// Runs each job once, and the backups of the drills.
-    init(
+    package init(
         in scratch: ScratchLab, of profile: ManifestProfile, stores: [FoundData], byHand: [ScheduledJob] = []
     ) async throws {
         let sandbox = scratch.system.sandbox
@@ -183,7 +183,9 @@ struct BackupJobs {
     }
 
     /// The files that any of them has written, by their machines.
-    var files: [String: Set<String>] { jobs.values.reduce(into: [:]) { $0.merge($1.files) { $0.union($1) } } }
+    package var files: [String: Set<String>] {
+        jobs.values.reduce(into: [:]) { $0.merge($1.files) { $0.union($1) } }
+    }
 
     /// The numbers of the jobs that a section needs, each with the sentence that says why.
     ///
@@ -191,7 +193,7 @@ struct BackupJobs {
     ///   - reads: What the section has read.
     ///   - stores: The label of a store that has gone back to the time of a job, by that job.
     ///   - hasPutBackFiles: Whether the section must have got some data from somewhere.
-    func needed(reads: [Int: String], stores: [Int: String], hasPutBackFiles: Bool) -> [Int: String] {
+    package func needed(reads: [Int: String], stores: [Int: String], hasPutBackFiles: Bool) -> [Int: String] {
         // A file that a scheduled job writes too needs no backup by hand.
         let scheduled = Set(reads.filter { jobs[$0.key]?.scheduled.listed != nil }.values)
         let reads = reads.filter { jobs[$0]?.scheduled.listed != nil || !scheduled.contains($1) }
@@ -217,7 +219,7 @@ struct BackupJobs {
     }
 
     /// For each job of which files have been read, and not written, one of them.
-    func sources(of events: FileReads.Events) -> [Int: String] {
+    package func sources(of events: FileReads.Events) -> [Int: String] {
         jobs.compactMapValues { job in
             var used = job
             for (machine, own) in job.files {
@@ -226,18 +228,5 @@ struct BackupJobs {
             }
             return possibleCopies(of: used).values.joined().max() ?? used.files.values.joined().max()
         }
-    }
-}
-
-extension DataCoverage {
-    /// The lines of a case's `backup`, for some jobs with the sentences that say why they are needed.
-    func backupKey(_ needed: [Int: String]) -> [String] {
-        let inOrder = needed.sorted(by: <)
-        let steps = inOrder.compactMap { jobs[$0.key]?.scheduled.yaml }.reduce(into: [String]()) {
-            if $0.last != $1 { $0.append($1) }
-        }
-        return DraftedDrill.key(
-            "backup", steps,
-            because: inOrder.map(\.value).distinct.joined(separator: " "))
     }
 }

@@ -1,28 +1,28 @@
-import DrillComponents
-package import DrillEngine
+package import DrillComponents
+import DrillEngine
 import DrillManifest
 package import Evidence
 import Foundation
 import Ledger
 import Machines
-import Surveys
+package import Surveys
 
 /// Makes the table of all data from what the jobs of a scratch lab have done, and from verdicts.
-struct DataCoverage {
-    let data: LabData
-    let jobs: [Int: BackupJobs.Job]
+package struct DataCoverage {
+    package let data: LabData
+    package let jobs: [Int: BackupJobs.Job]
     /// The files that were read while no job ran, by their machines.
     var alwaysRead: [String: Set<String>] = [:]
     /// The databases of which it is known how often they were read, by their labels.
     var counted: Set<String> = []
     var remarks: [String] = []
     /// The jobs that never run or fail, each with the reason.
-    var idleJobs: [String] = []
+    package var idleJobs: [String] = []
     /// The job from whose backup a section has put a part back, by the label of that part.
-    var restoredFrom: [String: Int] = [:]
+    package var restoredFrom: [String: Int] = [:]
 
     /// The jobs that have read a part and made a copy, and whether they have read all of it.
-    func savers(of part: LabData.Part) -> (jobs: [Int], isWhole: Bool) {
+    package func savers(of part: LabData.Part) -> (jobs: [Int], isWhole: Bool) {
         let members = members(of: part)
         let read = jobs.filter { !$1.places.isEmpty }.mapValues { job in
             members.indices.filter { job.read[members[$0].machine]?.contains(members[$0].path) == true }
@@ -61,14 +61,14 @@ struct DataCoverage {
     }
 
     /// Some jobs, with the later ones that carry their files on.
-    func withCarriers(_ first: [Int]) -> [Int] {
+    package func withCarriers(_ first: [Int]) -> [Int] {
         jobs.sorted { $0.key < $1.key }.reduce(into: first) { chain, next in
             if !next.value.sources.isDisjoint(with: chain) { chain.append(next.key) }
         }.distinct
     }
 
     /// - Parameter verdicts: The newest of each case.
-    func table(of profile: ManifestProfile, verdicts: [Verdict]) -> DataTable {
+    package func table(of profile: ManifestProfile, verdicts: [Verdict]) -> DataTable {
         let cases = profile.caseOutlines
         var rows = [DataTable.Row]()
         var unused = [String]()
@@ -186,41 +186,5 @@ extension LabData.Part {
         let all = files.flatMap { file in file.members.sorted().map { (file.machine, $0) } }
         return all.enumerated().filter { $0 % (1 + all.count / 2000) == 0 || $1.1.hasSuffix("/pg_control") }
             .map(\.element)
-    }
-}
-
-extension DataTable {
-    /// Runs the jobs of a lab in a scratch sandbox; nil for a lab without a manifest.
-    ///
-    /// Nothing depends on the table, so it has only a remark if that fails.
-    package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable?
-    {
-        guard let profile = environment.profile as? ManifestProfile else { return nil }
-        var coverage: DataCoverage?
-        do {
-            try await ScratchLab.with(environment.prepare()) { scratch in
-                // A job cannot be seen to save a store that is empty.
-                let clients = try LedgerClients(
-                    in: scratch.system.sandbox,
-                    journal: URL(filePath: scratch.system.sandbox.log("first-writes")),
-                    epoch: Monotonic.nanoseconds, stores: scratch.system.stores)
-                try? await clients.begin()
-                try? await clients.end()
-                let lab = RunningLab(try profile.testbed(in: scratch.system.sandbox), of: profile)
-                let stores =
-                    try await profile.manifest.base == nil
-                    ? StoreSearch(survey: scratch.survey(), machines: lab.machines).candidates
-                    : TriedCluster(lab).contents.data
-                coverage = try await BackupJobs(in: scratch, of: profile, stores: stores.filter(\.isInServer))
-                    .coverage
-            }
-        } catch  where !Task.isCancelled {
-            return DataTable(
-                profile: profile.name, rows: [],
-                remarks: [
-                    "The lab's data is not known, since no scratch sandbox could be read. Try `drillctl up`."
-                ])
-        }
-        return coverage?.table(of: profile, verdicts: verdicts)
     }
 }

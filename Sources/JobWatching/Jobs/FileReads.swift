@@ -1,11 +1,11 @@
 import DrillComponents
 
 /// Sees which of some files are read in a scratch lab.
-struct FileReads {
+package struct FileReads {
     /// Files by their machines.
-    struct Events {
-        let read: [String: Set<String>]
-        let written: [String: Set<String>]
+    package struct Events {
+        package let read: [String: Set<String>]
+        package let written: [String: Set<String>]
         /// Those that were first read after a unit or a container had been started again.
         let readAfterRestart: [String: Set<String>]
         /// The folders of these files that were listed.
@@ -18,7 +18,7 @@ struct FileReads {
     private let machines: [String]
 
     /// Begins to watch some files, by their machines, and ends an earlier watch there.
-    init(of files: [String: Set<String>], in lab: RunningLab) async throws {
+    package init(of files: [String: Set<String>], in lab: RunningLab) async throws {
         self.lab = lab
         machines = files.filter { !$1.isEmpty }.map(\.key)
         let program = String(decoding: PackageResources.watch_reads_py, as: UTF8.self)
@@ -33,7 +33,7 @@ struct FileReads {
         }
     }
 
-    func end() async throws -> Events {
+    package func end() async throws -> Events {
         let events = try await lab.lines(on: machines) { _ in
             "systemctl stop drill-reads && cat \(Self.log) || true"
         }

@@ -62,7 +62,7 @@ package struct LabJobs: ScheduledJobs {
     /// A store in each database of a server, whose count of reads shows a dump.
     private func countedStores(in lab: RunningLab, survey: LabSurvey) async throws -> [FoundData] {
         let hasPods = survey.items(.database).contains { $0.about["where"]?.hasPrefix("in pod") == true }
-        let pods = hasPods ? (try? await TriedCluster.pods(in: lab)) ?? [] : []
+        let pods = hasPods ? (try? await ClusterObjects.read("pods", in: lab).pods) ?? [] : []
         let stores = StoreSearch(survey: survey, machines: lab.machines, pods: pods).candidates.filter(
             \.isInServer)
         // A store that the clients have used must get no record that they have not sent.

@@ -2,11 +2,12 @@ import Basics
 import DrillComponents
 import DrillEngine
 import Foundation
-import Runbooks
+package import Runbooks
+import StrictYAML
 import Surveys
 
 /// A cron job, a timer or a CronJob of a lab, or a command with which a drill takes its backup.
-struct ScheduledJob {
+package struct ScheduledJob {
     /// A job as `jobs.py` lists it.
     struct Listed: Decodable {
         let name: String
@@ -31,13 +32,13 @@ struct ScheduledJob {
     /// What starts it.
     let command: LabCommand
     /// The action that does the same.
-    let yaml: String
+    package let yaml: String
     /// How a table names it.
-    let name: String
+    package let name: String
     /// Nil if nothing schedules it.
     private(set) var listed: Listed?
     /// What is followed in the place of its command.
-    private(set) var section: Section?
+    package private(set) var section: Section?
     /// Why it is not known when it fires; nil if that is known.
     private(set) var unreadSchedule: String?
 
@@ -157,14 +158,14 @@ struct ScheduledJob {
 }
 
 extension ScheduledJob {
-    init(_ command: LabCommand) {
+    package init(_ command: LabCommand) {
         self.init(command: command, yaml: command.yaml, name: Self.name(of: command.script) ?? "a script")
     }
 
-    init(_ section: Section) {
+    package init(_ section: Section) {
         self.init(
             command: LabCommand(""),
-            yaml: "{use: section.follow, section: \(ProjectDraft.quoted(section.title))}",
+            yaml: "{use: section.follow, section: \(YAMLText.quoted(section.title))}",
             name: "\"\(section.title)\"", section: section)
     }
 
@@ -174,7 +175,7 @@ extension ScheduledJob {
         name = Self.name(of: job.command) ?? job.name
         if let machine {
             command = LabCommand(JobRun.script(starting: job.name), on: machine)
-            yaml = "{use: job.run, on: \(machine), job: \(ProjectDraft.quoted(job.name))}"
+            yaml = "{use: job.run, on: \(machine), job: \(YAMLText.quoted(job.name))}"
         } else {
             command = LabCommand(CronJobRun(job.name).script)
             yaml = "{use: cronjob.run, cronJob: \(job.name)}"
@@ -182,5 +183,5 @@ extension ScheduledJob {
     }
 
     /// Its whole name, with its machine.
-    var title: String { "`\(listed?.name ?? name)`" + (command.machine.map { " on \($0)" } ?? "") }
+    package var title: String { "`\(listed?.name ?? name)`" + (command.machine.map { " on \($0)" } ?? "") }
 }

@@ -1,16 +1,17 @@
-import DrillComponents
+package import DrillComponents
 import Runbooks
-import Surveys
+import StrictYAML
+package import Surveys
 
 /// A database or a data folder of a running lab.
-struct FoundData: Sendable {
-    var store: MachineStore
+package struct FoundData: Sendable {
+    package var store: MachineStore
     /// The store's name in the manifest.
-    var name: String
+    package var name: String
     /// The claims in which it is kept.
-    var claims: [String] = []
+    package var claims: [String] = []
 
-    init(
+    package init(
         _ kind: MachineStore.Kind, _ name: String, in place: MachineStore.Place, _ settings: [String: String?]
     ) {
         store = MachineStore(kind, in: place, settings)
@@ -31,40 +32,40 @@ struct FoundData: Sendable {
         }
     }
 
-    var label: String {
+    package var label: String {
         "\(store.settings["path"] ?? name) \(store.machine == nil ? "in" : "on") \(store.whereabouts)"
     }
     /// The namespace of its pod or claim, or its machine.
     var namespace: String { String(store.whereabouts.prefix { $0 != "/" }) }
 
-    var yaml: String {
+    package var yaml: String {
         let place =
             store.replicas.isEmpty
-            ? store.whereabouts : ProjectDraft.list([store.whereabouts] + store.replicas)
+            ? store.whereabouts : YAMLText.list([store.whereabouts] + store.replicas)
         return "{use: \(store.kind.rawValue), \(keys(at: place))}"
     }
-    var deletion: String { "{use: data.delete, kind: \(store.kind.rawValue), \(keys)}" }
+    package var deletion: String { "{use: data.delete, kind: \(store.kind.rawValue), \(keys)}" }
 
-    var drop: String { "{use: database.drop, kind: \(store.kind.rawValue), \(keys)}" }
+    package var drop: String { "{use: database.drop, kind: \(store.kind.rawValue), \(keys)}" }
 
     private var keys: String { keys(at: store.whereabouts) }
 
     private func keys(at place: String) -> String {
         "\(store.place.entry.key): \(place)"
             + store.kind.keys.compactMap { key in
-                store.settings[key].map { ", \(key): \(ProjectDraft.quoted($0))" }
+                store.settings[key].map { ", \(key): \(YAMLText.quoted($0))" }
             }.joined()
     }
 
     /// Whether it is one of the databases of a server.
-    var isInServer: Bool { [.postgres, .mariadb].contains(store.kind) }
+    package var isInServer: Bool { [.postgres, .mariadb].contains(store.kind) }
 
     /// Whether it is the store in a database of a server, or in Redis.
-    func `is`(_ part: LabData.Part) -> Bool {
+    package func `is`(_ part: LabData.Part) -> Bool {
         part.server.map(isServed) == true && part.database == store.settings["database"]
     }
 
-    func isServed(by server: LabSurvey.Item) -> Bool {
+    package func isServed(by server: LabSurvey.Item) -> Bool {
         guard server.name.lowercased().hasPrefix(store.kind.rawValue) else { return false }
         let home = server.about["where", default: ""]
         guard let machine = store.machine else { return home.hasPrefix("in pod \(namespace)/") }

@@ -1,25 +1,25 @@
 import Boundary
-import DrillComponents
-import DrillEngine
+package import DrillComponents
+package import DrillEngine
 import DrillManifest
 import Foundation
 import Machines
 import Runbooks
-import Surveys
+package import Surveys
 
 /// A lab on which `init` tries what it is about to write.
-struct RunningLab: Sendable {
-    let id: String
-    let machines: [String]
+package struct RunningLab: Sendable {
+    package let id: String
+    package let machines: [String]
     /// Nil for a lab of another process.
-    private(set) var testbed: Testbed?
+    package private(set) var testbed: Testbed?
     /// False for the machines of a build that has failed and was continued, which have never been rebooted.
-    private(set) var hasBooted = true
+    package private(set) var hasBooted = true
     private let execute:
         @Sendable (_ words: [String], _ machine: String?, _ input: String) async throws -> String
 
     /// The lab that is up for a profile; nil if there is none.
-    init?(of profile: ManifestProfile) throws {
+    package init?(of profile: ManifestProfile) throws {
         let labs = SandboxRoll(runs: try RunFolders.open()).labs.filter {
             $0.record?.project == profile.manifest.files.folder
         }
@@ -44,7 +44,7 @@ struct RunningLab: Sendable {
     }
 
     /// A sandbox of this process.
-    init(_ testbed: Testbed, of profile: ManifestProfile) {
+    package init(_ testbed: Testbed, of profile: ManifestProfile) {
         self.testbed = testbed
         id = "\(testbed.sandbox.id)"
         machines = profile.manifest.machines.map(\.name)
@@ -67,16 +67,18 @@ struct RunningLab: Sendable {
     ///
     /// - Throws: `NotYet` with its last words if it fails.
     @discardableResult
-    func output(of command: LabCommand, input: String = "") async throws -> String {
+    package func output(of command: LabCommand, input: String = "") async throws -> String {
         try await execute(["bash", "-euo", "pipefail", "-c", command.script], command.machine, input)
     }
 
-    func lines(of command: LabCommand, input: String = "") async throws -> [String] {
+    package func lines(of command: LabCommand, input: String = "") async throws -> [String] {
         try await output(of: command, input: input).split(separator: "\n").map(String.init)
     }
 
     /// What a script prints on each of some machines, which run it at the same time.
-    func lines(on machines: [String], input: [String: String] = [:], of script: (_ machine: String) -> String)
+    package func lines(
+        on machines: [String], input: [String: String] = [:], of script: (_ machine: String) -> String
+    )
         async throws -> [String: [String]]
     {
         try await withThrowingTaskGroup(of: [String: [String]].self) { group in
@@ -90,13 +92,13 @@ struct RunningLab: Sendable {
         }
     }
 
-    func succeeds(_ command: LabCommand) async throws -> Bool {
+    package func succeeds(_ command: LabCommand) async throws -> Bool {
         do { try await output(of: command) } catch is NotYet { return false }
         return true
     }
 
     /// Whether a command succeeds before the time is over.
-    func succeeds(_ command: LabCommand, within timeout: Duration) async throws -> Bool {
+    package func succeeds(_ command: LabCommand, within timeout: Duration) async throws -> Bool {
         let printed = try? await eventually(command.script, within: timeout, every: .seconds(1)) {
             try await output(of: command)
         }
@@ -108,14 +110,15 @@ struct RunningLab: Sendable {
 
     /// Runs one of a store's scripts.
     @discardableResult
-    func run(_ script: String, of store: MachineStore, record number: Int = 0) async throws -> String {
+    package func run(_ script: String, of store: MachineStore, record number: Int = 0) async throws -> String
+    {
         let command = LabCommand("set -- \(number); \(store.script(script))", on: store.machine)
         return try await output(of: command, input: script == store.write ? "\(Self.record)\n" : "")
     }
 
     /// Writes a record with a number to some stores, and returns those that have taken it.
     @discardableResult
-    func write(_ number: Int, to stores: [FoundData]) async -> [FoundData] {
+    package func write(_ number: Int, to stores: [FoundData]) async -> [FoundData] {
         var written: [FoundData] = []
         for one in stores where (try? await run(one.store.write, of: one.store, record: number)) != nil {
             written.append(one)
@@ -124,7 +127,7 @@ struct RunningLab: Sendable {
     }
 
     /// The highest number of a store's records; nil if it has none, or does not answer.
-    func lastRecord(of store: MachineStore) async -> Int? {
+    package func lastRecord(of store: MachineStore) async -> Int? {
         try? await run(store.readAll, of: store).split(separator: "\n").compactMap {
             Int($0.prefix(while: \.isNumber))
         }.max()
@@ -148,7 +151,7 @@ struct RunningLab: Sendable {
     }
 
     /// Reads all machines once they have booted.
-    func survey(
+    package func survey(
         with readers: [SurveyRequest.Reader] = [
             .units, .ports, .containers, .postgres, .mariadb, .redis, .etcd, .programs, .folders, .sqlite,
             .files,
@@ -176,20 +179,4 @@ struct RunningLab: Sendable {
         let json = try await output(of: command, input: request.input())
         return try JSONDecoder().decode(LabSurvey.self, from: Data(json.utf8))
     }
-}
-
-/// A `run:` line of a manifest.
-struct LabCommand: Sendable {
-    let script: String
-    /// Nil for the operator's side.
-    let machine: String?
-
-    init(_ script: String, on machine: String? = nil) {
-        self.script = script
-        self.machine = machine
-    }
-
-    var negated: LabCommand { LabCommand("! \(script)", on: machine) }
-    var yaml: String { "{\(keys)}" }
-    var keys: String { (machine.map { "on: \($0), " } ?? "") + "run: \(ProjectDraft.quoted(script))" }
 }

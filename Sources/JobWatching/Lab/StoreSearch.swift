@@ -2,34 +2,41 @@ import Basics
 import DrillComponents
 import DrillEngine
 import Runbooks
-import Surveys
+package import Surveys
 
 /// Finds a store for each database and each data folder of a survey, on machines and in pods, and tries it.
-struct StoreSearch {
+package struct StoreSearch {
     /// A running pod; names are `NAMESPACE/NAME`.
-    struct Pod: Decodable {
-        let name: String
+    package struct Pod: Decodable {
+        package let name: String
         /// What `kubectl exec` takes also after the pod was replaced.
         let workload: String
         let containers: [String]
         let claims: [String]
     }
 
-    let survey: LabSurvey
-    let machines: [String]
-    var pods: [Pod] = []
+    package let survey: LabSurvey
+    package let machines: [String]
+    package let pods: [Pod]
 
-    /// Adds the stores that work, and names the data that has none.
-    func fill(_ contents: inout LabContents, tryingIn lab: RunningLab) async throws {
-        contents.gaps += survey.unread.map { "\($0) could not be read" }
-        contents.gaps += databases.filter { !machines.contains($0.place) && home(of: $0) == nil }.map {
+    package init(survey: LabSurvey, machines: [String], pods: [Pod] = []) {
+        self.survey = survey
+        self.machines = machines
+        self.pods = pods
+    }
+
+    /// Returns the stores that work, and a sentence for each piece of data that has none.
+    package func tryAll(in lab: RunningLab) async throws -> (data: [FoundData], gaps: [String]) {
+        var data: [FoundData] = []
+        var gaps = survey.unread.map { "\($0) could not be read" }
+        gaps += databases.filter { !machines.contains($0.place) && home(of: $0) == nil }.map {
             "\($0.label) has no store"
         }
         for var found in candidates {
             let store = found.store
             let path = found.store.settings["path", default: ""]
             guard !path.hasPrefix("/proc/") else {
-                contents.gaps.append(
+                gaps.append(
                     "\(found.name) on \(store.whereabouts) is in a container, and on no volume")
                 continue
             }
@@ -41,15 +48,16 @@ struct StoreSearch {
             do {
                 found.store = try await lab.firstThatWorks(of: variants(of: store))
                 found.store.replicas = replicas(of: found)
-                contents.data.append(found)
+                data.append(found)
             } catch let error as NotYet {
-                contents.gaps.append("\(found.label) has no store: \(error)")
+                gaps.append("\(found.label) has no store: \(error)")
             }
         }
+        return (data, gaps)
     }
 
     /// All stores that may work, each with a name of its own.
-    var candidates: [FoundData] {
+    package var candidates: [FoundData] {
         let served =
             databases.compactMap(database) + redisServers.filter { server(of: $0)?.isReplica != true }
         let ofServers = Set(served.filter { $0.store.kind != .sqlite }.flatMap(\.claims))

@@ -4,6 +4,7 @@ import DrillEngine
 import DrillManifest
 import Evidence
 import Foundation
+import JobWatching
 import Machines
 import Runbooks
 import StrictYAML
@@ -20,6 +21,13 @@ struct LabContents: Sendable {
     var crash: DraftedDrill?
     /// What was found and is not covered, in sentences.
     var gaps: [String] = []
+
+    /// Adds the stores that work, and names the data that has none.
+    mutating func addStores(foundBy search: StoreSearch, in lab: RunningLab) async throws {
+        let tried = try await search.tryAll(in: lab)
+        data += tried.data
+        gaps += tried.gaps
+    }
 
     /// A unit or a container of a survey.
     func service(_ item: LabSurvey.Item) -> FoundService {
@@ -174,7 +182,7 @@ struct DraftCompletion {
         draft.addDisasters(
             worker: lab.machines.dropFirst().last, usesVault: profile.gitOps?.usesVault == true)
         if let found, !hasRunbook {
-            try edit.add(["path: \(ProjectDraft.quoted(found.path))", "reading: wide"], under: "runbook")
+            try edit.add(["path: \(YAMLText.quoted(found.path))", "reading: wide"], under: "runbook")
             result.choices.append("runbook: \(found.path)")
         }
         let sections = draft.sections.filter { !profile.manifest.runbook.namesSections(of: $0.key) }

@@ -1,6 +1,8 @@
 import DrillComponents
 import Evidence
+import JobWatching
 import Runbooks
+import StrictYAML
 
 /// A drill with one case, as `init` writes it.
 struct DraftedDrill: Sendable {
@@ -15,7 +17,7 @@ struct DraftedDrill: Sendable {
     var settings: [String] = [], stepRules: [String] = []
 
     var lines: [String] {
-        let head = settings + ["cases:", "  - name: \(ProjectDraft.quoted(caseName))"]
+        let head = settings + ["cases:", "  - name: \(YAMLText.quoted(caseName))"]
         return ["\(name):"] + head.map { "  \($0)" } + keys.map { "      \($0)" }
     }
 
@@ -41,7 +43,7 @@ struct DraftedDrill: Sendable {
         let line = block.script.split(separator: "\n").first.map(String.init) ?? ""
         let written = block.written?.split(separator: "\n").first.map(String.init) ?? line
         return
-            "- {block: \(ProjectDraft.quoted(written)), under: \(ProjectDraft.quoted(section.title)), nth: 1, manual: {minutes: 5, does: \(action)}}"
+            "- {block: \(YAMLText.quoted(written)), under: \(YAMLText.quoted(section.title)), nth: 1, manual: {minutes: 5, does: \(action)}}"
     }
 
     /// The same drill, in which some stores go back to the time of the backup.
@@ -49,7 +51,7 @@ struct DraftedDrill: Sendable {
         guard !stores.isEmpty else { return self }
         var drill = self
         drill.keys += Self.key(
-            "allowedLoss", [ProjectDraft.list(stores)],
+            "allowedLoss", [YAMLText.list(stores)],
             because:
                 "Writes since the backup are lost. Put the time between your backups into RECOVERY_MAP.md.")
         drill.lossBudget = "24 h"

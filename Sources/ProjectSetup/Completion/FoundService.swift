@@ -1,4 +1,6 @@
 import DrillComponents
+import JobWatching
+import StrictYAML
 import Surveys
 
 /// A unit or a container that the plays have brought, with the commands that check, kill and start it.
@@ -72,7 +74,7 @@ struct FoundService: Sendable, Hashable {
     /// The component that kills it as a crash does.
     var crash: String {
         let kind = isUnit ? "unit" : "container"
-        return "{use: \(kind).kill, target: \(machine), \(kind): \(ProjectDraft.quoted(name))}"
+        return "{use: \(kind).kill, target: \(machine), \(kind): \(YAMLText.quoted(name))}"
     }
 
     /// Succeeds if its manager starts it again after a crash.

@@ -1,4 +1,5 @@
 import DrillComponents
+import JobWatching
 import Surveys
 
 /// What a section has done in a scratch lab.

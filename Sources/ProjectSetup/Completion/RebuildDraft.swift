@@ -1,5 +1,6 @@
 import Boundary
 import DrillComponents
+import JobWatching
 import Runbooks
 import Surveys
 

@@ -1,5 +1,7 @@
 import DrillComponents
+import JobWatching
 import Runbooks
+import StrictYAML
 import Surveys
 
 /// The drills for sections that promote a replica, or clone one again.
@@ -13,7 +15,7 @@ extension DraftedDrill {
                 because: "The section promotes a replica of \(primary.name) on \(machine).")
             + ["confirm: {use: machine.unreachable, target: \(machine)}"]
             + Self.key(
-                "allowedLoss", lagging.isEmpty ? [] : [ProjectDraft.list(lagging)],
+                "allowedLoss", lagging.isEmpty ? [] : [YAMLText.list(lagging)],
                 because: "A replica may lack the last writes. Put how far yours may lag into RECOVERY_MAP.md."
             )
         self.init(

@@ -1,6 +1,8 @@
 import Basics
 import DrillComponents
+import JobWatching
 import Runbooks
+import StrictYAML
 import Surveys
 
 /// The loss of all data of the service that a section restores, as a drill.
@@ -41,7 +43,7 @@ struct RestoreDraft {
     func drill(following title: String, backup: [String], stores: [String], onBase: Bool) -> DraftedDrill {
         let faults =
             emptied.map { seen.neededDrop && $0.isInServer ? $0.drop : $0.deletion }
-            + (claims.isEmpty ? [] : ["{use: claim.delete, claim: \(ProjectDraft.list(claims))}"])
+            + (claims.isEmpty ? [] : ["{use: claim.delete, claim: \(YAMLText.list(claims))}"])
             + deletions.map(\.yaml)
         // A service that goes on running may make some of its other files again at once.
         let missed = seen.started.isEmpty ? loss.restored : loss.paths

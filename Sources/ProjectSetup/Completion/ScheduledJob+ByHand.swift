@@ -1,6 +1,7 @@
 import Boundary
 import DrillComponents
 import DrillManifest
+import JobWatching
 import Runbooks
 
 extension ScheduledJob {

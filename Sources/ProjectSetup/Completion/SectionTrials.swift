@@ -1,6 +1,7 @@
 import DrillComponents
 import DrillEngine
 import DrillManifest
+import JobWatching
 import Machines
 import Runbooks
 import StrictYAML

@@ -1,5 +1,6 @@
 import Basics
 import DrillComponents
+import JobWatching
 import Surveys
 
 /// All data of the services that a section restores.

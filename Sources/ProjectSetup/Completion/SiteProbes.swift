@@ -1,6 +1,8 @@
 import Basics
 import DrillComponents
 import Foundation
+import JobWatching
+import StrictYAML
 import Surveys
 
 /// Finds the web sites behind the ports of a lab, and drafts a probe for each with the status that it gives now.
@@ -80,7 +82,7 @@ struct SiteProbes {
         let request = LabCommand("curl -sS -m 5 -o /dev/null -w %{http_code} \(url.asShellWord)", on: machine)
         guard (try? await lab.output(of: request)) == "\(status)" else { return nil }
         let client = machine.map { "on: \($0), " } ?? ""
-        return "{use: http, \(client)url: \(ProjectDraft.quoted(url)), status: \(status)}"
+        return "{use: http, \(client)url: \(YAMLText.quoted(url)), status: \(status)}"
     }
 
     /// The first way that gets a page, or else the first that gets an answer.

@@ -2,6 +2,7 @@ import Boundary
 import DrillComponents
 import DrillEngine
 import DrillManifest
+import JobWatching
 import Machines
 import Runbooks
 import Surveys

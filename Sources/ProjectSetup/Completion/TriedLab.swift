@@ -1,5 +1,6 @@
 import DrillComponents
 import DrillEngine
+import JobWatching
 import Machines
 import Runbooks
 import Surveys
@@ -33,7 +34,7 @@ struct TriedLab {
         for machine in lab.machines where !contents.services.contains(where: { $0.machine == machine }) {
             contents.probes.append(("ssh on \(machine)", LabCommand("ssh \(machine) true").yaml))
         }
-        try await StoreSearch(survey: survey, machines: lab.machines).fill(&contents, tryingIn: lab)
+        try await contents.addStores(foundBy: StoreSearch(survey: survey, machines: lab.machines), in: lab)
         try await findCrash()
         for machine in lab.machines { try await findWhatDidNotBoot(on: machine, started: started) }
         contents.firstDrills = [powerCut]

@@ -1,5 +1,6 @@
 import Basics
 import DrillComponents
+import JobWatching
 import Runbooks
 
 /// The drill for a section that reverts a commit.

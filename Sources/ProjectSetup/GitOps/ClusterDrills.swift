@@ -1,5 +1,6 @@
 import DrillComponents
 import Runbooks
+import StrictYAML
 
 /// The disasters of a cluster that destroy no data, each with the user's section for it if he has one.
 ///
@@ -23,7 +24,7 @@ struct ClusterDrills {
     /// The lines that the manifest needs under `runbook.sections`, by their keys.
     var sections: [String: String] {
         sequences.filter { $1.count > 1 }.reduce(into: [:]) {
-            $0[$1.key] = "\(ProjectDraft.quoted($1.key)): \(ProjectDraft.list($1.value))"
+            $0[$1.key] = "\(YAMLText.quoted($1.key)): \(YAMLText.list($1.value))"
         }
     }
 
@@ -52,11 +53,11 @@ struct ClusterDrills {
             classes: "kubernetes",
             needsSection: target == "all" && drills.contains { $0.classes.has("vault") })
         guard let section else { return }
-        let title = ProjectDraft.quoted(section.title)
+        let title = YAMLText.quoted(section.title)
         let manual = "manual: {minutes: 2, does: bring-back}"
         if let step = section.sections.flatMap(\.steps).first(where: { $0.role == .human && $0.block == nil })
         {
-            let words = ProjectDraft.quoted(step.item.replacing("[HUMAN] ", with: ""))
+            let words = YAMLText.quoted(step.item.replacing("[HUMAN] ", with: ""))
             drills[drills.count - 1].stepRules.append("- {prose: \(words), under: \(title), \(manual)}")
         } else {
             notes.append(

@@ -1,5 +1,6 @@
 import DrillComponents
 import DrillManifest
+import StrictYAML
 
 /// The texts that `drillctl init` writes and prints for a repository of Argo CD Applications.
 struct GitOpsDraft {
@@ -22,9 +23,9 @@ struct GitOpsDraft {
 
     var manifest: String {
         var gitOps = Self.mapping("repositories", Self.entries(reading.repositories))
-        gitOps.append("roots: \(ProjectDraft.list(roots))")
+        gitOps.append("roots: \(YAMLText.list(roots))")
         if reading.namespace != "argocd" {
-            gitOps.append("namespace: \(ProjectDraft.quoted(reading.namespace))")
+            gitOps.append("namespace: \(YAMLText.quoted(reading.namespace))")
         }
         gitOps += Self.mapping("skip", Self.entries(reading.skip))
         let service = reading.vaultService.map { ["service: \($0)"] } ?? []
@@ -49,7 +50,7 @@ struct GitOpsDraft {
             ["# What no sandbox may reach, whatever `downloads` lists."]
                 + Self.mapping(
                     "production",
-                    ["networks: \(ProjectDraft.list(reading.networks))"]
+                    ["networks: \(YAMLText.list(reading.networks))"]
                         + Self.list("names", reading.production)),
             ["# The lab reaches only the hosts under `downloads`. Remove any that is production's."]
                 + Self.mapping("downloads", Self.list("hosts", sets)),
@@ -60,8 +61,8 @@ struct GitOpsDraft {
     var standIns: String {
         func values(_ keys: [String: [String]]) -> String {
             keys.sorted { $0.key < $1.key }.map { place, keys in
-                let pairs = keys.map { "\(ProjectDraft.quoted($0)): stand-in" }.joined(separator: ", ")
-                return "\n  \(ProjectDraft.quoted(place)): {\(pairs)}"
+                let pairs = keys.map { "\(YAMLText.quoted($0)): stand-in" }.joined(separator: ", ")
+                return "\n  \(YAMLText.quoted(place)): {\(pairs)}"
             }.joined()
         }
         let variables = Self.entries(reading.variables).map { "\n  \($0)" }.joined()
@@ -84,10 +85,10 @@ struct GitOpsDraft {
             kinds:\(reading.kinds.map { "\n  - \($0)" }.joined())
 
             # Middlewares and TLS options of production's Traefik that are in no repository. These let every request pass.
-            middlewares: \(ProjectDraft.list(reading.middlewares))
+            middlewares: \(YAMLText.list(reading.middlewares))
 
             # AppProjects that allow everything, until Argo CD deploys yours.
-            projects: \(ProjectDraft.list(reading.projects))
+            projects: \(YAMLText.list(reading.projects))
 
             """ + (images.isEmpty ? "" : saving + images)
     }
@@ -145,10 +146,10 @@ struct GitOpsDraft {
     }
 
     private static func list(_ key: String, _ items: [String]) -> [String] {
-        items.isEmpty ? [] : ["\(key): \(ProjectDraft.list(items))"]
+        items.isEmpty ? [] : ["\(key): \(YAMLText.list(items))"]
     }
 
     private static func entries(_ values: [String: String]) -> [String] {
-        values.sorted(by: <).map { "\($0): \(ProjectDraft.quoted($1))" }
+        values.sorted(by: <).map { "\($0): \(YAMLText.quoted($1))" }
     }
 }

@@ -1,4 +1,5 @@
 import DrillComponents
+import StrictYAML
 
 /// A task that was written for a family of Linux which no machine can be, as its package manager shows.
 struct OtherFamily {
@@ -29,7 +30,7 @@ struct OtherFamily {
         objection =
             "\(task.place): \(manager) is for \(family), and the machines have Debian, where this task "
             + (task.runs
-                ? "cannot run; give the play a task for Debian, or add \(ProjectDraft.quoted(task.label)) to `ansible.leaveOut`"
+                ? "cannot run; give the play a task for Debian, or add \(YAMLText.quoted(task.label)) to `ansible.leaveOut`"
                 : "is skipped; give the play a task for Debian")
     }
 }

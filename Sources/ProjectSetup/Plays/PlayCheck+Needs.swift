@@ -2,6 +2,7 @@ import Boundary
 import DrillComponents
 import DrillManifest
 import Machines
+import StrictYAML
 
 extension PlayCheck {
     /// Names all at once what builds would find one after the other.
@@ -12,7 +13,7 @@ extension PlayCheck {
         }
         failures += tasks.filter { $0.locksOut(manifest.image.users) }.map {
             "\($0.place): this removes the sandbox's SSH key, so nobody could log in; "
-                + "add \(ProjectDraft.quoted($0.label)) to `ansible.leaveOut`"
+                + "add \(YAMLText.quoted($0.label)) to `ansible.leaveOut`"
         }
         if manifest.version.refusesWhatMustFail { problems += failures } else { notes += failures }
 

@@ -42,7 +42,7 @@ extension PlayCheck {
     private static func kernelChoice(for task: PlayTask) -> String? {
         task.kernelWork.map {
             "\(task.place): a container cannot \($0); run on VMs with `needs: [own-kernel]`, or add "
-                + "\(ProjectDraft.quoted(task.label)) to `ansible.leaveOut`"
+                + "\(YAMLText.quoted(task.label)) to `ansible.leaveOut`"
         }
     }
 

@@ -1,5 +1,6 @@
 import DrillComponents
 import Runbooks
+import StrictYAML
 
 /// The operating system that plays were written for, and the Debian that stands in for it.
 struct TargetSystem {
@@ -68,6 +69,6 @@ struct TargetSystem {
         guard task.addsPackageSource, isForUbuntu else { return nil }
         return
             "\(task.place): this source is for Ubuntu, and has no packages for the machines' Debian \(release); "
-            + "add \(ProjectDraft.quoted(task.label)) to `ansible.leaveOut`, and Debian's source in a `run` step"
+            + "add \(YAMLText.quoted(task.label)) to `ansible.leaveOut`, and Debian's source in a `run` step"
     }
 }

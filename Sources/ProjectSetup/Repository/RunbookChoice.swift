@@ -1,4 +1,5 @@
 import Basics
+import JobWatching
 import Runbooks
 import StrictYAML
 
@@ -88,7 +89,7 @@ struct RunbookChoice {
         let headings = [prefaces[first.title]].compactMap(\.self) + first.sections.map(\.title)
         var lines = ["section: \(headings.joined(separator: " + "))"]
         if let opening {
-            let setting = "\(ProjectDraft.quoted(first.title)): \(ProjectDraft.list([opening] + headings))"
+            let setting = "\(YAMLText.quoted(first.title)): \(YAMLText.list([opening] + headings))"
             lines.append(
                 "  if it needs \"\(opening)\" first, add this under `runbook`: sections: {\(setting)}")
         }

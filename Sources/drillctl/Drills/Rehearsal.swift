@@ -3,9 +3,9 @@ import DrillKit
 import DrillRunner
 import Evidence
 import Foundation
+import JobWatching
 import Judges
 import Machines
-import ProjectSetup
 
 /// The change of the repository here, ready to be applied: the project's, or that of a clone which the profile seeds.
 struct Rehearsal {

@@ -1,0 +1,45 @@
+import DrillComponents
+package import DrillEngine
+import DrillManifest
+package import Evidence
+import Foundation
+import JobWatching
+import Ledger
+import Machines
+import Surveys
+
+extension DataTable {
+    /// Runs the jobs of a lab in a scratch sandbox; nil for a lab without a manifest.
+    ///
+    /// Nothing depends on the table, so it has only a remark if that fails.
+    package static func seen(in environment: DrillEnvironment, verdicts: [Verdict]) async throws -> DataTable?
+    {
+        guard let profile = environment.profile as? ManifestProfile else { return nil }
+        var coverage: DataCoverage?
+        do {
+            try await ScratchLab.with(environment.prepare()) { scratch in
+                // A job cannot be seen to save a store that is empty.
+                let clients = try LedgerClients(
+                    in: scratch.system.sandbox,
+                    journal: URL(filePath: scratch.system.sandbox.log("first-writes")),
+                    epoch: Monotonic.nanoseconds, stores: scratch.system.stores)
+                try? await clients.begin()
+                try? await clients.end()
+                let lab = RunningLab(try profile.testbed(in: scratch.system.sandbox), of: profile)
+                let stores =
+                    try await profile.manifest.base == nil
+                    ? StoreSearch(survey: scratch.survey(), machines: lab.machines).candidates
+                    : TriedCluster(lab).contents.data
+                coverage = try await BackupJobs(in: scratch, of: profile, stores: stores.filter(\.isInServer))
+                    .coverage
+            }
+        } catch  where !Task.isCancelled {
+            return DataTable(
+                profile: profile.name, rows: [],
+                remarks: [
+                    "The lab's data is not known, since no scratch sandbox could be read. Try `drillctl up`."
+                ])
+        }
+        return coverage?.table(of: profile, verdicts: verdicts)
+    }
+}
