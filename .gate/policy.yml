@@ -3,7 +3,7 @@
 # A verdict older than this does not count: two first Sundays are up to 35 days apart, and a game day may be a few days late.
 maxAgeDays: 40
 
-# What must have passed beside the drills, for a change of a profile's own files (docs/gate.md). DNS is only ever planned.
+# What must have passed beside the drills, for a change of a profile's own files (docs/gate-reference.md). DNS is only ever planned.
 checks:
   cluster:
     ansible: [Apply, Parity, Idempotence]

@@ -48,4 +48,20 @@ struct ChangeBlameTests {
         #expect(LastError.of(output) == "psycopg2.errors.SyntaxError: at x")
         #expect(LastError.of("Shared connection to 10.77.0.1 closed.\r\n") == nil)
     }
+
+    @Test func `the last error is a whole message, and no line that only points to the log`() {
+        let ofVaultAgent = """
+            2027-01-03T01:48:57.586Z [INFO]  agent: sinks finished, exiting
+            2027-01-03T01:48:57.586Z [ERROR] agent: runtime error encountered:
+              | vault.read(kvv2/data/erp/config): Error making API request.
+              |
+              | * permission denied
+            Error encountered during run, refer to logs for more details.
+            """
+        #expect(
+            LastError.of(ofVaultAgent)
+                == "[ERROR] agent: runtime error encountered: vault.read(kvv2/data/erp/config): "
+                + "Error making API request. * permission denied")
+        #expect(LastError.of("Error, see the log") == "Error, see the log")
+    }
 }

@@ -69,3 +69,11 @@ def test_a_value_is_kept_only_if_it_cannot_be_a_secret(machine):
     private = {"timeout": "30s", "workers": "4", "token_ttl": "1h"}
     assert read["file /srv/app/private.conf"]["plainValues"] == private
     assert read["file /srv/app/a.conf"]["plainValues"] == private | {"limit": "20480000"}
+
+
+def test_a_schedule_is_kept_without_the_arguments_of_its_job(machine):
+    machine.run("""mkdir -p /etc/cron.d
+        printf '%s\\n' '15 3 * * * root KEY=hunter22 /usr/local/bin/backup --password hunter22' \\
+            '@daily root purge' >/etc/cron.d/app""")
+    crontab = machine.read("cron", isForChange=True)["crontab /etc/cron.d/app"]
+    assert crontab["plainValues"] == {"the schedule of backup": "15 3 * * *", "the schedule of purge": "@daily"}

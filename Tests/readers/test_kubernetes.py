@@ -330,3 +330,26 @@ END"""
     cluster.machine.run(install)
     lost = cluster.machine.losses(f"xargs kubectl delete </tmp/made; {install}", "kubernetes")
     assert lost == {"secret shop/longhorn-backup-login": ["data.key"]}
+
+
+def test_a_name_that_a_chart_has_built_is_no_generated_word_of_a_secret(cluster):
+    def words(host, password):
+        values = json.dumps({"stringData": {"url": f"postgresql://shop:{password}@{host}:5432/shop?sslmode=disable"}})
+        cluster.machine.run(f"kubectl patch secret login -p '{values}'")
+        read = cluster.machine.read("kubernetes", isForChange=True)
+        return read["secret shop/login"]["words"]["data.url"]["plain"]
+
+    first = words("shop-postgresql.db.svc", "x7Kq92LmPa")
+    assert len(first) == 1
+    assert words("shop-postgresql-primary.db.svc", "x7Kq92LmPa") == first
+    assert words("shop-postgresql.db.svc", "Zr41vBn0Qe") != first
+
+
+def test_the_numbers_of_a_workload_are_kept_and_those_of_a_secret_are_not(cluster):
+    cluster.machine.run("""kubectl patch deployment web -p '{"spec": {"progressDeadlineSeconds": 3600}}'
+        kubectl set env deployment/web TIMEOUT=30s PIN=48151623
+        kubectl patch secret login -p '{"stringData": {"lifetime": "1h"}}'""")
+    read = cluster.machine.read("kubernetes", isForChange=True)
+    values = read["definition of Deployment shop/web"]["plainValues"]
+    assert values["spec.progressDeadlineSeconds"] == "3600" and "30s" in values.values() and "48151623" not in values.values()
+    assert "plainValues" not in read["secret shop/login"]

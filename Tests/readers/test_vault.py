@@ -214,3 +214,11 @@ def test_its_storage_is_one_item_and_without_a_token_it_is_not_read(vault):
         read["folder /srv/vault"]["server"] == "vault: server Vault"
         and "no root token" in read["server Vault"]["doubt"]
     )
+
+
+def test_the_durations_of_a_role_are_kept_and_a_secret_s_values_are_not(vault):
+    vault.run(f"""{LOGIN} bao auth enable approle; bao write auth/approle/role/app token_max_ttl=1h
+        bao secrets enable kv; bao write kv/app lifetime=47h""")
+    read = vault.read("vault", vault=ADDRESS, isForChange=True)
+    assert read["definition of auth/approle/role/app"]["plainValues"]["setting token_max_ttl"] == "3600"
+    assert "47h" not in json.dumps(read)
