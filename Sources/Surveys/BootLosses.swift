@@ -2,44 +2,59 @@
 package struct BootLosses: Codable, Sendable, Equatable {
     /// The labels of the services that nothing starts, such as a disabled unit.
     ///
-    /// Only a boot excuses their absence.
+    /// They may be missing in a case only if their machine has booted.
     package private(set) var neverStarted: Set<String> = []
     /// The labels of the services that should have started.
     ///
-    /// Nothing excuses their absence.
+    /// They must never be missing in a case.
     package private(set) var late: [String] = []
 
     init() {}
 
     init(from running: LabSurvey, to booted: LabSurvey) {
-        let later = booted.itemsByID
-        let missing = running.items.filter { old in
-            old.kind.starts && later[old.id]?.hasEndedByItself != true
-                && later[old.id].map {
-                    ItemComparison(old: old, new: $0).changes.contains(where: \.isNotStarted)
-                }
-                    ?? !booted.mayLack(old, unlike: running)
-        }
-        let enabled = Set(running.items(.unit).filter { $0.states.contains(.startsAtBoot) }.map(\.label))
-        // Ports and servers come last, since they go with a unit or a container.
+        let missing = Self.missingServices(from: running, to: booted)
+        let enabledUnits = running.items(.unit).filter { $0.states.contains(.startsAtBoot) }
+        let enabledLabels = Set(enabledUnits.map(\.label))
+        // Ports and servers come last, because their result depends on the results for units and containers.
         for kind in [LabSurvey.Kind.unit, .timer, .container, .workload, .port, .server] {
-            for item in missing where item.kind == kind {
-                func lacks(_ what: String) -> Bool {
-                    neverStarted.contains { $0.hasPrefix("\(item.place): \(what)") }
+            for service in missing where service.kind == kind {
+                if shouldStart(service, enabledUnits: enabledLabels) {
+                    late.append(service.label)
+                } else {
+                    neverStarted.insert(service.label)
                 }
-                let shouldStart =
-                    switch kind {
-                    case .unit, .timer: item.states.contains(.startsAtBoot)
-                    case .container: ["always", "unless-stopped"].contains(item.facts["restart policy"])
-                    case .port:
-                        enabled.contains("\(item.place): unit \(item.about["unit"] ?? "")")
-                            && !lacks("container")
-                    default: !lacks("")
-                    }
-                if shouldStart { late.append(item.label) } else { neverStarted.insert(item.label) }
             }
         }
         late.sort()
+    }
+
+    /// Returns the services that ran before the boot and do not run after it.
+    private static func missingServices(from running: LabSurvey, to booted: LabSurvey) -> [LabSurvey.Item] {
+        let bootedItems = booted.itemsByID
+        return running.items.filter { old in
+            guard old.kind.starts else { return false }
+            guard let new = bootedItems[old.id] else { return !booted.mayLack(old, unlike: running) }
+            guard !new.hasEndedByItself else { return false }
+            return ItemComparison(old: old, new: new).changes.contains(where: \.isNotStarted)
+        }
+    }
+
+    /// Whether a service is set up to start at boot.
+    private func shouldStart(_ service: LabSurvey.Item, enabledUnits: Set<String>) -> Bool {
+        let place = service.place
+        switch service.kind {
+        case .unit, .timer:
+            return service.states.contains(.startsAtBoot)
+        case .container:
+            return ["always", "unless-stopped"].contains(service.facts["restart policy"])
+        case .port:
+            let unit = "\(place): unit \(service.about["unit"] ?? "")"
+            let hasStoppedContainer = neverStarted.contains { $0.hasPrefix("\(place): container") }
+            return enabledUnits.contains(unit) && !hasStoppedContainer
+        default:
+            let hasStoppedService = neverStarted.contains { $0.hasPrefix("\(place): ") }
+            return !hasStoppedService
+        }
     }
 
     mutating func add(_ other: BootLosses) {
@@ -49,13 +64,17 @@ package struct BootLosses: Codable, Sendable, Equatable {
 
     /// Whether an item is one of the missing services, or is the data of such a service.
     func includes(_ item: LabSurvey.Item) -> Bool {
-        excuses(item) || late.contains(item.label) || item.server.map(late.contains) == true
+        if excuses(item) || late.contains(item.label) { return true }
+        guard let server = item.server else { return false }
+        return late.contains(server)
     }
 
     /// Whether an item may be missing once its machine has booted.
     func excuses(_ item: LabSurvey.Item) -> Bool {
-        !neverStarted.isEmpty
-            && (neverStarted.contains(item.label)
-                || item.trace == nil && item.server.map(neverStarted.contains) == true)
+        guard !neverStarted.isEmpty else { return false }
+        if neverStarted.contains(item.label) { return true }
+        // The tables of a stopped server cannot be read, but its files must still exist.
+        guard item.trace == nil, let server = item.server else { return false }
+        return neverStarted.contains(server)
     }
 }

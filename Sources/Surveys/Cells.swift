@@ -1,119 +1,93 @@
 /// The checksums of a table's cells in some of its columns.
 struct Cells {
-    /// The checksum of NULL and of an empty text, in the surveys around a change (`rows.py`).
+    /// The checksum that `rows.py` gives to NULL and to an empty text, in the surveys before and after a change.
     static let null: UInt32 = 0xD202_EF8D
     /// The result of the subscript for an empty cell, if only one column is selected.
     static let empty = null &* prime
     private static let prime: UInt32 = 0x0100_0193
 
+    /// The names of the selected columns.
     let columns: [String]
+    /// The numbers of all rows of the table.
     let rows: Range<Int>
-    private let values: [UInt32], offsets: [Int], width: Int
+    /// The checksums of all cells of the table, row by row.
+    private let values: [UInt32]
+    /// The position of each selected column within a row.
+    private let offsets: [Int]
+    /// The number of all columns of the table.
+    private let width: Int
 
-    /// Nil if the table lacks one of the columns, or is too large for its cells to be known.
+    /// Returns nil if the table lacks one of the columns, or is so large that its single cells were not read.
     init?(_ columns: [String], of table: LabSurvey.Item) {
-        guard let all = table.columns, !all.isEmpty, let cells = table.cells else { return nil }
+        guard let allColumns = table.columns, !allColumns.isEmpty, let cells = table.cells else { return nil }
         self.columns = columns
         values = cells.values
-        width = all.count
-        offsets = columns.compactMap(all.firstIndex)
-        rows = 0..<cells.values.count / all.count
+        width = allColumns.count
+        offsets = columns.compactMap(allColumns.firstIndex)
+        rows = 0..<cells.values.count / allColumns.count
         guard offsets.count == columns.count else { return nil }
     }
 
-    /// One checksum for the cells of a row.
+    /// One checksum for the selected cells of a row.
     subscript(row: Int) -> UInt32 {
-        offsets.reduce(0) { ($0 ^ values[row * width + $1]) &* Self.prime }
+        var checksum: UInt32 = 0
+        for offset in offsets {
+            let cell = values[row * width + offset]
+            checksum = (checksum ^ cell) &* Self.prime
+        }
+        return checksum
     }
 
     func checksums(of rows: some Sequence<Int>) -> Checksums {
         Checksums(values: rows.map { self[$0] }.sorted())
     }
 
-    /// Whether these columns identify each row.
+    /// Whether the selected columns identify each row.
     ///
-    /// One row in 1,000 may repeat a checksum, which happens by chance.
+    /// One row in 1,000 may repeat a checksum, because different values can have the same checksum by chance.
     var isKey: Bool {
+        let allowedRepeats = rows.count / 1000
         var seen: Set<UInt32> = []
-        return rows.allSatisfy { row in
-            seen.insert(self[row])
-            return row + 1 - seen.count <= rows.count / 1000
+        var repeats = 0
+        for row in rows {
+            if !seen.insert(self[row]).inserted { repeats += 1 }
+            if repeats > allowedRepeats { return false }
         }
+        return true
     }
 
-    /// Pairs some of its rows with equal ones of a later reading, each at most once.
+    /// Maps each of some rows to a row of a later survey that has the same cells.
+    ///
+    /// Each later row is used at most once. A row without a match is left out.
     func pair(_ rows: [Int], with laterRows: [Int], of later: Cells) -> [Int: Int] {
-        var free = Dictionary(grouping: laterRows) { later[$0] }
-        return rows.reduce(into: [:]) { pairs, row in pairs[row] = free[self[row]]?.popLast() }
-    }
-}
-
-/// Which rows of a table were updated between two readings, and which are gone.
-///
-/// Rows are numbered as in the earlier reading.
-struct TableChanges {
-    /// With fewer rows, any column may be unique by chance, so a key must begin with the first.
-    private static let fewestRowsToFindKey = 5
-
-    /// The earlier cells by which an updated row was recognized; whole rows if none was.
-    private(set) var key: Cells
-    /// For each column, the rows that have another value in it; a change may fill an empty cell.
-    private(set) var updated: [String: [Int]] = [:]
-    private(set) var gone: [Int]
-
-    init?(from old: LabSurvey.Item, to new: LabSurvey.Item, in columns: [String]) {
-        guard let was = Cells(columns, of: old), let now = Cells(columns, of: new) else { return nil }
-        let same = was.pair(Array(was.rows), with: Array(now.rows), of: now)
-        let kept = Set(same.values)
-        let left = was.rows.filter { same[$0] == nil }
-        let came = now.rows.filter { !kept.contains($0) }
-        key = was
-        gone = left
-
-        // A table need not declare a key. So take the one that finds most rows again.
+        var unusedRowsByChecksum = Dictionary(grouping: laterRows) { later[$0] }
         var pairs: [Int: Int] = [:]
-        func tryKey(_ names: [String], mayRepeat: Bool = false) {
-            guard pairs.count < min(left.count, came.count), !names.isEmpty,
-                names.first == columns.first || was.rows.count >= Self.fewestRowsToFindKey,
-                let was = Cells(names, of: old), let now = Cells(names, of: new), mayRepeat || was.isKey
-            else { return }
-            let found = was.pair(left, with: came, of: now)
-            if found.count > pairs.count {
-                key = was
-                pairs = found
-            }
+        for row in rows {
+            pairs[row] = unusedRowsByChecksum[self[row]]?.popLast()
         }
-        for column in columns { tryKey([column]) }
-        for length in 2...3 { tryKey(Array(columns.prefix(length))) }
-        if pairs.count < left.count, left.count <= came.count {
-            let changed = old.columns(changedIn: new)
-            let steady = columns.filter { !changed.contains($0) }
-            // If nearly all rows have changed, even a key that some of them share leaves more to compare than none.
-            tryKey(steady, mayRepeat: steady.first == columns.first && 10 * same.count < was.rows.count)
-        }
-
-        gone.removeAll { pairs[$0] != nil }
-        for column in columns {
-            guard let was = Cells([column], of: old), let now = Cells([column], of: new) else { continue }
-            let rows = pairs.compactMap { was[$0] == now[$1] || was[$0] == Cells.empty ? nil : $0 }
-            if !rows.isEmpty { updated[column] = rows }
-        }
+        return pairs
     }
 }
 
 extension LabSurvey.Item {
+    /// Returns the columns of this table that are compared, which are those that are neither masked nor absent.
     func columns(comparedDespite mask: Churn.Changes) -> [String] {
-        (columns ?? []).filter { !mask.aspects.contains(.column($0)) && !absentColumns.contains($0) }
+        (columns ?? []).filter { column in
+            !mask.aspects.contains(.column(column)) && !absentColumns.contains(column)
+        }
     }
 
-    /// The columns in which a later reading lacks one of its values; empty if either is too large to tell.
+    /// Returns the columns of this table that have lost a value in a later survey.
+    ///
+    /// The result is empty if the table is so large in either survey that its single cells were not read.
     func columns(changedIn later: Self) -> [String] {
         guard later.cells != nil else { return [] }
         return (columns ?? []).filter { column in
-            guard let was = Cells([column], of: self), let now = Cells([column], of: later) else {
+            guard let old = Cells([column], of: self), let new = Cells([column], of: later) else {
                 return true
             }
-            return was.pair(Array(was.rows), with: Array(now.rows), of: now).count < was.rows.count
+            let keptValues = old.pair(Array(old.rows), with: Array(new.rows), of: new)
+            return keptValues.count < old.rows.count
         }
     }
 }

@@ -1,12 +1,12 @@
 import Foundation
 
-/// Checksums of four bytes each, which JSON has as one text in Base64.
+/// A list of checksums of four bytes each, which is stored in JSON as one Base64 string.
 struct Checksums: Sendable, Hashable {
     var values: [UInt32]
 
-    /// Splits the checksums into shared and missing ones, counting repeats.
+    /// Splits these checksums into those that another list also contains, and those that it lacks.
     ///
-    /// Both lists must be sorted.
+    /// Both lists must be sorted. Repeats count: if this list is `[7, 7]` and the other is `[7]`, one 7 is missing.
     func split(by others: Checksums) -> (shared: Checksums, missing: Checksums) {
         guard self != others else { return (self, Checksums(values: [])) }
         var shared = [UInt32]()
@@ -30,15 +30,24 @@ struct Checksums: Sendable, Hashable {
 
     func count(missingFrom others: Checksums) -> Int { split(by: others).missing.values.count }
 
-    /// How many further copies of them the others have; 0 if new rows may have these checksums by chance.
+    /// Counts the additional copies of these checksums in a later list, as after a dump was loaded twice.
+    ///
+    /// The result is 0 if so many new rows could have these checksums by chance.
     func count(repeatedIn others: Checksums) -> Int {
         guard self != others else { return 0 }
         let known = Set(values)
-        let kept = shared(with: others).values.count
-        let repeats = others.values.count(where: known.contains) - kept
-        let expected = Double(known.count) * Double(others.values.count - kept) / 0x1p32
-        let chance = (0..<repeats).reduce(0) { $0 + log(expected / Double($1 + 1)) }
-        return chance < log(0.0001) ? repeats : 0
+        let keptCount = shared(with: others).values.count
+        let repeats = others.values.count(where: known.contains) - keptCount
+
+        let addedCount = others.values.count - keptCount
+        let possibleChecksums = 0x1p32
+        let expectedRepeats = Double(known.count) * Double(addedCount) / possibleChecksums
+        // The chance of so many repeats is at most expectedRepeats^repeats / repeats!. Logarithms avoid an overflow.
+        var logOfChance = 0.0
+        for index in 0..<repeats {
+            logOfChance += log(expectedRepeats / Double(index + 1))
+        }
+        return logOfChance < log(0.0001) ? repeats : 0
     }
 }
 

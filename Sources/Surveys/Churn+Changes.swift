@@ -1,7 +1,9 @@
 extension Churn {
-    /// A column whose cells change by themselves, and the columns by which their rows are known.
+    /// A column in which some cells change by themselves.
     struct Column: Codable, Sendable, Hashable {
-        let name: String, key: [String]
+        let name: String
+        /// The names of the columns that identify a row.
+        let key: [String]
     }
 
     /// The parts of one item that change in a quiet run.
@@ -10,59 +12,75 @@ extension Churn {
     struct Changes: Codable, Sendable, Equatable {
         /// The aspects that are not compared at all.
         var aspects: Set<Aspect> = []
-        /// The whole rows that have stayed, if others have not.
+        /// The checksums of the rows that stayed the same; nil if all rows stayed the same.
         var lastingRows: Checksums?
-        /// The rows that did not stay, with one entry for each reading.
+        /// The checksums of the rows that changed or disappeared, with one list for each survey of a quiet run.
         var replacedRows: Set<Checksums>?
-        /// The keys of a table's rows that have stayed, if others are gone, by the columns of the key.
+        /// The keys of the rows that were not deleted; nil if no row was deleted.
+        ///
+        /// The dictionary is indexed by the names of the columns that form the key.
         var lastingKeys: [[String]: Checksums]?
-        /// The keys of the rows that were updated in a column, as each reading has found them.
+        /// For each column, the keys of the rows that were updated in it, with one list for each survey of a quiet run.
         var updatedKeys: [Column: Set<Checksums>]?
     }
 }
 
 extension Churn.Changes {
+    /// Learns which parts of an item have changed between two surveys of a quiet run.
     init(from old: LabSurvey.Item, to new: LabSurvey.Item) {
-        self.init(aspects: Set(ItemComparison(old: old, new: new).changes.map(\.aspect)))
+        let changes = ItemComparison(old: old, new: new).changes
+        self.init(aspects: Set(changes.map(\.aspect)))
         if aspects.contains(.content) {
             aspects.insert(.fact("size"))
-            if let was = old.lines, let now = new.lines { learnRows(from: was, to: now) }
+            if let oldLines = old.lines, let newLines = new.lines { learnRows(from: oldLines, to: newLines) }
         }
-        guard let was = old.rows, let now = new.rows, aspects.remove(.rows) != nil else { return }
+        guard let oldRows = old.rows, let newRows = new.rows, aspects.contains(.rows) else { return }
+        // Instead of ignoring all rows, ignore only the cells or the rows that have changed.
+        aspects.remove(.rows)
         if let table = TableChanges(from: old, to: new, in: old.columns ?? []) { learnCells(of: table) }
-        if updatedKeys == nil { learnRows(from: was, to: now) }
+        if updatedKeys == nil { learnRows(from: oldRows, to: newRows) }
     }
 
-    private mutating func learnRows(from was: Checksums, to now: Checksums) {
-        let (shared, missing) = was.split(by: now)
-        if !missing.values.isEmpty {
-            lastingRows = shared
-            replacedRows = [missing]
-        }
+    private mutating func learnRows(from oldRows: Checksums, to newRows: Checksums) {
+        let (shared, missing) = oldRows.split(by: newRows)
+        guard !missing.values.isEmpty else { return }
+        lastingRows = shared
+        replacedRows = [missing]
     }
 
     private mutating func learnCells(of table: TableChanges) {
         let key = table.key
         if !table.gone.isEmpty {
-            lastingKeys = [key.columns: key.checksums(of: Set(key.rows).subtracting(table.gone))]
+            let keptRows = Set(key.rows).subtracting(table.gone)
+            lastingKeys = [key.columns: key.checksums(of: keptRows)]
         }
         guard !table.updated.isEmpty else { return }
-        updatedKeys = Dictionary(
-            uniqueKeysWithValues: table.updated.map {
-                (Churn.Column(name: $0, key: key.columns), [key.checksums(of: $1)])
-            })
+        var keysByColumn: [Churn.Column: Set<Checksums>] = [:]
+        for (name, rows) in table.updated {
+            let column = Churn.Column(name: name, key: key.columns)
+            keysByColumn[column] = [key.checksums(of: rows)]
+        }
+        updatedKeys = keysByColumn
     }
 
+    /// Combines the changes of two quiet runs.
+    ///
+    /// A row counts as lasting only if it has lasted in both runs.
     func adding(_ other: Self) -> Self {
-        func merge<Value>(_ field: KeyPath<Self, Value?>, _ both: (Value, Value) -> Value) -> Value? {
-            guard let own = self[keyPath: field] else { return other[keyPath: field] }
-            return other[keyPath: field].map { both(own, $0) } ?? own
+        var sum = self
+        sum.aspects.formUnion(other.aspects)
+        if let rows = other.lastingRows {
+            sum.lastingRows = lastingRows?.shared(with: rows) ?? rows
         }
-        return Self(
-            aspects: aspects.union(other.aspects),
-            lastingRows: merge(\.lastingRows) { $0.shared(with: $1) },
-            replacedRows: merge(\.replacedRows) { $0.union($1) },
-            lastingKeys: merge(\.lastingKeys) { $0.merging($1) { $0.shared(with: $1) } },
-            updatedKeys: merge(\.updatedKeys) { $0.merging($1) { $0.union($1) } })
+        if let rows = other.replacedRows {
+            sum.replacedRows = replacedRows?.union(rows) ?? rows
+        }
+        if let keys = other.lastingKeys {
+            sum.lastingKeys = (lastingKeys ?? [:]).merging(keys) { own, added in own.shared(with: added) }
+        }
+        if let keys = other.updatedKeys {
+            sum.updatedKeys = (updatedKeys ?? [:]).merging(keys) { own, added in own.union(added) }
+        }
+        return sum
     }
 }

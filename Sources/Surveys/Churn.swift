@@ -1,90 +1,105 @@
 /// The changes that a healthy lab makes by itself, such as counters.
 ///
-/// They are not compared.
-///
-/// It leaves out as little as it can: one cell rather than its column, and the rows or files that come and go rather
-/// than those that stay beside them.
+/// These changes are left out of a comparison, but as narrowly as possible. For example, one cell is left out and not
+/// its whole column. If some rows or files come and go, the rows and files that stay are still compared.
 package struct Churn: Codable, Sendable, Equatable {
-    /// The files that have kept still in an item in which some have not; the empty name is the item itself.
+    /// For a file or a folder that is written in quiet runs, the names of the files in it that were left alone.
+    ///
+    /// The empty name means the file or the folder itself.
     struct Motion: Codable, Sendable, Equatable {
-        /// Those that were neither deleted nor made again, and those that were not even written.
-        var staying: Set<String>, untouched: Set<String>
+        /// The files that were neither deleted nor created again.
+        var staying: Set<String>
+        /// The staying files that were not written either.
+        var untouched: Set<String>
     }
 
-    /// By the id of the item.
+    /// The parts of each item that change by themselves, by the item's id.
     private(set) var changes: [String: Changes] = [:]
-    /// For each family in which items come and go, the names of those that have stayed.
+    /// For each group of neighbours (``LabSurvey/Item/family``) in which items disappear, the names that stayed.
     private var lastingNames: [String: Set<String>] = [:]
-    /// By the id of the item; one that is missing has kept still.
+    /// The files that were left alone in each item, by the item's id.
+    ///
+    /// An item that was never written has no entry.
     private(set) var motions: [String: Motion] = [:]
-    /// The ids of what has come by itself.
+    /// The ids of the items that have appeared by themselves.
     private(set) var added: Set<String> = []
-    /// The ids of what has gained rows, keys or commits by itself.
+    /// The ids of the items that have gained rows, keys or commits by themselves.
     private var grown: Set<String>?
-    /// Whether it has learned from any reading.
+    /// True if these changes were learned from at least one quiet run.
     private(set) var isMeasured: Bool?
     /// The services that are missing after a boot of the healthy lab.
     package private(set) var boot = BootLosses()
 
-    /// Nothing changes by itself.
+    /// Creates an empty value, with which nothing is left out of a comparison.
     package init() {}
 
-    /// Learns from two surveys of a quiet run: a lab to which no harm was done between them.
+    /// Learns from two surveys of a quiet run, which is a run without a fault.
     package init(from first: LabSurvey, to second: LabSurvey) {
         let earlier = first.itemsByID
         let later = second.itemsByID
         added = Set(later.keys).subtracting(earlier.keys)
-        grown = Set(earlier.filter { later[$0]?.count ?? 0 > $1.count ?? 0 }.keys)
+        let grownItems = earlier.filter { id, old in (later[id]?.count ?? 0) > (old.count ?? 0) }
+        grown = Set(grownItems.keys)
         isMeasured = true
-        for file in second.items.flatMap(\.packageFindings) {
-            changes[file.item.id] = Changes(aspects: Set(file.changes.map(\.aspect)))
+        for finding in second.items.flatMap(\.packageFindings) {
+            changes[finding.item.id] = Changes(aspects: Set(finding.changes.map(\.aspect)))
         }
-        let hasLeft = { (item: LabSurvey.Item) in
+        learnLastingNames(of: first.items) { item in
             later[item.id] == nil && !second.mayLack(item, unlike: first)
-        }
-        for (family, items) in Dictionary(grouping: first.items, by: \.family)
-        where items.contains(where: hasLeft) {
-            lastingNames[family] = Set(items.filter { !hasLeft($0) }.map(\.name))
         }
         for (id, old) in earlier {
             guard let new = later[id] else { continue }
             let found = old.looksLike == nil ? Changes(from: old, to: new) : Changes()
             if found != Changes() { changes[id] = found }
-            guard let was = old.trace, let now = new.trace else { continue }
-            let replaced = was.replaced(by: now)
-            let touched = was.touched(by: now)
-            guard !replaced.isEmpty || !touched.isEmpty || was.written != now.written else { continue }
-            let staying = was.names.subtracting(replaced)
-            motions[id] = Motion(staying: staying, untouched: staying.subtracting(touched))
+            if let oldTrace = old.trace, let newTrace = new.trace {
+                learnMotion(of: id, from: oldTrace, to: newTrace)
+            }
         }
     }
 
-    /// Learns from three readings of a healthy lab: the first, one after clients wrote, and one after a boot.
+    /// Learns from three surveys of a healthy lab: the first, one after the clients wrote, and one after a boot.
     ///
-    /// A service that is missing after the boot does not change by itself: it is slow, or nothing starts it.
+    /// A service that is missing after the boot is slow, or nothing starts it. So it is recorded in ``boot``, and does
+    /// not count as an item that changes by itself.
     package init(from first: LabSurvey, running: LabSurvey, booted: LabSurvey) {
         let losses = BootLosses(from: running, to: booted)
-        let unstarted = running.items.filter(losses.includes)
-        self.init(from: first, to: LabSurvey(joining: [LabSurvey(items: unstarted), booted]))
+        let unstarted = LabSurvey(items: running.items.filter(losses.includes))
+        self.init(from: first, to: LabSurvey(joining: [unstarted, booted]))
         boot = losses
     }
 
-    /// Adds what has changed in another reading of the same lab; neither order nor repetition matters.
+    private mutating func learnLastingNames(of items: [LabSurvey.Item], isGone: (LabSurvey.Item) -> Bool) {
+        for (family, members) in Dictionary(grouping: items, by: \.family) {
+            guard members.contains(where: isGone) else { continue }
+            let lasting = members.filter { !isGone($0) }
+            lastingNames[family] = Set(lasting.map(\.name))
+        }
+    }
+
+    private mutating func learnMotion(of id: String, from oldTrace: Trace, to newTrace: Trace) {
+        let replaced = oldTrace.replaced(by: newTrace)
+        let touched = oldTrace.touched(by: newTrace)
+        guard !replaced.isEmpty || !touched.isEmpty || oldTrace.written != newTrace.written else { return }
+        let staying = oldTrace.names.subtracting(replaced)
+        motions[id] = Motion(staying: staying, untouched: staying.subtracting(touched))
+    }
+
+    /// Adds the changes from another quiet run of the same lab; neither order nor repetition matters.
     package mutating func add(_ other: Churn) {
-        changes.merge(other.changes) { $0.adding($1) }
-        lastingNames.merge(other.lastingNames) { $0.intersection($1) }
-        motions.merge(other.motions) {
+        changes.merge(other.changes) { own, new in own.adding(new) }
+        lastingNames.merge(other.lastingNames) { own, new in own.intersection(new) }
+        motions.merge(other.motions) { own, new in
             Motion(
-                staying: $0.staying.intersection($1.staying),
-                untouched: $0.untouched.intersection($1.untouched))
+                staying: own.staying.intersection(new.staying),
+                untouched: own.untouched.intersection(new.untouched))
         }
         added.formUnion(other.added)
-        grown = grown?.union(other.grown ?? []) ?? other.grown
+        if let otherGrown = other.grown { grown = otherGrown.union(grown ?? []) }
         isMeasured = isMeasured ?? other.isMeasured
         boot.add(other.boot)
     }
 
-    /// Leaves nothing out of data that its quiet run has not had.
+    /// Makes sure that restored data is compared in full, because the quiet run did not contain that data.
     package mutating func forget(_ restored: RestoredData) {
         for id in restored.ids { changes[id] = nil }
         for (family, names) in restored.names { lastingNames[family]?.formUnion(names) }
@@ -92,7 +107,7 @@ package struct Churn: Codable, Sendable, Equatable {
 
     func hasGrown(_ item: LabSurvey.Item) -> Bool { grown?.contains(item.id) == true }
 
-    /// Whether an item is one of those that come and go, or is in such a folder.
+    /// Whether an item comes and goes by itself, or is in a folder that does.
     func isPassing(_ item: LabSurvey.Item) -> Bool {
         if lastingNames[item.family]?.contains(item.name) == false { return true }
         guard item.kind.isInFolder, !lastingNames.isEmpty,
@@ -102,17 +117,5 @@ package struct Churn: Codable, Sendable, Equatable {
         folder.kind = .folder
         folder.name = String(item.name[..<slash])
         return isPassing(folder)
-    }
-}
-
-extension LabSurvey {
-    /// Whether an item may be missing only because something could not be read that an earlier survey has read.
-    func mayLack(_ item: Item, unlike earlier: LabSurvey) -> Bool {
-        unread.contains { one in
-            one.place == item.place
-                && (one.kinds.contains(item.kind)
-                    || one.kinds.isEmpty && !items(.machine).contains { $0.name == one.place })
-                && !earlier.unread.contains { ($0.place, $0.what) == (one.place, one.what) }
-        }
     }
 }

@@ -1,6 +1,8 @@
 import Foundation
 
-/// Labels of items, with `*` for any text, as in a case's `mayDiffer`.
+/// A list of patterns for the labels of items, as in a case's `mayDiffer`.
+///
+/// A `*` matches any text. For example, `db: table *` matches each table on the machine `db`.
 package struct Declarations: Sendable {
     package let patterns: [String]
 
@@ -12,8 +14,10 @@ package struct Declarations: Sendable {
     /// The patterns that name an item, or the database or folder that contains the item.
     func covering(_ item: LabSurvey.Item) -> [String] {
         patterns.filter { pattern in
-            Self.matches(pattern, item.label) || item.parentID.map { Self.matches(pattern, $0) } == true
-                || item.kind.isInFolder && Self.matches("\(pattern)/*", "\(item.place): folder \(item.name)")
+            if Self.matches(pattern, item.label) { return true }
+            if let parentID = item.parentID, Self.matches(pattern, parentID) { return true }
+            // The pattern `app: folder /srv` also covers all files and folders below /srv.
+            return item.kind.isInFolder && Self.matches("\(pattern)/*", "\(item.place): folder \(item.name)")
         }
     }
 
@@ -21,7 +25,9 @@ package struct Declarations: Sendable {
     func covering(_ aspect: Aspect, of item: LabSurvey.Item) -> [String] {
         patterns.filter { pattern in
             let label = item.label(of: aspect)
-            return pattern.contains(": only ") == label.contains(": only ") && Self.matches(pattern, label)
+            // A `*` must not match the word `only`, so the pattern and the label must both have it or both lack it.
+            let hasSameForm = pattern.contains(": only ") == label.contains(": only ")
+            return hasSameForm && Self.matches(pattern, label)
         }
     }
 
@@ -33,7 +39,7 @@ package struct Declarations: Sendable {
 }
 
 extension LabSurvey.Item {
-    /// Such as `db: column users.seen`, or `app: only mode of folder /srv/album`.
+    /// Returns the label of one aspect, such as `db: column users.seen` or `app: only mode of folder /srv/album`.
     func label(of aspect: Aspect) -> String {
         if case .column(let column) = aspect { return "\(place): column \(name).\(column)" }
         return "\(place): only \(aspect.name) of \(kind.rawValue) \(name)"

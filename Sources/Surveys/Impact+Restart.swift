@@ -1,23 +1,25 @@
-/// Whether a boot could show something that the surveys of a running lab do not.
+/// This extension decides whether a reboot could reveal an error that a survey of the running lab cannot see.
 extension Impact {
-    /// The first change on a machine that is not one of the data of its servers and volumes; nil if there is none.
+    /// The kinds of item that describe how a machine is set up.
+    private static let setUpKinds: Set<LabSurvey.Kind> = [
+        .machine, .unit, .timer, .container, .port, .crontab,
+    ]
+
+    /// A description of one change on a machine, outside the data of servers and volumes; nil if there is none.
     ///
-    /// An addition counts too: a new line in /etc/fstab loses nothing, and can still end the next boot.
+    /// An addition counts too. For example, a new line in /etc/fstab loses nothing, but can break the next boot.
     var changeOnAMachine: String? {
         let machines = Set(first.values.filter { $0.kind == .machine }.map(\.place))
-        guard !machines.isEmpty, machines.allSatisfy({ first["\($0): folder /"] != nil }) else {
-            return "the machines' files were not read"
-        }
-        let changed = first.values.filter(hasChanged).map { "\($0.label) has changed" }
-        let added = last.values.filter { machines.contains($0.place) && isAddition($0) }.map {
-            "\($0.label) is new"
-        }
-        return (changed + added).min()
+        let areAllFilesRead = machines.allSatisfy { machine in first["\(machine): folder /"] != nil }
+        guard !machines.isEmpty, areAllFilesRead else { return "the machines' files were not read" }
+        let changed = first.values.filter(hasChanged)
+        let added = last.values.filter { new in machines.contains(new.place) && isAddition(new) }
+        return Self.firstDescription(changed: changed, added: added)
     }
 
-    /// The first change of a setting that is kept among data; nil if there is none.
+    /// Describes one changed setting that is stored with data, such as a ConfigMap; returns nil if there is none.
     ///
-    /// A running program may keep the old value, so that only its next start shows a mistake.
+    /// A running program may keep the old value, so that a mistake shows only at its next start.
     ///
     /// - Parameter files: The ids of the files that are known to be settings, whatever their names.
     func changedSetting(among files: Set<String> = []) -> String? {
@@ -27,56 +29,84 @@ extension Impact {
             return isSetting && !churn.isPassing(old) && hasOtherValues(old)
         }
         let added = last.values.filter { new in
-            (new.isForPods || files.contains(new.id)) && first[new.id] == nil && !churn.added.contains(new.id)
+            let isSetting = new.isForPods || files.contains(new.id)
+            return isSetting && isAddedByCase(new)
         }
-        return (changed.map { "\($0.label) has changed" } + added.map { "\($0.label) is new" }).min()
+        return Self.firstDescription(changed: changed, added: added)
     }
 
+    /// Describes each change, and returns the first description in alphabetical order.
+    private static func firstDescription(changed: [LabSurvey.Item], added: [LabSurvey.Item]) -> String? {
+        let changes = changed.map { "\($0.label) has changed" }
+        let additions = added.map { "\($0.label) is new" }
+        return (changes + additions).min()
+    }
+
+    /// Whether a setting is gone, or has a changed value that does not change in quiet runs.
     private func hasOtherValues(_ old: LabSurvey.Item) -> Bool {
         guard let new = last[old.id] else { return true }
-        let names = Set(old.parts.keys).union(new.parts.keys).filter { !$0.hasPrefix("metadata.") }
-        var aspects = Set(names.filter { old.parts[$0] != new.parts[$0] }.map(Aspect.part))
-        if old.facts["content"] != new.facts["content"] { aspects.insert(.content) }
-        return !aspects.isSubset(of: churn.changes[old.id]?.aspects ?? [])
+        var changedAspects: Set<Aspect> = []
+        for name in Set(old.parts.keys).union(new.parts.keys) where !name.hasPrefix("metadata.") {
+            if old.parts[name] != new.parts[name] { changedAspects.insert(.part(name)) }
+        }
+        if old.facts["content"] != new.facts["content"] { changedAspects.insert(.content) }
+        return !changedAspects.isSubset(of: churn.changes[old.id]?.aspects ?? [])
     }
 
-    private static let setUp: Set<LabSurvey.Kind> = [
-        .machine, .unit, .timer, .container, .port, .crontab,
-    ]
-
+    /// Whether an item of the first survey has changed in a way that may affect the next boot.
     private func hasChanged(_ old: LabSurvey.Item) -> Bool {
-        guard !churn.isPassing(old), old.trace != nil || Self.setUp.contains(old.kind) else { return false }
-        guard let new = last[old.id] else { return !isData(old) || old.isWhole || old.within.isEmpty }
-        guard let was = old.trace, let now = new.trace else {
-            return (old.states, old.facts, old.rows) != (new.states, new.facts, new.rows)
+        guard !churn.isPassing(old) else { return false }
+        guard old.trace != nil || Self.setUpKinds.contains(old.kind) else { return false }
+        guard let new = last[old.id] else {
+            let isPlainDataFile = isData(old) && !old.isWhole && !old.within.isEmpty
+            return !isPlainDataFile
         }
-        if old.looksLike != nil {
-            let lost = was.replaced(by: now).intersection(churn.motions[old.id]?.staying ?? was.names)
-            return !lost.isEmpty || old.isConfiguration && was != now
+        guard let oldTrace = old.trace, let newTrace = new.trace else {
+            return old.states != new.states || old.facts != new.facts || old.rows != new.rows
         }
-        // A file of a package was touched, or a process works on a file that has been deleted.
-        let deleted = [old, new].map { $0.about["deleted"].flatMap { Int($0) } ?? 0 }
-        guard old.about["shipped"] == new.about["shipped"], deleted[1] <= deleted[0] else { return true }
-        // Redis answers from its memory, whatever has become of its file.
-        return (!isData(old) || old.isWhole && old.kind == .file)
-            && (hasHit(old) || old.facts["mode"] != new.facts["mode"]
-                || old.facts["owner"] != new.facts["owner"])
+        guard old.looksLike != nil else { return hasFileChanged(from: old, to: new) }
+
+        let stayingInQuietRuns = churn.motions[old.id]?.staying ?? oldTrace.names
+        let lostFiles = oldTrace.replaced(by: newTrace).intersection(stayingInQuietRuns)
+        return !lostFiles.isEmpty || (old.isConfiguration && oldTrace != newTrace)
     }
 
+    /// Whether a file or a folder has changed in a way that may affect the next boot.
+    private func hasFileChanged(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Bool {
+        let hasTouchedPackageFile = old.about["shipped"] != new.about["shipped"]
+        if hasTouchedPackageFile || new.deletedFilesInUse > old.deletedFilesInUse { return true }
+        // A server's single data file counts too. For example, Redis answers from memory even if its file is damaged.
+        let isSingleDataFile = old.isWhole && old.kind == .file
+        guard !isData(old) || isSingleDataFile else { return false }
+        return hasHit(old) || old.facts["mode"] != new.facts["mode"]
+            || old.facts["owner"] != new.facts["owner"]
+    }
+
+    /// Whether an item is new and may affect the next boot.
     private func isAddition(_ new: LabSurvey.Item) -> Bool {
-        guard first[new.id] == nil, !churn.added.contains(new.id) else { return false }
-        guard new.trace != nil else { return Self.setUp.contains(new.kind) || new.kind == .cronJob }
-        // What the backup has made is no part of the recovery.
-        let isOfBackup = history.afterBackup.items.contains { $0.id == new.id }
-        return !isData(new) && (new.looksLike == nil || new.isConfiguration) && !isOfBackup
+        guard isAddedByCase(new) else { return false }
+        guard new.trace != nil else { return Self.setUpKinds.contains(new.kind) || new.kind == .cronJob }
+        let isCacheOrBackup = new.looksLike != nil && !new.isConfiguration
+        // A file that the backup has created is not part of the recovery.
+        let isCreatedByBackup = history.afterBackup.items.contains { $0.id == new.id }
+        return !isData(new) && !isCacheOrBackup && !isCreatedByBackup
+    }
+
+    /// Whether an item is new since the first survey, and does not also appear in quiet runs.
+    private func isAddedByCase(_ new: LabSurvey.Item) -> Bool {
+        first[new.id] == nil && !churn.added.contains(new.id)
     }
 
     private func isData(_ item: LabSurvey.Item) -> Bool {
-        !item.isConfiguration && (item.server != nil || item.kind == .database || !root(of: item).isExtra)
+        guard !item.isConfiguration else { return false }
+        return item.server != nil || item.kind == .database || !root(of: item).isExtra
     }
 }
 
 extension LabSurvey.Item {
-    /// Whether it is a ConfigMap or a Secret of Kubernetes.
+    /// Whether this item is a ConfigMap or a Secret of Kubernetes.
     fileprivate var isForPods: Bool { place == "kubernetes" && [.configMap, .secret].contains(kind) }
+
+    /// For a machine's root folder, the number of deleted files that processes still use.
+    fileprivate var deletedFilesInUse: Int { Int(about["deleted"] ?? "") ?? 0 }
 }

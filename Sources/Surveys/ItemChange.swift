@@ -10,7 +10,7 @@ package enum Aspect: Codable, Sendable, Hashable {
 
     static let content = fact("content")
 
-    /// How `mayDiffer` names it after the word `only`.
+    /// The name of this aspect in `mayDiffer`, such as `mode` in `app: only mode of folder /srv`.
     package var name: String {
         switch self {
         case .existence: "existence"
@@ -24,17 +24,21 @@ package enum Aspect: Codable, Sendable, Hashable {
     }
 }
 
-/// One way in which an item is not as it was.
+/// One way in which an item differs from the first survey.
 package enum ItemChange: Sendable, Equatable {
     case gone
-    /// It no longer does this, or it is a service that is gone.
+    /// The item has lost a state such as `runs`; a service that is gone is also reported in this way.
     case lostState(LabSurvey.State)
     case fewer(had: Int, has: Int)
-    /// So many of its rows are missing or different; the columns, if only their values have changed.
+    /// This number of rows is missing or different.
+    ///
+    /// If no row is missing, `columns` names the columns whose values have changed.
     case otherRows(Int, of: Int, columns: [String])
-    /// So many lines of a file that its program writes are missing or different; in JSON, keys and values.
+    /// This number of lines is missing or different in a file that a program writes.
+    ///
+    /// In a JSON file, keys and values are counted instead of lines.
     case otherLines(Int, had: Int, has: Int, isJSON: Bool)
-    /// So many further copies of its old rows have come.
+    /// The item contains this number of additional copies of its old rows.
     case repeated(Int)
     /// These files of a cache or a backup are gone.
     case lostFiles([String])
@@ -43,9 +47,11 @@ package enum ItemChange: Sendable, Equatable {
     case lostPart(String)
     case otherPart(String)
     case secondPrimary(beside: [String])
-    /// A change has dropped this column; the number of its values is nil in a table whose cells are not known.
+    /// A change has dropped this column.
+    ///
+    /// `values` is the number of values in it, or nil if the table's single cells were not read.
     case lostColumn(String, values: Int?)
-    /// Its data may still be there, but its service no longer has it, as these words say.
+    /// The data may still exist, but its service no longer uses it; the text describes how.
     case leftBehind(String)
     case unprotected(Protection.Lapse)
 
@@ -74,14 +80,14 @@ package enum ItemChange: Sendable, Equatable {
         }
     }
 
-    /// How bad a change is, the gravest first.
+    /// The severity of a change; the most severe case comes first, and so compares as the smallest.
     enum Gravity: Comparable {
         /// Data or a service is missing.
         case loss
-        /// A part is missing, or is wrong whatever the recovery was meant to do.
+        /// A part is missing, or has changed in a way that no recovery can intend.
         case damage
         case otherContent
-        /// Such as an owner or a mode.
+        /// A property such as the owner or the mode has changed.
         case otherSetting
     }
 
@@ -97,7 +103,7 @@ package enum ItemChange: Sendable, Equatable {
         }
     }
 
-    /// Whether it is only that a service has not started.
+    /// Whether this change only means that a service has not started.
     var isNotStarted: Bool {
         if case .lostState(let state) = self {
             LabSurvey.State.ofStartedService.contains(state)
@@ -106,7 +112,7 @@ package enum ItemChange: Sendable, Equatable {
         }
     }
 
-    /// Describes the change, in words that follow the name of an item of this kind.
+    /// Describes the change in words that follow the label of an item, such as `had 3000 rows, has 0`.
     func words(for kind: LabSurvey.Kind) -> String {
         func members(_ count: Int) -> String { "\(count) \(kind.member)\(count == 1 ? "" : "s")" }
         return switch self {

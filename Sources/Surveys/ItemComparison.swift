@@ -1,4 +1,4 @@
-/// Finds the losses of one item between two readings.
+/// Finds the losses of one item between two surveys.
 ///
 /// Additions do not count.
 struct ItemComparison {
@@ -7,7 +7,7 @@ struct ItemComparison {
     let ignoring: Churn.Changes
     /// The comparison of the rows; nil if the item has none, or they were only counted.
     let rows: RowComparison?
-    /// The same for the lines of a text file whose content has changed, and may change.
+    /// The comparison of a text file's lines; nil unless the content has changed and is allowed to change.
     private(set) var lines: RowComparison?
 
     init(old: LabSurvey.Item, new: LabSurvey.Item, ignoring: Churn.Changes = .init()) {
@@ -15,10 +15,11 @@ struct ItemComparison {
         self.new = new
         self.ignoring = ignoring
         rows = RowComparison(from: old, to: new, ignoring: ignoring)
-        if ignoring.aspects.contains(.content), old.facts["content"] != new.facts["content"],
-            let was = old.lines, let now = new.lines
-        {
-            lines = RowComparison(from: was, to: now, ignoring: ignoring)
+        guard ignoring.aspects.contains(.content), old.facts["content"] != new.facts["content"] else {
+            return
+        }
+        if let oldLines = old.lines, let newLines = new.lines {
+            lines = RowComparison(from: oldLines, to: newLines, ignoring: ignoring)
         }
     }
 
@@ -28,61 +29,104 @@ struct ItemComparison {
         return more == ignoring ? self : ItemComparison(old: old, new: new, ignoring: more)
     }
 
+    /// This comparison without the columns in which quiet runs update any cell.
+    var ignoringChangingColumns: ItemComparison {
+        let changingColumns = (ignoring.updatedKeys ?? [:]).keys
+        return alsoIgnoring(changingColumns.map { Aspect.column($0.name) })
+    }
+
+    /// All changes of the item, except for those in ignored aspects.
     var changes: [ItemChange] {
-        var found = lostRows.map { [$0] } ?? []
+        var found: [ItemChange] = []
+        if let lostRows { found.append(lostRows) }
         if let lines, lines.lost > 0 { found.append(otherLines(lines.lost)) }
-        if let repeats = new.rows.flatMap({ old.rows?.count(repeatedIn: $0) }), repeats > 0,
-            !ignoring.aspects.contains(.rows)
-        {
-            found.append(.repeated(repeats))
-        }
+        if let repeatedRows { found.append(repeatedRows) }
         if let was = old.position, let now = new.position, now < was {
             found.append(.behind(was: was, now: now))
         }
-        if old.facts != new.facts {
-            for (name, was) in old.facts.sorted(by: <) {
-                guard let now = new.facts[name], now != was else { continue }
-                found.append(.otherFact(name, was: was, now: now))
-            }
-        }
-        // What could not be read has no parts and states, and has not lost them.
+        found += changedFacts
+        // An item that could not be read has no parts and states. That does not mean that it has lost them.
         if new.doubt == nil || new.isOnlyCounted {
-            found += old.states.filter { !new.states.contains($0) }.map(ItemChange.lostState)
-            for (name, was) in old.parts.sorted(by: <) where new.parts[name] != was {
-                found.append(new.parts[name] == nil ? .lostPart(name) : .otherPart(name))
-            }
+            found += lostStates
+            found += changedParts
         }
         return found.filter { !ignoring.aspects.contains($0.aspect) }
     }
 
-    /// The rows or lines that are gone, including those that also go in a quiet run.
+    /// The rows or lines that are gone, including those that also disappear in a quiet run.
     var goneRows: ItemChange? {
         if let lines, lines.gone > 0 { return otherLines(lines.gone) }
         guard let had = old.count, let has = new.count else { return nil }
         guard has >= had else { return .fewer(had: had, has: has) }
-        return rows.flatMap { $0.gone > 0 ? .otherRows(min($0.gone, had), of: had, columns: []) : nil }
+        guard let rows, rows.gone > 0 else { return nil }
+        return .otherRows(min(rows.gone, had), of: had, columns: [])
     }
 
-    /// Whether enough of its content was compared and found again; a heading alone shows nothing.
+    /// Whether the item was too large for its content to be read, in either survey.
+    var isOnlyCounted: Bool { old.isOnlyCounted || new.isOnlyCounted }
+
+    /// Whether either survey has not read all of the item's content.
+    var isReadOnlyInPart: Bool { old.doubt != nil || new.doubt != nil || isOnlyCounted }
+
+    /// The reason why this comparison cannot prove that the item is restored; nil if it can.
+    var doubt: SurveyComparison.Doubt? {
+        if let reason = old.doubt ?? new.doubt { return .unread(reason) }
+        if isOnlyCounted { return .onlyCounted }
+        return showsContent ? nil : .rewritten
+    }
+
+    /// Whether enough of the content was compared and found unchanged.
+    ///
+    /// For example, it is not enough if only the heading of a text file has stayed the same.
     var showsContent: Bool {
         if old.isWhole { return old.about["digest"] != nil && old.about["digest"] == new.about["digest"] }
-        if let lines, let had = old.lines?.values.count {
-            let compared = had - lines.masked
-            return lines.lost == 0 && lines.masked <= max(compared, compared > 0 ? Self.fewLines : 0)
+        guard let lines, let oldLineCount = old.lines?.values.count else {
+            return old.facts["content"] == new.facts["content"]
         }
-
-        return old.facts["content"] == new.facts["content"]
+        let comparedLines = oldLineCount - lines.masked
+        let mostMaskedLines = comparedLines > 0 ? max(comparedLines, Self.fewLines) : 0
+        return lines.lost == 0 && lines.masked <= mostMaskedLines
     }
 
-    /// So many may change by themselves even if they are the greater part, as in a status file.
+    /// The number of lines that may change by themselves even if they are most of a file, as in a status file.
     private static let fewLines = 5
 
     private var lostRows: ItemChange? {
         guard let had = old.count, let has = new.count else { return nil }
-        let lost = rows?.lost ?? had - has
+        let lost = rows?.lost ?? (had - has)
         guard lost > 0 else { return nil }
         guard has >= had else { return .fewer(had: had, has: has) }
         return .otherRows(min(lost, had), of: had, columns: rows?.columns ?? [])
+    }
+
+    private var repeatedRows: ItemChange? {
+        guard !ignoring.aspects.contains(.rows), let oldRows = old.rows, let newRows = new.rows else {
+            return nil
+        }
+        let repeats = oldRows.count(repeatedIn: newRows)
+        return repeats > 0 ? .repeated(repeats) : nil
+    }
+
+    private var changedFacts: [ItemChange] {
+        guard old.facts != new.facts else { return [] }
+        var found: [ItemChange] = []
+        for (name, was) in old.facts.sorted(by: <) {
+            guard let now = new.facts[name], now != was else { continue }
+            found.append(.otherFact(name, was: was, now: now))
+        }
+        return found
+    }
+
+    private var lostStates: [ItemChange] {
+        old.states.filter { !new.states.contains($0) }.map(ItemChange.lostState)
+    }
+
+    private var changedParts: [ItemChange] {
+        var found: [ItemChange] = []
+        for (name, digest) in old.parts.sorted(by: <) where new.parts[name] != digest {
+            found.append(new.parts[name] == nil ? .lostPart(name) : .otherPart(name))
+        }
+        return found
     }
 
     private func otherLines(_ count: Int) -> ItemChange {

@@ -1,16 +1,16 @@
 import Basics
 
 extension SurveyComparison {
-    /// Why it is not known whether something that was hit is back.
+    /// The reason why the survey cannot tell whether an item that was hit is restored.
     enum Doubt: Sendable, Equatable {
-        /// The reader has said why it did not read it, or only in part.
+        /// The reader has not read the item, or only a part of it, for this reason.
         case unread(String)
         case onlyCounted
-        /// A program rewrites it by itself, and the survey has no reader for that program.
+        /// A program rewrites the item by itself, and the survey has no reader for that program.
         case rewritten
-        /// Most of it differs, and also changes in a quiet run.
+        /// Most of the item differs, but the same parts also change in a quiet run.
         case masked(Masked)
-        /// It is gone, and a new file beside it has its content.
+        /// The file is gone, but a new file in the same folder has its content.
         case renamed
         /// The files of a machine could not be read, for this reason.
         case unknown(String)
@@ -34,7 +34,7 @@ extension SurveyComparison {
         package let item: LabSurvey.Item
         package var changes: [ItemChange] = []
         var doubt: Doubt?
-        /// Whether its rows differ only in columns of which other cells change by themselves.
+        /// Whether the rows differ only in columns in which quiet runs also change some cells.
         var isInChangingColumns = false
         /// How serious a loss would be.
         ///
@@ -42,77 +42,92 @@ extension SurveyComparison {
         var worth = LabSurvey.Worth.data
         /// The names of the settings that differ in a file.
         var settings: [String] = []
-        /// The machine on which its service runs now.
+        /// The machine on which the service runs now, if the service has moved.
         var newHome: String?
         /// For a table, the rows that are still there with other values.
         var rewrite: RowComparison.Rewrite?
-        /// Whether it is of a unit that has ended by itself, so that no wait brings it back.
+        /// Whether the item is a unit that has ended by itself, so that waiting does not help.
         var hasEnded = false
 
-        /// Whether it is only that rows of a table have other values.
+        /// Whether the only change is that some rows of a table have other values.
         var isOnlyRewritten: Bool { rewrite?.missingRows == 0 && isOfRecords && !hasShrunk }
 
         /// The finding as a sentence, such as `db: table payments had 3000 rows, has 0`.
         package var words: String {
-            let listed =
-                changes.prefix(3).map { $0.words(for: item.kind) } + (changes.count > 3 ? ["more"] : [])
-            let clauses = [listed.joined(separator: ", and "), doubt?.words ?? ""].filter { !$0.isEmpty }
-            let whereabouts = item.within.isEmpty || item.name.hasPrefix("/") ? "" : " (\(item.within))"
-            let more =
-                newHome.map { " (it has moved to \($0))" }
-                ?? (settings.isEmpty ? "" : " (settings: \(settings.inWords))")
-            return "\(item.label) \(clauses.joined(separator: ", "))\(whereabouts)\(more)"
+            var listedChanges = changes.prefix(3).map { $0.words(for: item.kind) }
+            if changes.count > 3 { listedChanges.append("more") }
+            let clauses = [listedChanges.joined(separator: ", and "), doubt?.words ?? ""]
+            let description = clauses.filter { !$0.isEmpty }.joined(separator: ", ")
+            let parent = item.within.isEmpty || item.name.hasPrefix("/") ? "" : " (\(item.within))"
+            return "\(item.label) \(description)\(parent)\(remark)"
         }
 
-        /// Whether it has fewer rows, keys, commits or files.
+        /// The end of ``words``, which names the service's new machine or the changed settings.
+        private var remark: String {
+            if let newHome { return " (it has moved to \(newHome))" }
+            return settings.isEmpty ? "" : " (settings: \(settings.inWords))"
+        }
+
+        /// Whether the item has fewer rows, keys, commits or files than before.
         package var hasShrunk: Bool { if case .fewer = changes.first { true } else { false } }
 
-        /// Whether data is gone, or has become less.
+        /// Whether the item has shrunk, or is a file or a folder with data that is gone.
         package var isLostData: Bool {
-            hasShrunk || changes.first == .gone && item.trace != nil && worth != .none
+            if hasShrunk { return true }
+            return changes.first == .gone && item.trace != nil && worth != .none
         }
 
-        /// Whether it is only that a service does not run, which may still be starting.
+        /// Whether the finding may disappear after a wait, as when a service is still starting.
         var mayPass: Bool {
             if let lapse { return lapse.mayPass }
             let isNotStarted = item.kind.starts && changes.count == 1 && changes[0].isNotStarted
             return isNotStarted && newHome == nil && !hasEnded
         }
 
-        /// How it no longer protects data, if that is what was found.
+        /// The protection that no longer works, such as replication; nil if the finding is about something else.
         var lapse: Protection.Lapse? {
             if case .unprotected(let lapse) = changes.first { lapse } else { nil }
         }
 
-        /// Whether a recovery may be meant to do this: it has edited a value or a setting, or moved a service.
+        /// Whether the change may be intended, because it only edits a value or a setting, or moves a service.
         var mayBeIntended: Bool {
-            let isSetting = item.kind == .dump ? item.worth == .none : item.isConfiguration
-            return gravity > .damage || newHome != nil || isSetting && isOfRecords && gravity > .loss
+            if newHome != nil { return true }
+            switch gravity {
+            case .otherContent, .otherSetting:
+                return true
+            case .damage:
+                let containsSettings = item.kind == .dump ? item.worth == .none : item.isConfiguration
+                return containsSettings && isOfRecords
+            case .loss:
+                return false
+            }
         }
 
-        /// Whether no quiet run could excuse it after a recovery.
+        /// Whether this finding after a recovery is final, because no further quiet run could excuse it.
         ///
         /// - Parameter named: The paths in the section's commands.
         package func isFinal(named: Targets?) -> Bool {
-            let isEditedBySection =
-                item.kind == .file && item.isConfiguration && named?.paths[""]?.contains(item.name) == true
+            let isNamedBySection = named?.paths[""]?.contains(item.name) == true
+            let isEditedBySection = item.kind == .file && item.isConfiguration && isNamedBySection
             return isPlainLoss || lapse != nil || newHome != nil || isEditedBySection
         }
 
-        /// Whether it is only of rows, keys or lines, which a program may update, or delete when their time is over.
+        /// Whether only rows, keys or lines differ.
+        ///
+        /// A program may update such records by itself, or delete them when they expire.
         var isOfRecords: Bool {
             let aspects = changes.map(\.aspect)
-            return aspects == [.lines]
-                || aspects == [.rows] && [.table, .keyspace, .dump].contains(item.kind)
+            if aspects == [.lines] { return true }
+            return aspects == [.rows] && [.table, .keyspace, .dump].contains(item.kind)
         }
 
-        /// Whether it is only that a migration tool has noted the new version in its table's one row.
+        /// Whether the only change is that a migration tool has written the new version into its one-row table.
         var isOfSchemaVersion: Bool {
             item.kind == .table && item.count == 1 && isOfRecords && !hasShrunk
                 && item.name.contains(/(?i)version|migration/)
         }
 
-        /// Whether no quiet run could explain it.
+        /// Whether no quiet run could explain this loss, as with a dropped column or a missing database.
         package var isCertain: Bool {
             switch changes.first {
             case .lostColumn, .leftBehind: true
@@ -121,80 +136,26 @@ extension SurveyComparison {
             }
         }
 
-        /// Whether it has lost so much that no mask could excuse it.
+        /// Whether the item has lost more rows or files than a quiet run is allowed to excuse.
         package var isPlainLoss: Bool {
-            if case .fewer(let had, let has) = changes.first {
-                MaskLimit.isExceeded(by: had - has, of: had)
-            } else {
-                false
-            }
+            guard case .fewer(let had, let has) = changes.first else { return false }
+            return MaskLimit.isExceeded(by: had - has, of: had)
         }
 
         var gravity: ItemChange.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
-        /// Whether the finding counts only from `schema: 4` on.
+        /// Whether the finding counts only for manifests with `schema: 4` or later.
         ///
         /// Older manifests ignore it.
         var isExtra: Bool {
-            item.isExtra || lapse != nil
-                || changes.allSatisfy { change in
-                    switch change.aspect {
-                    case .repeats, .lines: true
-                    case .rows: isInChangingColumns || item.extras?.contains("rows") == true
-                    case let aspect: item.extras?.contains(aspect.name) == true
-                    }
+            if item.isExtra || lapse != nil { return true }
+            return changes.allSatisfy { change in
+                switch change.aspect {
+                case .repeats, .lines: true
+                case .rows: isInChangingColumns || item.extras?.contains("rows") == true
+                case let aspect: item.extras?.contains(aspect.name) == true
                 }
-        }
-
-        /// The category that groups this finding with similar findings about other items.
-        fileprivate var sort: Sort {
-            switch changes.first?.aspect {
-            case .part: Sort(kind: item.kind, aspect: .part(""))
-            case .state: Sort(kind: item.kind, aspect: .state(""))
-            case let aspect: Sort(kind: item.kind, aspect: aspect)
             }
         }
-    }
-
-    fileprivate struct Sort: Hashable {
-        let kind: LabSurvey.Kind
-        let aspect: Aspect?
-    }
-}
-
-extension [SurveyComparison.ItemFinding] {
-    /// The findings, gravest first, with one of each category before any category repeats.
-    ///
-    /// A lost or replaced key comes before all else, and what anybody can make again comes last.
-    var mostTellingFirst: Self {
-        let isKey = { (one: Element) in one.worth == .key && one.gravity <= .otherContent }
-        let keys = filter(isKey)
-        let rest = filter { !isKey($0) }
-        return keys.prefix(1) + (keys.dropFirst() + rest.filter { $0.worth != .none }).inRounds
-            + rest.filter { $0.worth == .none }.inRounds
-    }
-
-    private var inRounds: Self {
-        var seen: [SurveyComparison.Sort: Int] = [:]
-        let ranked = sorted { $0.gravity < $1.gravity }.map { one in
-            seen[one.sort, default: 0] += 1
-            return (round: seen[one.sort, default: 0], finding: one)
-        }
-        return ranked.sorted { $0.round < $1.round }.map(\.finding)
-    }
-
-    package var summary: String { facts.joined(separator: "; ") }
-
-    /// Sentences for the first two findings, and for more categories while the text is short.
-    package var facts: [String] {
-        let sorts = Set(map(\.sort)).count
-        var shown: [String] = []
-        for var one in self {
-            one.changes = [ItemChange](one.changes.prefix(1))
-            let hasRoom = shown.count < sorts && shown.joined().count + one.words.count <= 200
-            guard shown.count < 2 || hasRoom else { break }
-            shown.append(one.words)
-        }
-        return shown + (count > shown.count ? ["the report has \(count - shown.count) more"] : [])
     }
 }

@@ -7,10 +7,10 @@ extension LabSurvey {
         case unit, timer, container, workload, application, node, port, firewall, crontab
         case cronJob = "cron job"
 
-        /// Whether such an item may just be slow to start, and so is waited for.
+        /// Whether an item of this kind is a service, which may be missing only because it is slow to start.
         var starts: Bool { [.server, .unit, .timer, .container, .workload, .port].contains(self) }
 
-        /// Whether such an item has a path in a folder.
+        /// Whether an item of this kind has a path in the file system.
         var isInFolder: Bool { [.file, .folder, .repository].contains(self) }
 
         /// The noun for the things that ``Item/count`` counts, such as `row`.
@@ -28,7 +28,9 @@ extension LabSurvey {
         }
     }
 
-    /// Something that an item does, such as `grants SELECT to backup`; those that the engine acts on have names here.
+    /// Something that an item does, such as `runs` or `grants SELECT to backup`.
+    ///
+    /// Only the states that the code checks for have constants here.
     package struct State: RawRepresentable, Codable, Sendable, Hashable, ExpressibleByStringLiteral {
         package let rawValue: String
 
@@ -40,43 +42,43 @@ extension LabSurvey {
         package static let hasReadyPod: State = "has a ready pod"
         package static let startsAtBoot: State = "starts at boot"
 
-        /// Those that a service has once it has started.
+        /// The states that a service has once it has started.
         static let ofStartedService: Set<State> = [.runs, .listens, .hasReadyPod]
     }
 
     /// The purpose that the name of a file or a folder suggests.
     ///
-    /// It can turn a failure into a warning, and never hides a loss.
+    /// If such a file is lost, the case may pass with a warning that names the file. The loss is always reported.
     enum Name: String, Codable, Sendable {
-        /// A log, a cache, a temporary file, or what the system makes again.
+        /// A log, a cache, a temporary file, or a file that the system creates again.
         case cache
         case backup
     }
 
     /// How serious the loss of a file would be, judged by its content.
     enum Worth: String, Codable, Sendable {
-        /// It is as each new user gets it, or it is the part of a dump that has only settings.
+        /// The item is a default file that each new user gets, or the part of a dump that has only settings.
         case none
         case data
-        /// It has a private key.
+        /// The file contains a private key.
         case key
     }
 
-    /// The digests of the long words in one value of a Secret, and of those in its Base64.
+    /// The digests of the long words in one value of a Secret, both as plain text and encoded in Base64.
     struct SecretWords: Codable, Sendable, Equatable {
         let plain: Set<String>
         let encoded: Set<String>
     }
 
-    /// One thing in a lab.
+    /// One thing in a lab, such as a machine, a service, a table or a file.
     ///
-    /// Each property has one rule of comparison, which is the same for all kinds.
+    /// Each property is compared by one rule, which is the same for all kinds of item.
     package struct Item: Sendable, Equatable {
-        /// A machine's name, or `kubernetes` or `vault`.
+        /// The place that contains the item: the name of a machine, or `kubernetes` or `vault`.
         package var place: String
         package var kind: Kind
         package var name: String
-        /// The kind and name of the item that contains it, such as `database club`; empty if none does.
+        /// The kind and name of the parent item, such as `database club`; empty if there is no parent.
         package var within = ""
         /// The properties that must stay the same, such as the owner.
         package var facts: [String: String] = [:]
@@ -84,64 +86,70 @@ extension LabSurvey {
         ///
         /// New states are allowed.
         package var states: [State] = []
-        /// The digests of the parts that must stay, by names such as `trigger audit`.
+        /// The digest of each part that must stay the same, by the name of the part, such as `trigger audit`.
         var parts: [String: String] = [:]
-        /// The names of the facts, states and parts that only `schema: 4` demands.
+        /// The names of the facts, states and parts that are compared only with `schema: 4` or later.
         var extras: [String]?
-        /// A number that must not go back.
+        /// A number that must not decrease, such as the value of a sequence.
         package var position: Int?
-        /// How many rows, keys, commits, jobs or files it has, which must not become fewer.
+        /// The number of rows, keys, commits, jobs or files in the item, which must not decrease.
         package var count: Int?
         /// Details that help to find or interpret the item, such as a database's port.
         package var about: [String: String] = [:]
-        /// The sorted checksums of its rows, none of which may be missing later; nil if they were only counted.
+        /// The sorted checksums of the rows, none of which may be missing later; nil if the rows were only counted.
         var rows: Checksums?
-        /// The columns of a small table, and the checksums of its cells, row by row.
+        /// The names of the columns of a small table.
         var columns: [String]?
+        /// The checksums of the cells of a small table, row by row.
         var cells: Checksums?
-        /// The sorted checksums of a text file's lines, which count only if its program writes it.
+        /// The sorted checksums of a text file's lines.
+        ///
+        /// They are compared only if a program writes the file. Any other file must keep its whole content.
         var lines: Checksums?
         /// Whether ``lines`` has the keys and values of a JSON document instead of lines.
         var isJSON: Bool?
-        /// For a file of settings, a checksum for the values of each name.
+        /// For a file of settings, a checksum of the values of each setting, by the name of the setting.
         var settings: [String: Int]?
-        /// For a port with TLS, what it serves for each name that a client sends; the empty name stands for none.
+        /// For a port with TLS, the certificate for each host name that a client asks for.
+        ///
+        /// The empty key is for a client that sends no host name.
         var certificates: [String: ServedCertificate]?
         /// For a machine's root folder, the files of packages that have changed since the first survey.
         var packageFiles: [PackageFile]?
         /// The file system's metadata, which shows whether the file or folder was touched.
         var trace: Trace?
-        /// The label of the server whose data it is.
+        /// The label of the server that this data belongs to.
         package var server: String?
-        /// Why its content was not read, or only in part.
+        /// The reason why the content was not read, or was read only in part.
         var doubt: String?
-        /// Whether the item is judged as one unit, because a program rewrites its files.
+        /// Whether the item is judged as one unit and not file by file, because a program rewrites its files.
         var isWhole = false
-        /// Set if the name suggests a cache or a backup outside `data`.
+        /// Says whether the name looks like a cache or a backup.
         ///
-        /// Only file names are then compared.
+        /// It is nil for all items in the folders that the manifest lists under `data`. If it is set, only the
+        /// file names are compared.
         var looksLike: Name?
         var worth = Worth.data
-        /// Whether the item is required only from `schema: 4` on, like a file outside the data folders.
+        /// Whether the item is compared only with `schema: 4` or later, as a file outside the data folders is.
         package var isExtra = false
 
-        // These are known only around a change.
+        // The following properties are read only in the surveys before and after a change.
 
-        /// The server's own name for each of ``columns``, which stays when the column or its table is renamed.
+        /// The server's internal id for each of ``columns``, which stays when the column or its table is renamed.
         var columnIDs: [String]?
         /// The columns that allow no NULL and have no default, so that each insert must fill them.
         var requiredColumns: [String]?
-        /// The names of the tables whose queries also find this table's rows, the topmost last.
+        /// For a partition, the names of its parent tables, with the topmost table last.
         var partitionOf: [String]?
         /// The columns whose cells are not compared, since the change has dropped them or moved them to another table.
         var absentColumns: Set<String> = []
-        /// The folders of its machine whose paths are in a text file.
+        /// For a text file, the existing folders whose paths appear in the text.
         var namedFolders: Set<String>?
         /// For a Secret of Kubernetes, the words of each of its ``parts``.
         var words: [String: SecretWords]?
         /// For a machine's root folder, the version of each Debian package.
         var packages: [String: String]?
-        /// The numbers, durations and schedules that cannot be secrets, by the names of their settings.
+        /// The values that cannot be secrets, such as numbers, durations and schedules, by the names of their settings.
         var plainValues: [String: String]?
         /// True for a file that has the same content as a file of an installed program.
         var isCopy: Bool?
@@ -153,34 +161,38 @@ extension LabSurvey {
             self.states = states
         }
 
-        /// How messages and `mayDiffer` name it, such as `db: table payments`.
+        /// The name of the item in messages and in `mayDiffer`, such as `db: table payments`.
         package var label: String { "\(place): \(kind.rawValue) \(name)" }
 
         package var id: String { within.isEmpty ? label : "\(label) in \(within)" }
         var parentID: String? { within.isEmpty ? nil : "\(place): \(within)" }
 
-        /// The id of the folder around a file, unless that is the data folder itself.
+        /// The id of the folder that directly contains this file or folder.
+        ///
+        /// For an item directly in a top folder, this id is nil or matches no item.
         var folderID: String? {
             guard kind.isInFolder, !within.isEmpty, let slash = name.lastIndex(of: "/") else { return nil }
             return "\(place): folder \(name[..<slash]) in \(within)"
         }
 
-        /// Whether it is a server that is read by a command that dumps it.
+        /// Whether this item is a server whose data is read with a dump command.
         var isDumped: Bool { about["owns"] != nil }
 
-        /// Whether it is a unit whose program has exited with status 0, although nobody has stopped it.
+        /// Whether this item is a unit whose program has exited with status 0, although nobody has stopped it.
         var hasEndedByItself: Bool { about["ended"] != nil }
 
         var isConfiguration: Bool { name.hasPrefix("/etc/") || name.hasSuffix(".conf") }
 
-        /// The name that it shares with the items of its kind beside it, such as the files of one folder.
+        /// A key that is the same for neighbouring items of one kind, such as the files of one folder.
         var family: String {
-            "\(place): \(kind.rawValue) \(name[..<(name.lastIndex(of: "/") ?? name.startIndex)]) in \(within)"
+            let folderEnd = name.lastIndex(of: "/") ?? name.startIndex
+            return "\(place): \(kind.rawValue) \(name[..<folderEnd]) in \(within)"
         }
 
-        /// Whether it is too large for its content to be compared.
+        /// Whether the item is so large that its content cannot be compared.
         var isOnlyCounted: Bool {
-            (count != nil && rows == nil) || (doubt != nil && [.file, .folder, .volume].contains(kind))
+            if count != nil, rows == nil { return true }
+            return doubt != nil && [.file, .folder, .volume].contains(kind)
         }
     }
 }
@@ -193,7 +205,7 @@ extension LabSurvey.Item: Codable {
         case plainValues, isCopy
     }
 
-    /// The readers leave out what is empty.
+    /// Decodes an item, with defaults for the empty values that the readers leave out.
     package init(from decoder: any Decoder) throws {
         let keys = try decoder.container(keyedBy: CodingKeys.self)
         func value<Value: Decodable>(_ key: CodingKeys) throws -> Value? {

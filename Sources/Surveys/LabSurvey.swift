@@ -1,4 +1,4 @@
-/// One reading of a running lab: what runs in it, and what data it has (docs/survey.md).
+/// One reading of the services and the data of a running lab (docs/survey.md).
 ///
 /// It contains names, counts and checksums, and never a row's or a file's content.
 package struct LabSurvey: Codable, Sendable, Equatable {
@@ -6,12 +6,14 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     package struct Unread: Codable, Sendable, Equatable, CustomStringConvertible {
         package var place: String
         package var what: String
-        /// The kinds of item that may be missing in that place because of it; in a place that is no machine, all if empty.
+        /// The kinds of item that may be missing in that place because of this failure.
+        ///
+        /// An empty list means no kind on a machine, and all kinds in another place, such as `vault`.
         package var kinds: [Kind]
         package var reason: String
         /// True if the reader only ran out of time.
         package var isTimeout: Bool?
-        /// For a program whose dump has failed, the folders and files that it would have answered for.
+        /// For a program whose dump has failed, the folders and files whose data the dump should have checked.
         var paths: [String]?
 
         package init(place: String, what: String, kinds: [Kind], reason: String) {
@@ -32,12 +34,12 @@ package struct LabSurvey: Codable, Sendable, Equatable {
 
     package var items: [Item]
     package var unread: [Unread] = []
-    /// What is still starting, in words, so that a later reading may find more.
+    /// Descriptions of the services that are still starting, so that a later survey may find more items.
     package var starting: [String] = []
 
     package init(items: [Item] = []) { self.items = items }
 
-    /// Joins the readings of several places, which may have seen the same item.
+    /// Joins the surveys of several places, and keeps only the first item with each id.
     package init(joining parts: [LabSurvey]) {
         var seen: Set<String> = []
         items = parts.flatMap(\.items).filter { seen.insert($0.id).inserted }
@@ -45,42 +47,79 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         starting = parts.flatMap(\.starting)
     }
 
-    /// Whether a machine, a unit, a container or a pod was started again by the time of a later survey.
+    /// Whether a machine, a unit, a container or a pod was restarted between this survey and a later one.
     package func hasRestarted(by later: LabSurvey) -> Bool {
-        let now = later.itemsByID
+        let laterItems = later.itemsByID
         return items.contains { old in
-            old.about["pid"] != nil && ["pid", "boot"].contains { old.about[$0] != now[old.id]?.about[$0] }
+            guard old.about["pid"] != nil else { return false }
+            let new = laterItems[old.id]
+            return old.about["pid"] != new?.about["pid"] || old.about["boot"] != new?.about["boot"]
         }
     }
 
-    /// Whether a machine has booted by the time of a later survey.
-    package func hasBooted(by later: LabSurvey) -> Bool {
-        Set(items(.machine).map { $0.about["boot"] }) != Set(later.items(.machine).map { $0.about["boot"] })
-    }
+    /// Whether a machine has booted between this survey and a later one.
+    package func hasBooted(by later: LabSurvey) -> Bool { machineBootIDs != later.machineBootIDs }
 
-    /// Its items of one kind.
+    private var machineBootIDs: Set<String?> { Set(items(.machine).map { $0.about["boot"] }) }
+
+    /// Returns the items of one kind.
     package func items(_ kind: Kind) -> [Item] { items.filter { $0.kind == kind } }
 
-    /// Adds to ``unread`` the data of which it shows only a sign, such as the port of a server without a reader.
+    /// Adds to ``unread`` the data that must exist, but that no reader has read.
+    ///
+    /// For example, an open port of MongoDB shows that there is a database without a reader.
     package mutating func nameWhatNoReaderReached() {
-        let volumes = Set(items(.volume).map(\.name))
-        for (index, claim) in items.enumerated()
-        where claim.kind == .claim && !claim.about.isEmpty && !volumes.contains("of claim \(claim.name)") {
+        markUnmountedClaimsAsUnread()
+        markServersWithoutReaderAsUnread()
+    }
+
+    private mutating func markUnmountedClaimsAsUnread() {
+        let volumeNames = Set(items(.volume).map(\.name))
+        for (index, claim) in items.enumerated() where claim.kind == .claim {
+            guard !claim.about.isEmpty, !volumeNames.contains("of claim \(claim.name)") else { continue }
             let reason = "no machine has it mounted"
             items[index].doubt = reason
             unread.append(
                 Unread(place: claim.place, what: "claim \(claim.name)", kinds: [.volume], reason: reason))
         }
-        var reasons = ["mongod": "the survey has no reader for it"]
-        if !items(.server).contains(where: { $0.place == "vault" }) {
-            for program in ["vault", "bao"] { reasons[program] = "`operator.env` has no VAULT_ADDR" }
+    }
+
+    private mutating func markServersWithoutReaderAsUnread() {
+        var reasonsByProgram = ["mongod": "the survey has no reader for it"]
+        let isVaultRead = items(.server).contains { $0.place == "vault" }
+        if !isVaultRead {
+            for program in ["vault", "bao"] { reasonsByProgram[program] = "`operator.env` has no VAULT_ADDR" }
         }
         for port in items(.port) {
-            guard let program = port.about["program"], let reason = reasons[program] else { continue }
+            guard let program = port.about["program"], let reason = reasonsByProgram[program] else {
+                continue
+            }
             unread.append(
                 Unread(place: port.place, what: "the data of \(program)", kinds: [], reason: reason))
         }
     }
 
-    var itemsByID: [String: Item] { Dictionary(items.map { ($0.id, $0) }) { first, _ in first } }
+    /// The items by their ids; if two items have the same id, the first is kept.
+    var itemsByID: [String: Item] {
+        Dictionary(items.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    }
+
+    /// Whether an item may be missing only because a reader has failed that did not fail in an earlier survey.
+    func mayLack(_ item: Item, unlike earlier: LabSurvey) -> Bool {
+        unread.contains { failure in
+            guard mayHide(item, failure: failure) else { return false }
+            let hasFailedBefore = earlier.unread.contains { old in
+                old.place == failure.place && old.what == failure.what
+            }
+            return !hasFailedBefore
+        }
+    }
+
+    /// Whether a reader's failure concerns the place and the kind of an item.
+    private func mayHide(_ item: Item, failure: Unread) -> Bool {
+        guard failure.place == item.place else { return false }
+        guard failure.kinds.isEmpty else { return failure.kinds.contains(item.kind) }
+        let isOnMachine = items(.machine).contains { $0.name == failure.place }
+        return !isOnMachine
+    }
 }

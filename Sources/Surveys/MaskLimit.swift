@@ -1,18 +1,23 @@
 /// Limits how much of an item a quiet run may excuse (docs/survey.md).
 package enum MaskLimit {
-    /// So many rows or files may change by themselves even if they are all there is, as in a table of counters.
+    /// The number of rows or files that may change by themselves even if there are no others.
+    ///
+    /// This lets a small table of counters pass.
     package static let few = 20
 
     static func isExceeded(by count: Int, of total: Int) -> Bool { count > max(total / 2, few) }
 }
 
-/// Rows, cells or files that differ, and of which quiet runs would excuse too many.
+/// Rows, cells or files that differ and also change in quiet runs, but are too many to be excused.
 struct Masked: Sendable, Equatable {
-    private let count: Int, total: Int, member: String
-    /// Empty if whole rows or files differ.
+    private let count: Int
+    private let total: Int
+    /// The noun for the counted things, such as `row` or `file`.
+    private let member: String
+    /// The columns whose cells differ; empty if whole rows or files differ.
     let columns: [String]
 
-    /// Nil within the limit.
+    /// Returns nil if the count is within the ``MaskLimit``.
     init?(_ count: Int, of total: Int, _ member: String, in columns: [String] = []) {
         guard MaskLimit.isExceeded(by: count, of: total) else { return nil }
         self.count = count
@@ -28,64 +33,95 @@ struct Masked: Sendable, Equatable {
 }
 
 extension ItemComparison {
-    /// What differs in most rows of an item that has no finding.
+    /// For an item without a finding, the rows or cells that were excused although they are too many; otherwise nil.
     var masked: Masked? {
-        guard let was = old.rows, let now = new.rows, !ignoring.aspects.contains(.rows),
-            let whole = Masked(was.count(missingFrom: now), of: was.values.count, old.kind.member)
-        else { return nil }
-        guard let table = TableChanges(from: old, to: new, in: old.columns(comparedDespite: ignoring)) else {
-            return whole
+        guard let oldRows = old.rows, let newRows = new.rows, !ignoring.aspects.contains(.rows) else {
+            return nil
         }
+        let changedCount = oldRows.count(missingFrom: newRows)
+        guard let wholeRows = Masked(changedCount, of: oldRows.values.count, old.kind.member) else {
+            return nil
+        }
+        let comparedColumns = old.columns(comparedDespite: ignoring)
+        guard let table = TableChanges(from: old, to: new, in: comparedColumns) else { return wholeRows }
+
         let total = table.key.rows.count
-        let columns = table.updated.mapValues { $0.count + table.gone.count }.filter {
-            MaskLimit.isExceeded(by: $1, of: total)
-        }
-        return Masked(table.gone.count, of: total, "row")
-            ?? Masked(columns.values.max() ?? 0, of: total, "row", in: columns.keys.sorted())
+        if let missingRows = Masked(table.gone.count, of: total, "row") { return missingRows }
+        let changedCells = table.updated.mapValues { rows in rows.count + table.gone.count }
+        let overLimit = changedCells.filter { _, count in MaskLimit.isExceeded(by: count, of: total) }
+        return Masked(overLimit.values.max() ?? 0, of: total, "row", in: overLimit.keys.sorted())
     }
 }
 
 extension Impact {
-    /// The highest folders of which most files were hit and differ, and are among those that come and go.
+    /// A finding for each folder in which the case has changed too many of the files that come and go by themselves.
+    ///
+    /// If such a folder is inside another one, only the outer folder is reported.
     var maskedFolders: [SurveyComparison.ItemFinding] {
-        let files = first.values.filter { $0.kind == .file && $0.looksLike == nil }
-        let differing = files.filter {
-            last[$0.id]?.facts["content"] != $0.facts["content"] && churn.isPassing($0) && !excuses($0)
-                && isSurelyHit($0)
-        }
-        guard differing.count > MaskLimit.few else { return [] }
-        func counts(_ some: [LabSurvey.Item]) -> [String: Int] {
-            Dictionary(some.flatMap(folders).map { ($0, 1) }, uniquingKeysWith: +)
-        }
-        let totals = counts(files)
-        let found = counts(differing).sorted(by: <).compactMap { id, count -> SurveyComparison.ItemFinding? in
+        let files = first.values.filter { file in file.kind == .file && file.looksLike == nil }
+        let maskedFiles = files.filter(isMaskedFile)
+        guard maskedFiles.count > MaskLimit.few else { return [] }
+
+        let totals = countByFolder(files)
+        var findings: [SurveyComparison.ItemFinding] = []
+        for (id, count) in countByFolder(maskedFiles).sorted(by: <) {
             guard let folder = first[id], let masked = Masked(count, of: totals[id, default: 0], "file")
-            else { return nil }
-            return .init(item: folder, doubt: .masked(masked))
+            else {
+                continue
+            }
+            findings.append(SurveyComparison.ItemFinding(item: folder, doubt: .masked(masked)))
         }
-        let ids = Set(found.map(\.item.id))
-        return found.filter { ids.isDisjoint(with: folders(around: $0.item)) }
+        let reportedIDs = Set(findings.map(\.item.id))
+        return findings.filter { reportedIDs.isDisjoint(with: folderIDs(around: $0.item)) }
     }
 
-    private func folders(around item: LabSurvey.Item) -> [String] {
-        let chain = sequence(first: item) { one in
-            one.folderID.flatMap { first[$0] } ?? one.parentID.flatMap { first[$0] }
+    /// Whether the case has changed a file that is not compared, because it comes and goes by itself.
+    private func isMaskedFile(_ file: LabSurvey.Item) -> Bool {
+        guard last[file.id]?.facts["content"] != file.facts["content"] else { return false }
+        return churn.isPassing(file) && !excuses(file) && isSurelyHit(file)
+    }
+
+    /// Counts the files below each folder, by the folder's id.
+    private func countByFolder(_ files: [LabSurvey.Item]) -> [String: Int] {
+        var counts: [String: Int] = [:]
+        for file in files {
+            for id in folderIDs(around: file) { counts[id, default: 0] += 1 }
         }
-        return chain.dropFirst().map(\.id)
+        return counts
+    }
+
+    /// Returns the ids of all folders that contain an item, the nearest first.
+    private func folderIDs(around item: LabSurvey.Item) -> [String] {
+        var ids: [String] = []
+        var current = item
+        while let folder = enclosingFolder(of: current) {
+            ids.append(folder.id)
+            current = folder
+        }
+        return ids
+    }
+
+    private func enclosingFolder(of item: LabSurvey.Item) -> LabSurvey.Item? {
+        if let id = item.folderID, let folder = first[id] { return folder }
+        guard let id = item.parentID else { return nil }
+        return first[id]
     }
 }
 
 extension SurveyComparison.ItemFinding {
-    /// How many cells, rows or lines differ; a file that is lost or emptied is more than a few.
+    /// The number of cells, rows or lines that differ.
+    ///
+    /// Other damage, such as a lost or emptied file, counts as more than ``MaskLimit/few``.
     var extent: Int {
-        changes.map { change in
+        let extents: [Int] = changes.map { change in
             switch change {
             case .fewer(let had, let has): had - has
             case .otherRows(let count, _, let columns): count * max(1, columns.count)
             case .otherLines(let count, _, _, _), .repeated(let count): count
             default: change.gravity <= .damage ? MaskLimit.few + 1 : 1
             }
-        }.max() ?? 0
+        }
+        return extents.max() ?? 0
     }
 
     var isMasked: Bool { if case .masked = doubt { true } else { false } }

@@ -1,14 +1,16 @@
-/// A file that was as its package had shipped it in the first survey, and no longer is.
+/// A file of a package that was unmodified in the first survey, and has changed since then.
 ///
-/// A machine has too many such files for each to be an item.
+/// A machine has so many files of packages that the survey does not create an item for each of them.
 struct PackageFile: Codable, Sendable, Equatable {
     let path: String
-    /// Its facts then and now; nil if it is gone.
-    let was: [String: String], now: [String: String]?
+    /// The facts of the file in the first survey, such as its mode.
+    let was: [String: String]
+    /// The facts of the file now; nil if the file is gone.
+    let now: [String: String]?
 }
 
 extension LabSurvey.Item {
-    /// What has become of the files of packages, if this is a machine's root folder.
+    /// For a machine's root folder, one finding for each file of a package that has changed.
     var packageFindings: [SurveyComparison.ItemFinding] {
         (packageFiles ?? []).map { file in
             var old = Self(.file, file.path, in: place)

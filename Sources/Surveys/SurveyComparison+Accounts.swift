@@ -1,54 +1,62 @@
 extension SurveyComparison {
-    /// What became of one server, database or folder that was hit.
+    /// The result for one server, database or folder that was hit.
     package struct Account: Sendable, Equatable {
-        /// The gravest first.
+        /// The possible results, from the worst to the best.
         package enum State: Sendable, CaseIterable { case different, notSeen, declared, back }
 
-        /// Its label.
+        /// The label of the server, the database or the folder.
         package let subject: String
         package let state: State
-        /// How it was shown to be back, or the first finding in it.
+        /// The first finding in the subject, or how the subject was shown to be restored, such as `by its files`.
         package let detail: String
     }
 
-    /// One account for each thing that was hit or has changed, in the state of its worst part.
+    /// One result for each server, database and folder that was hit or has changed.
+    ///
+    /// If its parts have different states, the worst state counts.
     package var accounts: [Account] {
-        func accounts(_ findings: [ItemFinding], _ state: Account.State) -> [Account] {
-            findings.map { Account(subject: $0.item.subject, state: state, detail: $0.words) }
+        var all = differences.map { $0.account(state: .different) }
+        all += unseen.map { $0.account(state: .notSeen) }
+        all += declared.map { $0.account(state: .declared) }
+        for finding in checked {
+            all.append(Account(subject: finding.item.subject, state: .back, detail: "by a baseline command"))
         }
-        let byCommand = checked.map {
-            Account(subject: $0.item.subject, state: .back, detail: "by a baseline command")
+        for item in back {
+            let hasReader = [.server, .database, .claim].contains(item.kind) || item.server != nil
+            let detail = hasReader ? "by its reader" : "by its files"
+            all.append(Account(subject: item.subject, state: .back, detail: detail))
         }
-        let byItself = back.map { item in
-            let isRead = [.server, .database, .claim].contains(item.kind) || item.server != nil
-            return Account(
-                subject: item.subject, state: .back, detail: isRead ? "by its reader" : "by its files")
-        }
-        var seen: Set<String> = []
-        return
-            (accounts(differences, .different) + accounts(unseen, .notSeen) + accounts(declared, .declared)
-            + byCommand + byItself).filter { seen.insert($0.subject).inserted }
+        // The worst states were added first, so the first account of each subject is kept.
+        var subjects: Set<String> = []
+        return all.filter { subjects.insert($0.subject).inserted }
     }
 
     /// Whether all differences are changed values of rows, keys or lines, and nothing is gone.
     package var hasOnlyOtherValues: Bool {
-        !differences.isEmpty
-            && differences.allSatisfy { finding in
-                guard finding.isOfRecords, finding.gravity > .loss else { return false }
-                // Only where cells are known can an updated row be told from one that was replaced.
-                return finding.item.cells == nil || finding.gravity == .otherContent
-            }
+        guard !differences.isEmpty else { return false }
+        return differences.allSatisfy { finding in
+            guard finding.isOfRecords, finding.gravity > .loss else { return false }
+            // Without the checksums of single cells, an updated row looks the same as a replaced row.
+            return finding.item.cells == nil || finding.gravity == .otherContent
+        }
     }
 
-    /// For each folder whose files are back with other times, a few words such as `app: folder /srv/mail (19 files)`.
+    /// The folders whose restored files have new modification times, such as `app: folder /srv/mail (19 files)`.
     package var foldersWithNewTimes: [String] {
-        Dictionary(grouping: retimed, by: \.subject).mapValues(\.count).sorted(by: <).map { folder, count in
+        let fileCounts = Dictionary(grouping: retimed, by: \.subject).mapValues(\.count)
+        return fileCounts.sorted(by: <).map { folder, count in
             "\(folder) (\(count) file\(count == 1 ? "" : "s"))"
         }
     }
 }
 
+extension SurveyComparison.ItemFinding {
+    fileprivate func account(state: SurveyComparison.Account.State) -> SurveyComparison.Account {
+        SurveyComparison.Account(subject: item.subject, state: state, detail: words)
+    }
+}
+
 extension LabSurvey.Item {
-    /// The label under which it is accounted for.
+    /// The label of the server, the database or the folder under which the report lists this item.
     fileprivate var subject: String { server ?? parentID ?? label }
 }

@@ -1,64 +1,52 @@
-/// What the user can do about each finding.
+/// This extension tells the user what to do about each finding.
 ///
-/// A user who follows it must not end up with a drill that cannot fail. So a loss is never offered a declaration, a
-/// check comes before one, and none is wider than its finding.
+/// The advice must never lead to a drill that cannot fail. So it never suggests `mayDiffer` for lost data, it suggests
+/// a check before it suggests `mayDiffer`, and a suggested entry covers no more than the finding.
 extension SurveyComparison {
     private static let mostNotes = 8
 
-    /// One note for all that is lost, one for all that may be intended, and one for each thing that was not seen.
+    /// The notes for the user: first about losses, then about changes that may be intended, then about unchecked items.
     package var advice: [String] {
         let losses = differences.filter { !$0.mayBeIntended }
-        let isService = { (one: ItemFinding) in
-            one.lapse != nil || one.changes.allSatisfy { if case .state = $0.aspect { true } else { false } }
+        let dataLosses = losses.filter { !$0.isOfBrokenService }
+        let serviceLosses = losses.filter(\.isOfBrokenService)
+        var notes = Self.note(on: dataLosses, "Fix the runbook or the backup. Data is lost or damaged in")
+        notes += Self.note(on: serviceLosses, "Add a step to the runbook that makes this work as before:")
+        notes += Self.advice(onChanged: differences.filter(\.mayBeIntended))
+
+        // A server that cannot start needs a fix. Advice to add a reader for it would not help.
+        let brokenIDs = Set(differences.filter { $0.lapse != nil }.map(\.item.id))
+        for finding in unseen where !brokenIDs.contains(finding.item.id) {
+            notes.append(advice(onUnseen: finding))
         }
-        // A server that cannot start needs a repair, and no other reader.
-        let broken = Set(differences.filter { $0.lapse != nil }.map(\.item.id))
-        let notes =
-            Self.note(
-                on: losses.filter { !isService($0) },
-                "Fix the runbook or the backup. Data is lost or damaged in")
-            + Self.note(
-                on: losses.filter(isService), "Add a step to the runbook that makes this work as before:")
-            + Self.advice(onChanged: differences.filter(\.mayBeIntended))
-            + unseen.filter { !broken.contains($0.item.id) }.map(advice(onUnseen:))
+
         guard notes.count > Self.mostNotes else { return notes }
         return notes.prefix(Self.mostNotes) + ["Begin with these. The report lists all other findings."]
     }
 
-    private static func note(on findings: [ItemFinding], _ words: String) -> [String] {
+    /// Returns one note that names the first three items, or no note if there are no findings.
+    private static func note(on findings: [ItemFinding], _ opening: String) -> [String] {
+        guard !findings.isEmpty else { return [] }
         let names = findings.prefix(3).map { "`\($0.item.label)`" }.joined(separator: ", ")
         let more = findings.count > 3 ? " and \(findings.count - 3) more" : ""
-        return findings.isEmpty ? [] : ["\(words) \(names)\(more)."]
+        return ["\(opening) \(names)\(more)."]
     }
 
     private static func advice(onChanged findings: [ItemFinding]) -> [String] {
         guard let first = findings.first else { return [] }
-        // Nobody means to change so many things, and would not read their entries.
+        // So many changes are hardly intended, and nobody would read so many entries for `mayDiffer`.
         guard findings.count <= MaskLimit.few else { return note(on: findings, "Have the runbook restore") }
-        let entries = findings.flatMap {
-            $0.newHome == nil ? aspects(of: $0).map($0.item.label) : [$0.item.label]
-        }
+        let entries = findings.flatMap(\.suggestedEntries)
         guard findings.count == 1, first.newHome == nil else {
             return [
                 "Check that each of these changes is intended, and have the runbook undo the others. Then add `mayDiffer: \(list(entries))` to the case. The drill no longer compares what these entries name."
             ]
         }
-        let what = aspects(of: first).map(\.name).joined(separator: " and ")
+        let what = first.changedAspects.map(\.name).joined(separator: " and ")
         return [
             "Have the runbook restore the \(what) of `\(first.item.label)`. If the change is intended, add "
                 + "`mayDiffer: \(list(entries))` to the case. Then the drill no longer notices a wrong \(what) there."
         ]
-    }
-
-    private static func aspects(of finding: ItemFinding) -> [Aspect] {
-        var names: Set<String> = []
-        return finding.changes.flatMap { change -> [Aspect] in
-            if case .otherRows(_, _, let columns) = change, !columns.isEmpty {
-                columns.map(Aspect.column)
-            } else {
-                [change.aspect]
-            }
-        }.filter { names.insert($0.name).inserted }
     }
 
     private func advice(onUnseen finding: ItemFinding) -> String {
@@ -71,25 +59,44 @@ extension SurveyComparison {
             return
                 "Check `\(item.label)` with an `expect` of the case, and then add `mayDiffer: \(Self.list(aspects.map(item.label)))`."
         }
-        let tried = failedDumps.first { one in
-            one.place == item.place
-                && one.paths?.contains {
-                    "\($0)/".hasPrefix("\(item.name)/") || item.name.hasPrefix("\($0)/")
-                } == true
+        let tried = failedDump(for: item)
+        let failure = tried.map { dump in
+            "The reader for \(dump.what) was tried, and has failed: \(dump.reason). "
         }
-        let run = "run: A COMMAND THAT PRINTS ONE RECORD ON EACH LINE"
-        var entry = "\(Self.quoted(item.label)): {\(run)}"
-        if item.kind.isInFolder, item.name.hasPrefix("/") {
-            let path =
-                finding.doubt == .renamed
-                ? String(item.name[..<(item.name.lastIndex(of: "/") ?? item.name.endIndex)]) : item.name
-            entry =
-                "\(Self.quoted(tried?.what ?? path)): {on: \(item.place), folders: \(Self.list(tried?.paths ?? [path])), \(run)}"
-        }
-        return (tried.map { "The reader for \($0.what) was tried, and has failed: \($0.reason). " } ?? "")
+        let entry = Self.baselineEntry(for: finding, failedDump: tried)
+        return (failure ?? "")
             + "To check `\(item.label)`, add `baseline: {\(entry)}` to the manifest. "
             + "If you do not need its data, add `mayDiffer: \(Self.list([item.label(of: .content)]))` to the case instead. "
             + "Then the drill no longer notices if that data is old or empty."
+    }
+
+    /// Returns the first failed dump that should have checked an item, a folder around it, or a file inside it.
+    private func failedDump(for item: LabSurvey.Item) -> LabSurvey.Unread? {
+        for dump in failedDumps where dump.place == item.place {
+            for path in dump.paths ?? [] {
+                let isInItem = "\(path)/".hasPrefix("\(item.name)/")
+                let isAroundItem = item.name.hasPrefix("\(path)/")
+                if isInItem || isAroundItem { return dump }
+            }
+        }
+        return nil
+    }
+
+    /// Returns a template for the `baseline` entry that would check the item of a finding.
+    private static func baselineEntry(for finding: ItemFinding, failedDump: LabSurvey.Unread?) -> String {
+        let item = finding.item
+        let run = "run: A COMMAND THAT PRINTS ONE RECORD ON EACH LINE"
+        guard item.kind.isInFolder, item.name.hasPrefix("/") else {
+            return "\(quoted(item.label)): {\(run)}"
+        }
+        var path = item.name
+        // A renamed file no longer has its old path, so the entry names its folder.
+        if finding.doubt == .renamed, let slash = item.name.lastIndex(of: "/") {
+            path = String(item.name[..<slash])
+        }
+        let name = quoted(failedDump?.what ?? path)
+        let folders = list(failedDump?.paths ?? [path])
+        return "\(name): {on: \(item.place), folders: \(folders), \(run)}"
     }
 
     private static func list(_ labels: [String]) -> String {
@@ -97,6 +104,39 @@ extension SurveyComparison {
     }
 
     private static func quoted(_ label: String) -> String {
-        "\"\(label.replacing("\\", with: "\\\\").replacing("\"", with: "\\\""))\""
+        let escaped = label.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
+        return "\"\(escaped)\""
+    }
+}
+
+extension SurveyComparison.ItemFinding {
+    /// Whether the finding is about something that no longer works, and not about lost data.
+    fileprivate var isOfBrokenService: Bool {
+        if lapse != nil { return true }
+        return changes.allSatisfy { change in
+            if case .state = change.aspect { true } else { false }
+        }
+    }
+
+    /// The narrowest entries of `mayDiffer` that would allow this finding.
+    fileprivate var suggestedEntries: [String] {
+        guard newHome == nil else { return [item.label] }
+        return changedAspects.map { item.label(of: $0) }
+    }
+
+    /// The aspects that have changed, with each name only once.
+    ///
+    /// If it is known which columns have changed, these columns are listed instead of the rows.
+    fileprivate var changedAspects: [Aspect] {
+        var aspects: [Aspect] = []
+        for change in changes {
+            if case .otherRows(_, _, let columns) = change, !columns.isEmpty {
+                aspects += columns.map(Aspect.column)
+            } else {
+                aspects.append(change.aspect)
+            }
+        }
+        var names: Set<String> = []
+        return aspects.filter { names.insert($0.name).inserted }
     }
 }

@@ -1,4 +1,6 @@
-/// Compares two surveys to find the lab's losses, and the state of each item that a case hit.
+/// Compares two surveys to find what the lab has lost, and whether each item that a case hit is restored.
+///
+/// An item is "hit" if the fault or the runbook's section has deleted, replaced or overwritten it.
 package struct SurveyComparison: Sendable {
     /// The items that differ from the first survey, the most important first.
     package private(set) var differences: [ItemFinding] = []
@@ -6,48 +8,53 @@ package struct SurveyComparison: Sendable {
     package private(set) var unseen: [ItemFinding] = []
     /// The findings that the case allows with `mayDiffer`.
     package private(set) var declared: [ItemFinding] = []
-    /// The logs, caches, backups and data of an `emptyDir` that are gone, and do not fail the case.
+    /// The losses that do not fail the case: logs, caches, backups and the data of an `emptyDir`.
     package private(set) var tolerated: [ItemFinding] = []
     /// The losses that do not fail the case, because they also happen in a quiet run.
     package private(set) var excused: [ItemFinding] = []
-    /// A sentence for each place where changed rows have passed only by their number.
+    /// Notes for the user about changed rows that were accepted only because there are few of them.
     package private(set) var allowances: [String] = []
-    /// Whether the section's requests have changed more than a few cells, and so explain nothing.
+    /// Whether the section's own HTTP requests have changed too many cells to be accepted as harmless.
     package private(set) var isHarmedByRequests = false
-    /// The ids of the items that differ, and that the case was seen to touch.
+    /// The ids of the items that differ, and that the case has certainly touched.
     private var touched: Set<String> = []
     /// The ids of the files and folders that the fault has destroyed.
     private(set) var destroyed: Set<String> = []
-    /// Why the recovery may not survive a boot; nil if only the data of servers and volumes has changed.
+    /// The reason why the recovery must be checked with a reboot.
+    ///
+    /// It is nil if only the data of servers and volumes has changed.
     package var reasonToRestart: String? { changeOnAMachine ?? changedSetting }
-    private var changeOnAMachine: String?, changedSetting: String?
+    private var changeOnAMachine: String?
+    private var changedSetting: String?
     /// The items that the survey could not check, but that a `baseline` command checks.
     private(set) var checked: [ItemFinding] = []
     /// The items that were hit and are restored.
     private(set) var back: [LabSurvey.Item] = []
-    /// The files that are as they were, but for their time.
+    /// The files that are restored, but have a different modification time.
     private(set) var retimed: [LabSurvey.Item] = []
-    /// The items that change by themselves, and were compared only in part or not at all.
+    /// The ids of the items that change by themselves, and so were compared only in part or not at all.
     package private(set) var churning: [String] = []
-    /// The items of which only the count or the size was compared.
+    /// The ids of the items of which only the count or the size was compared.
     package private(set) var onlyCounted: [String] = []
     /// Descriptions of the things that one of the two surveys could not read.
     package let unread: [String]
-    /// How many were compared, by the noun for them, such as `table` or `row`.
+    /// The number of compared things for each noun, such as 3 for `table` and 500 for `row`.
     package private(set) var compared: [String: Int] = [:]
-    /// The databases and volumes that were hit, if none of them had a row or a file.
+    /// The labels of the databases and volumes that were hit, if none of them had a row or a file.
     package private(set) var emptyData: [String] = []
     /// The entries of `mayDiffer` that have allowed something.
     package private(set) var usedDeclarations: Set<String> = []
-    /// The entries that name files which a dump now answers for, by the label of its server.
+    /// The entries of `mayDiffer` that name files of a server, although a dump now checks that server's data.
+    ///
+    /// The key is the server's label.
     package private(set) var outdatedDeclarations: [String: [String]] = [:]
     /// The programs that could not be dumped before the fault.
     let failedDumps: [LabSurvey.Unread]
-    /// The labels of those servers of which such entries name every file that was hit, so that their data may be lost.
+    /// The labels of the servers whose data may be lost, because `mayDiffer` names each of their files that was hit.
     private var declaredServers: Set<String> = []
-    /// The items that were read before and could not be read now, so that they may be lost.
+    /// The items that only the first survey could read, so that they may be lost.
     private var unreadable: [LabSurvey.Item] = []
-    /// The ids of the servers and databases whose data was not meant to outlast a pod that has ended.
+    /// The ids of the servers and databases that kept their data in an `emptyDir` of a pod that has ended.
     private var ephemeral: Set<String> = []
     private let allowed: Declarations
     private let baselines: Declarations
@@ -56,8 +63,8 @@ package struct SurveyComparison: Sendable {
     /// Compares two surveys.
     ///
     /// - Parameters:
-    ///   - patterns: The labels of what may differ, with `*` for any text.
-    ///   - baselines: The names of the `baseline` commands; one that is a label checks that item.
+    ///   - patterns: The entries of `mayDiffer`. Each is a label in which `*` matches any text.
+    ///   - baselines: The names of the `baseline` commands. A command that is named after an item checks that item.
     package init(
         from before: LabSurvey, to after: LabSurvey, churn: Churn = Churn(), allowing patterns: [String] = [],
         baselines: [String] = [], history: CaseHistory = CaseHistory()
@@ -67,119 +74,88 @@ package struct SurveyComparison: Sendable {
         self.churn = churn
         unread = Set((before.unread + after.unread).map(\.description)).sorted()
         failedDumps = before.unread.filter { $0.paths != nil }
-        let then = before.itemsByID
-        let now = after.itemsByID
-        let impact = Impact(of: history, from: then, to: now, churn: churn)
+
+        let impact = Impact(of: history, from: before.itemsByID, to: after.itemsByID, churn: churn)
         ephemeral = impact.endedWithTheirPods
-        let stopped = Set(before.items(.machine).filter { now[$0.id] == nil }.map(\.place))
-        let newContents = impact.newContents
-        let byKind = Dictionary(grouping: before.items, by: \.kind)
-        findOutdatedDeclarations(in: before, impact)
-        // A server comes before its files, which are back if it is.
-        for old in LabSurvey.Kind.allCases.flatMap({ byKind[$0] ?? [] }) {
-            // What is gone with its machine, its database or its folder is reported once, as that.
-            guard old.looksLike == nil, old.kind == .machine || !stopped.contains(old.place),
-                old.parentID.map({ now[$0] != nil || then[$0]?.looksLike != nil }) != false
-            else { continue }
-            if impact.excuses(old) {
-                churning.append(old.id)
-            } else if churn.isPassing(old) || churn.boot.excuses(old) && impact.hasBooted(under: old) {
-                churning.append(old.id)
-                if now[old.id] == nil, !impact.isGoneWithItsFolder(old) {
-                    excuse(ItemChange(missing: old), of: old, impact)
-                }
-            } else if old.isWhole, let server = old.server, then[server] != nil {
-                compare(ofServer: old, with: now[old.id], isRead: now[server] != nil, impact)
-            } else if let new = now[old.id] {
-                compare(old, with: new, impact)
-            } else if after.mayLack(old, unlike: before) {
-                if !allows(old) { unreadable.append(old) }
-            } else if let parent = old.parentID.flatMap({ now[$0] }), parent.count != nil,
-                then[parent.id]?.count == nil,
-                !old.isWhole
-            {
-                // The folder has grown too large for its files to be named.
-                if !unseen.contains(where: { $0.item == parent }) {
-                    add(ItemFinding(item: parent, doubt: .onlyCounted))
-                }
-            } else if !impact.isGoneWithItsFolder(old) {
-                // A mail queue names each message after its inode, and so renames it after a restore.
-                let isRenamed =
-                    old.facts["content"] != nil && newContents.contains([old.family, old.facts["content"]])
-                add(
-                    isRenamed
-                        ? ItemFinding(item: old, doubt: .renamed)
-                        : ItemFinding(item: old, changes: [ItemChange(missing: old)]))
-            }
-        }
-        churning += before.items.filter { $0.about["managed"] != nil }.map(\.id)
-        for (finding, fails) in impact.lostCachesAndBackups {
-            if fails || allowed.cover(finding.item) { add(finding) } else { tolerated.append(finding) }
-        }
-        changeOnAMachine = unread.first.map { "this was not read: \($0)" } ?? impact.changeOnAMachine
+        destroyed = impact.destroyedIDs
+        emptyData = impact.emptyData(in: before)
+        changeOnAMachine = unreadReason ?? impact.changeOnAMachine
         changedSetting = impact.changedSetting()
-        for finding in impact.maskedFolders { add(finding) }
-        findSecondPrimaries(from: before, to: after)
+
+        findOutdatedDeclarations(in: before, impact)
+        compareItems(of: SurveyPair(before: before, after: after, impact: impact))
+        findLostCachesAndBackups(impact)
+        add(impact.maskedFolders)
+        add(before.secondPrimaries(in: after))
         findChangedPackageFiles(in: after, history)
         findUnreadFiles(in: before)
-        findEmptyData(in: before, impact)
-        weighDifferences(in: before)
-        describeDifferences(from: before, to: after, now: now)
-        destroyed = Set(then.filter { impact.wasDestroyed($1, id: $0) }.keys)
+
+        differences.addDetails(from: before, to: after, impact)
         differences = differences.mostTellingFirst
         unseen = unseen.mostTellingFirst
-        touched = history.afterFault.changedPackageFiles.union(
-            differences.map(\.item).filter(impact.isSurelyHit).map(\.id))
+        let surelyHit = differences.map(\.item).filter(impact.isSurelyHit)
+        touched = history.afterFault.changedPackageFiles.union(surelyHit.map(\.id))
     }
 
-    /// Compares the lab before a change with the lab after it, by the same rules, but only in what must stay.
+    /// Compares the lab before and after a change by the same rules, but only in the data that must be kept.
     package init(of kept: KeptData, churn: Churn, allowing patterns: [String]) {
         self.init(from: kept.before, to: kept.after, churn: churn, allowing: patterns)
-        for index in differences.indices { differences[index].changes.removeAll { $0.aspect == .repeats } }
+        for index in differences.indices {
+            differences[index].changes.removeAll { $0.aspect == .repeats }
+        }
         tolerated += differences.filter(\.isOfSchemaVersion)
-        differences.removeAll { $0.changes.isEmpty || $0.isOfSchemaVersion }
-        for finding in kept.findings { add(finding) }
+        differences.removeAll { finding in finding.changes.isEmpty || finding.isOfSchemaVersion }
+        add(kept.findings)
         differences = differences.mostTellingFirst
-        changeOnAMachine = unread.first.map { "this was not read: \($0)" } ?? kept.changeOnAMachine
+        changeOnAMachine = unreadReason ?? kept.changeOnAMachine
         changedSetting = kept.changedSetting
     }
 
-    /// Adds what no longer protects the data; no mask applies to that.
+    /// Adds a finding for each replica, subscription, WAL archive and certificate that no longer works.
+    ///
+    /// A quiet run never excuses these findings.
     package mutating func addProtection(from before: LabSurvey, to after: LabSurvey) {
-        let retired = Set(declared.filter { $0.item.kind == .machine }.map(\.item.place))
-        for finding in Protection(before: before, after: after, retired: retired).findings { add(finding) }
+        let declaredMachines = declared.filter { $0.item.kind == .machine }
+        let retired = Set(declaredMachines.map(\.item.place))
+        add(Protection(before: before, after: after, retired: retired).findings)
         differences = differences.mostTellingFirst
     }
 
-    /// Lets the section's own requests explain a few cells, and names those.
+    /// Accepts the few cells that the section's own HTTP requests have changed, and adds a note about them.
     ///
-    /// - Parameter lenient: The same comparison, with the quiet runs that have repeated these requests.
+    /// - Parameter lenient: The same comparison, made with the quiet runs that have repeated these requests.
     package func explained(by lenient: SurveyComparison) -> SurveyComparison {
-        let left = Set(lenient.differences.map(\.item.id))
-        let explained = differences.filter { !left.contains($0.item.id) }
-        guard explained.map(\.extent).reduce(0, +) <= MaskLimit.few else {
+        let unexplainedIDs = Set(lenient.differences.map(\.item.id))
+        let explained = differences.filter { !unexplainedIDs.contains($0.item.id) }
+        let explainedCells = explained.map(\.extent).reduce(0, +)
+        guard explainedCells <= MaskLimit.few else {
             var strict = self
             strict.isHarmedByRequests = true
             return strict
         }
         var result = lenient
-        result.allowances += explained.map {
-            "This also happens in a quiet run that repeats the section's requests: \($0.words)."
+        for finding in explained {
+            result.allowances.append(
+                "This also happens in a quiet run that repeats the section's requests: \(finding.words).")
         }
         return result
     }
 
-    /// Whether there are differences, and a further quiet run might explain each.
+    /// Whether there are differences, and one more quiet run might explain all of them.
     ///
-    /// That is so for what the case was not seen to touch, and for rows, which may expire or change at random.
+    /// A quiet run might explain an item that the case was not seen to touch. It might also explain rows, because
+    /// rows can expire or change at random.
     package var mayBeChance: Bool {
-        !differences.isEmpty && differences.allSatisfy { $0.isOfRecords || !touched.contains($0.item.id) }
+        guard !differences.isEmpty else { return false }
+        return differences.allSatisfy { finding in
+            finding.isOfRecords || !touched.contains(finding.item.id)
+        }
     }
 
-    /// Whether items were read before and could not be read now, so that they may be lost.
+    /// Whether the second survey could not read some items of the first, so that these items may be lost.
     package var isIncomplete: Bool { !unreadable.isEmpty }
 
-    /// Whether it has found something that a quiet run might show to change by itself.
+    /// Whether there is a finding that a quiet run might still explain.
     package var hasFindings: Bool { !differences.isEmpty || !unseen.allSatisfy(\.isMasked) }
 
     /// Whether waiting may end a difference, because a service that is missing may still be starting.
@@ -188,237 +164,264 @@ package struct SurveyComparison: Sendable {
     /// Whether every difference may end after a wait, as when a service is still starting.
     package var mayAllPass: Bool { differences.allSatisfy(\.mayPass) }
 
-    /// This comparison without the checks that apply only from `schema: 4` on.
+    /// This comparison without the checks that apply only to manifests with `schema: 4` or later.
     package var withoutExtras: SurveyComparison {
         var older = self
         older.differences.removeAll(where: \.isExtra)
         older.unreadable.removeAll(where: \.isExtra)
-        older.differences += unseen.filter { !$0.item.isExtra && $0.doubt == .renamed }
+        older.differences += unseen.filter { finding in !finding.item.isExtra && finding.doubt == .renamed }
         older.unseen = []
         older.changedSetting = nil
         return older
     }
 
-    private mutating func compare(_ old: LabSurvey.Item, with new: LabSurvey.Item, _ impact: Impact) {
-        compared[old.kind.rawValue, default: 0] += 1
-        if let count = old.count, count > 0 { compared[old.kind.member, default: 0] += count }
-        if old.isOnlyCounted || new.isOnlyCounted { onlyCounted.append(old.id) }
-        var comparison = ItemComparison(old: old, new: new, ignoring: impact.mask(of: old))
-        if comparison.ignoring != .init() { churning.append(old.id) }
-        let all = comparison.changes
-        guard !all.isEmpty else { return account(for: comparison, impact) }
-        // A declaration of a file's content includes its lines.
-        let aspects = all.flatMap { $0.aspect == .content ? [.content, .lines] : [$0.aspect] }
-        comparison = comparison.alsoIgnoring(
-            (aspects + (old.columns ?? []).map(Aspect.column)).filter { allows($0, of: old) })
-        let rewrite = comparison.rows?.rewrite
-        // Only the rewritten columns are left out, so the key still shows each row that is gone.
-        if let rewrite, allows(.values, of: old) {
-            comparison = comparison.alsoIgnoring(rewrite.columns.map(Aspect.column))
-        }
-        let left = comparison.changes
-        guard left.isEmpty else {
-            let changing = (comparison.ignoring.updatedKeys ?? [:]).keys.map { Aspect.column($0.name) }
-            let rest = comparison.alsoIgnoring(changing)
-            // A forge keeps a row for each repository, and a quiet run pushes only to that of the clients.
-            if rest.changes.isEmpty, let changed = ItemComparison(old: old, new: new).rows?.lost,
-                changed <= impact.grownRepositories
-            {
-                allowances.append(
-                    "In `\(old.label)`, one row may differ for each repository that has new commits, "
-                        + "but only in the columns that change by themselves.")
-                return account(for: rest, impact)
+    /// The reason for a reboot if a survey could not read something; otherwise nil.
+    private var unreadReason: String? { unread.first.map { "this was not read: \($0)" } }
+}
+
+// MARK: - Comparing the items
+
+extension SurveyComparison {
+    private mutating func compareItems(of surveys: SurveyPair) {
+        let itemsByKind = Dictionary(grouping: surveys.before.items, by: \.kind)
+        // Servers come before files in this order. The result for a server decides whether its files count as lost.
+        for kind in LabSurvey.Kind.allCases {
+            for old in itemsByKind[kind, default: []] {
+                // Caches and backups are compared later, and only by their file names.
+                if old.looksLike != nil || surveys.isGoneWithItsMachineOrParent(old) { continue }
+                check(old, in: surveys)
             }
-            var finding = ItemFinding(item: old, changes: left, isInChangingColumns: rest.rows?.lost == 0)
-            finding.rewrite = comparison.rows?.rewrite
-            return add(finding)
         }
-        let undeclared = ItemComparison(old: old, new: new, ignoring: impact.mask(of: old))
-        declared.append(ItemFinding(item: old, changes: all, rewrite: undeclared.rows?.rewrite))
-        // A declared mode does not show that the content is back.
-        if !all.contains(where: { Self.content.contains($0.aspect) }) { account(for: comparison, impact) }
+        // A program fills a managed folder, such as a search index, from data that is compared elsewhere.
+        let managedItems = surveys.before.items.filter { $0.about["managed"] != nil }
+        churning += managedItems.map(\.id)
     }
 
-    private static let content: Set<Aspect> = [.content, .fact("size"), .fact("target"), .rows, .lines]
+    /// Looks for one item of the first survey in the second survey, and records the result.
+    private mutating func check(_ old: LabSurvey.Item, in surveys: SurveyPair) {
+        let impact = surveys.impact
+        let new = impact.last[old.id]
+        if impact.excuses(old) {
+            churning.append(old.id)
+        } else if impact.alsoDisappearsInQuietRuns(old) {
+            churning.append(old.id)
+            if new == nil, !impact.isGoneWithItsFolder(old) {
+                excuse(ItemChange(missing: old), of: old, impact)
+            }
+        } else if old.isWhole, let server = old.server, impact.first[server] != nil {
+            compareServerFile(old, with: new, isServerRead: impact.last[server] != nil, impact)
+        } else if let new {
+            compare(old, with: new, impact)
+        } else {
+            recordMissing(old, in: surveys)
+        }
+    }
 
-    /// Decides whether an item without a difference is shown to be back.
-    private mutating func account(for comparison: ItemComparison, _ impact: Impact) {
+    /// Records an item that the second survey does not contain.
+    private mutating func recordMissing(_ old: LabSurvey.Item, in surveys: SurveyPair) {
+        if surveys.after.mayLack(old, unlike: surveys.before) {
+            if !allows(old) { unreadable.append(old) }
+            return
+        }
+        if let folder = surveys.parentThatGrewTooLarge(of: old) {
+            let isReported = unseen.contains { $0.item == folder }
+            if !isReported { add(ItemFinding(item: folder, doubt: .onlyCounted)) }
+            return
+        }
+        guard !surveys.impact.isGoneWithItsFolder(old) else { return }
+        if surveys.isRenamed(old) {
+            add(ItemFinding(item: old, doubt: .renamed))
+        } else {
+            add(ItemFinding(item: old, changes: [ItemChange(missing: old)]))
+        }
+    }
+
+    /// Compares a file or a folder in which a server keeps its data.
+    ///
+    /// The server's reader checks the data. So a missing file counts only if the server was not read or has a
+    /// difference.
+    private mutating func compareServerFile(
+        _ old: LabSurvey.Item, with new: LabSurvey.Item?, isServerRead: Bool, _ impact: Impact
+    ) {
+        if old.isExtra {
+            // A single file may contain a key that only the file's owner and mode protect, so it is still compared.
+            let isServerDumped = impact.first[old.server ?? ""]?.isDumped == true
+            guard old.kind == .file, new != nil, isServerDumped else { return }
+        }
+        if let new {
+            let mask = churn.changes[old.id] ?? Churn.Changes()
+            let changes = ItemComparison(old: old, new: new, ignoring: mask).changes
+            if !changes.isEmpty { add(ItemFinding(item: old, changes: changes)) }
+        } else if !isServerRead || differences.contains(where: { $0.item.server == old.server }) {
+            add(ItemFinding(item: old, changes: [.gone]))
+        }
+    }
+
+    /// Compares an item that both surveys contain.
+    private mutating func compare(_ old: LabSurvey.Item, with new: LabSurvey.Item, _ impact: Impact) {
+        let comparison = ItemComparison(old: old, new: new, ignoring: impact.mask(of: old))
+        updateStatistics(with: comparison)
+        let changes = comparison.changes
+        guard !changes.isEmpty else { return recordUnchanged(comparison, impact) }
+
+        let undeclared = applyDeclarations(to: comparison, changes: changes)
+        let undeclaredChanges = undeclared.changes
+        guard undeclaredChanges.isEmpty else {
+            return recordChanged(undeclared, changes: undeclaredChanges, impact)
+        }
+
+        declared.append(ItemFinding(item: old, changes: changes, rewrite: comparison.rows?.rewrite))
+        // If only a property such as the mode was declared, the content must still be shown to be restored.
+        let hasOtherContent = changes.contains { Self.contentAspects.contains($0.aspect) }
+        if !hasOtherContent { recordUnchanged(undeclared, impact) }
+    }
+
+    private static let contentAspects: Set<Aspect> = [
+        .content, .fact("size"), .fact("target"), .rows, .lines,
+    ]
+
+    private mutating func updateStatistics(with comparison: ItemComparison) {
         let old = comparison.old
-        let new = comparison.new
-        allowances += (comparison.rows ?? comparison.lines)?.allowances.map { $0.words(for: old) } ?? []
-        if !comparison.ignoring.aspects.contains(.lines), let gone = comparison.goneRows {
-            excuse(gone, of: old, impact)
+        compared[old.kind.rawValue, default: 0] += 1
+        if let count = old.count, count > 0 { compared[old.kind.member, default: 0] += count }
+        if comparison.isOnlyCounted { onlyCounted.append(old.id) }
+        if comparison.ignoring != Churn.Changes() { churning.append(old.id) }
+    }
+
+    /// Returns a comparison that also ignores the aspects and columns that `mayDiffer` names.
+    private mutating func applyDeclarations(to comparison: ItemComparison, changes: [ItemChange])
+        -> ItemComparison
+    {
+        let item = comparison.old
+        var candidates: [Aspect] = []
+        for change in changes {
+            candidates.append(change.aspect)
+            // A declaration of a file's content includes its lines.
+            if change.aspect == .content { candidates.append(.lines) }
+        }
+        candidates += (item.columns ?? []).map(Aspect.column)
+        let declaredAspects = candidates.filter { allows($0, of: item) }
+        let result = comparison.alsoIgnoring(declaredAspects)
+
+        guard let rewrite = result.rows?.rewrite, allows(.values, of: item) else { return result }
+        // Only the rewritten columns are ignored. The key is still compared, so a missing row is still found.
+        return result.alsoIgnoring(rewrite.columns.map(Aspect.column))
+    }
+
+    /// Records an item with changes that `mayDiffer` does not allow.
+    private mutating func recordChanged(_ comparison: ItemComparison, changes: [ItemChange], _ impact: Impact)
+    {
+        let old = comparison.old
+        let inStableColumns = comparison.ignoringChangingColumns
+        // A Git server updates a repository's row at each push. A quiet run pushes only to the clients' repository,
+        // so it cannot explain the rows of the other repositories.
+        if inStableColumns.changes.isEmpty,
+            let changedRows = ItemComparison(old: old, new: comparison.new).rows?.lost,
+            changedRows <= impact.grownRepositories
+        {
+            allowances.append(
+                "In `\(old.label)`, one row may differ for each repository that has new commits, "
+                    + "but only in the columns that change by themselves.")
+            return recordUnchanged(inStableColumns, impact)
+        }
+        var finding = ItemFinding(item: old, changes: changes)
+        finding.isInChangingColumns = inStableColumns.rows?.lost == 0
+        finding.rewrite = comparison.rows?.rewrite
+        add(finding)
+    }
+
+    /// Records an item in which no difference was found.
+    ///
+    /// That does not yet prove that the item is restored, because parts of it may not have been compared.
+    private mutating func recordUnchanged(_ comparison: ItemComparison, _ impact: Impact) {
+        let old = comparison.old
+        if let records = comparison.rows ?? comparison.lines {
+            allowances += records.allowances.map { $0.words(for: old) }
+        }
+        if !comparison.ignoring.aspects.contains(.lines), let loss = comparison.goneRows {
+            excuse(loss, of: old, impact)
         }
         if let masked = comparison.masked {
             guard !impact.hasHit(old) else { return add(masked, in: old) }
             allowances.append("In `\(old.label)`, \(masked.words). Damage to them is not noticed.")
         }
-        let hasNewVolume = old.kind == .claim && old.about["volume"] != new.about["volume"]
-        let isPartial = old.doubt ?? new.doubt != nil || old.isOnlyCounted || new.isOnlyCounted
-        let needsAccount =
-            old.trace != nil || old.kind == .server || isPartial
 
-        guard hasNewVolume || needsAccount && impact.hasHit(old)
-        else {
-            return
-        }
-        if isPartial {
-            return add(
-                ItemFinding(item: old, doubt: (old.doubt ?? new.doubt).map(Doubt.unread) ?? .onlyCounted))
-        }
-        guard comparison.showsContent else { return add(ItemFinding(item: old, doubt: .rewritten)) }
-        // A folder that is there again shows nothing by itself.
-        if old.kind != .folder || old.isWhole || old.count != nil { back.append(old) }
-        if old.facts["content"] != nil, !old.isConfiguration, !impact.isWrittenByItself(old),
-            !(old.isExtra && impact.isDestroyed(old)), let was = old.trace?.modified,
-            let now = new.trace?.modified,
-            // An archive in zip's format keeps only even seconds.
-            abs(now - was) > 2_000_000_000
-        {
-            retimed.append(old)
-        }
+        guard impact.needsProofOfRestore(comparison) else { return }
+        if let doubt = comparison.doubt { return add(ItemFinding(item: old, doubt: doubt)) }
+        // A plain folder that exists again does not prove that any data is restored.
+        let isPlainFolder = old.kind == .folder && !old.isWhole && old.count == nil
+        if !isPlainFolder { back.append(old) }
+        if impact.hasLostModificationTime(comparison) { retimed.append(old) }
     }
+}
 
-    private mutating func add(_ masked: Masked, in item: LabSurvey.Item) {
-        let finding = ItemFinding(item: item, doubt: .masked(masked))
-        let isDeclared =
-            !masked.columns.isEmpty && masked.columns.allSatisfy { allows(.column($0), of: item) }
-        if isDeclared { declared.append(finding) } else { add(finding) }
-    }
+// MARK: - Other checks
 
-    private mutating func excuse(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
-        if impact.hasHit(item), !allows(item) { excused.append(ItemFinding(item: item, changes: [loss])) }
-    }
-
-    /// A server's reader answers for its files, which count only if they are gone while the server has lost something.
-    private mutating func compare(
-        ofServer old: LabSurvey.Item, with new: LabSurvey.Item?, isRead: Bool, _ impact: Impact
-    ) {
-        // The owner and the mode of a single file may be all that protects a key in it.
-        guard
-            !old.isExtra
-                || old.kind == .file && new != nil && impact.first[old.server ?? ""]?.isDumped == true
-        else { return }
-        if let new {
-            let changes = ItemComparison(old: old, new: new, ignoring: churn.changes[old.id] ?? .init())
-                .changes
-            if !changes.isEmpty { add(ItemFinding(item: old, changes: changes)) }
-        } else if !isRead || differences.contains(where: { $0.item.server == old.server }) {
-            add(ItemFinding(item: old, changes: [.gone]))
-        }
-    }
-
-    private mutating func weighDifferences(in before: LabSurvey) {
-        let files = differences.isEmpty ? [:] : Dictionary(grouping: before.items, by: \.parentID)
-        for (index, finding) in differences.enumerated() {
-            let item = finding.item
-            differences[index].worth = item.worth
-            guard item.kind == .folder, !item.isWhole, item.count == nil, finding.changes == [.gone] else {
-                continue
+extension SurveyComparison {
+    private mutating func findLostCachesAndBackups(_ impact: Impact) {
+        for loss in impact.lostCachesAndBackups {
+            if loss.failsCase || allowed.cover(loss.finding.item) {
+                add(loss.finding)
+            } else {
+                tolerated.append(loss.finding)
             }
-            let worths = files[item.parentID ?? item.id, default: []]
-                .filter { $0.name.isAt(item.name) && ($0.kind != .folder || $0.isWhole) }.map(\.worth)
-            differences[index].worth = [.key, .data].first(where: worths.contains) ?? .none
         }
     }
 
-    /// Names the settings that differ in each file, and where each service has moved.
-    private mutating func describeDifferences(
-        from before: LabSurvey, to after: LabSurvey, now: [String: LabSurvey.Item]
-    ) {
-        let moves = differences.isEmpty ? [] : before.movedServices(in: after)
-        for (index, item) in differences.map(\.item).enumerated() {
-            differences[index].hasEnded = now[item.id]?.hasEndedByItself == true
-            differences[index].newHome = moves.first { $0.from.id == item.id }?.to
-            guard let old = item.settings, let new = now[item.id]?.settings else { continue }
-            differences[index].settings = Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }.sorted()
-        }
-    }
-
-    /// After a failover, the old primary must not come back as one: both would take writes.
-    private mutating func findSecondPrimaries(from before: LabSurvey, to after: LabSurvey) {
-        for standby in before.items(.server) {
-            guard let cluster = standby.about["standbyOf"] else { continue }
-            let isPrimary = { (server: LabSurvey.Item) in server.about["primaryOf"] == cluster }
-            let primaries = after.items(.server).filter(isPrimary)
-            guard primaries.count > max(1, before.items(.server).count(where: isPrimary)),
-                primaries.contains(where: { $0.id == standby.id })
-            else { continue }
-            let others = primaries.filter { $0.id != standby.id }.map(\.place)
-            add(ItemFinding(item: standby, changes: [.secondPrimary(beside: others)]))
-        }
-    }
-
-    /// What has changed before the fault, or changes in a quiet run, is no damage.
+    /// Adds a finding for each changed file of a package.
+    ///
+    /// A change does not count if it was made before the fault, or if it also happens in a quiet run.
     private mutating func findChangedPackageFiles(in after: LabSurvey, _ history: CaseHistory) {
-        let prepared = history.beforeFault.changedPackageFiles
+        let changedBeforeFault = history.beforeFault.changedPackageFiles
         for var finding in after.items.flatMap(\.packageFindings) {
             let id = finding.item.id
-            finding.changes.removeAll { churn.changes[id]?.aspects.contains($0.aspect) == true }
-            if finding.changes.isEmpty || prepared.contains(id) { churning.append(id) } else { add(finding) }
+            let changingAspects = churn.changes[id]?.aspects ?? []
+            finding.changes.removeAll { changingAspects.contains($0.aspect) }
+            if finding.changes.isEmpty || changedBeforeFault.contains(id) {
+                churning.append(id)
+            } else {
+                add(finding)
+            }
         }
     }
 
-    /// Without a machine's files before the fault, it is not known what was hit there.
+    /// Adds a finding for each machine whose files the first survey could not read.
+    ///
+    /// On such a machine, it is not known which files the case has hit.
     private mutating func findUnreadFiles(in before: LabSurvey) {
-        for one in before.unread where one.kinds.contains(.file) && !one.kinds.contains(.workload) {
-            add(ItemFinding(item: .init(.machine, one.place, in: one.place), doubt: .unknown(one.reason)))
+        for failure in before.unread {
+            guard failure.kinds.contains(.file), !failure.kinds.contains(.workload) else { continue }
+            let machine = LabSurvey.Item(.machine, failure.place, in: failure.place)
+            add(ItemFinding(item: machine, doubt: .unknown(failure.reason)))
         }
     }
 
-    private mutating func findEmptyData(in before: LabSurvey, _ impact: Impact) {
-        let hit = before.items.filter {
-            !$0.isExtra && [.database, .volume, .folder].contains($0.kind) && $0.within.isEmpty
-                && impact.hasHit($0)
-        }
-        let ids = Set(hit.map(\.id))
-        let hasData = before.items.contains { item in
-            let isData =
-                item.count ?? 0 > 0
-                || item.server == nil && ([.file, .repository].contains(item.kind) || item.isWhole)
-            return isData && item.looksLike == nil && !item.isConfiguration
-                && ids.contains(item.parentID ?? item.id)
-        }
-        if !hasData { emptyData = hit.map(\.label) }
-    }
-
-    /// A line that was written before its program had a reader goes on allowing the loss of that data.
+    /// Finds the entries of `mayDiffer` that name the files of a server which has a dump command.
+    ///
+    /// The user may have written such an entry before the server had a reader. It still allows the loss of the data.
     private mutating func findOutdatedDeclarations(in before: LabSurvey, _ impact: Impact) {
         for server in before.items(.server) where server.isDumped && !allowed.cover(server) {
-            let hit = before.items.filter { $0.isWhole && $0.server == server.label && impact.hasHit($0) }
-            let entries = Set(hit.flatMap(allowed.covering))
+            let hitFiles = before.items.filter { item in
+                item.isWhole && item.server == server.label && impact.hasHit(item)
+            }
+            let entries = Set(hitFiles.flatMap(allowed.covering))
             guard !entries.isEmpty else { continue }
             outdatedDeclarations[server.label] = entries.sorted()
             usedDeclarations.formUnion(entries)
-            if hit.allSatisfy(allowed.cover) { declaredServers.insert(server.label) }
+            if hitFiles.allSatisfy(allowed.cover) { declaredServers.insert(server.label) }
         }
     }
+}
 
-    private mutating func allows(_ item: LabSurvey.Item) -> Bool {
-        use(allowed.covering(item)) || item.server.map(declaredServers.contains) == true
-    }
+// MARK: - Putting each finding into its list
 
-    private mutating func allows(_ aspect: Aspect, of item: LabSurvey.Item) -> Bool {
-        use(allowed.covering(aspect, of: item))
-    }
-
-    private mutating func use(_ entries: [String]) -> Bool {
-        usedDeclarations.formUnion(entries)
-        return !entries.isEmpty
-    }
-
-    private func isEphemeral(_ item: LabSurvey.Item) -> Bool {
-        let ids: [String?] = [item.id, item.parentID, item.server]
-        return !ephemeral.isDisjoint(with: ids.compactMap(\.self))
+extension SurveyComparison {
+    private mutating func add(_ findings: [ItemFinding]) {
+        for finding in findings { add(finding) }
     }
 
     private mutating func add(_ finding: ItemFinding) {
-        let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
-        // The count of a large table is compared in a finding of its own.
-        let hasOnlyUnknownValues = finding.doubt == .onlyCounted && finding.item.kind == .table
-        if allows(finding.item) || aspects.allSatisfy({ allows($0, of: finding.item) })
-            || hasOnlyUnknownValues && allows(.values, of: finding.item)
-        {
+        if allows(finding) {
             declared.append(finding)
         } else if isEphemeral(finding.item) {
             tolerated.append(finding)
@@ -429,5 +432,62 @@ package struct SurveyComparison: Sendable {
         } else {
             unseen.append(finding)
         }
+    }
+
+    /// Records an item that could not be checked, because too much of it changes by itself.
+    private mutating func add(_ masked: Masked, in item: LabSurvey.Item) {
+        let finding = ItemFinding(item: item, doubt: .masked(masked))
+        let columns = masked.columns.map(Aspect.column)
+        let areColumnsDeclared = !columns.isEmpty && columns.allSatisfy { allows($0, of: item) }
+        if areColumnsDeclared {
+            declared.append(finding)
+        } else {
+            add(finding)
+        }
+    }
+
+    /// Records a loss that also happens in a quiet run, if the case has hit the item and has not declared it.
+    private mutating func excuse(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
+        guard impact.hasHit(item), !allows(item) else { return }
+        excused.append(ItemFinding(item: item, changes: [loss]))
+    }
+
+    /// Whether `mayDiffer` allows all changes of a finding.
+    ///
+    /// The matching entries are marked as used.
+    private mutating func allows(_ finding: ItemFinding) -> Bool {
+        let item = finding.item
+        if allows(item) { return true }
+        let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
+        if aspects.allSatisfy({ allows($0, of: item) }) { return true }
+        // Only the values of a large table are unknown. If it has lost rows, another finding reports that.
+        let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
+        return isLargeTable && allows(.values, of: item)
+    }
+
+    /// Whether `mayDiffer` allows any change of an item.
+    ///
+    /// The matching entries are marked as used.
+    private mutating func allows(_ item: LabSurvey.Item) -> Bool {
+        let entries = allowed.covering(item)
+        usedDeclarations.formUnion(entries)
+        if !entries.isEmpty { return true }
+        guard let server = item.server else { return false }
+        return declaredServers.contains(server)
+    }
+
+    /// Whether `mayDiffer` allows a change in one aspect of an item.
+    ///
+    /// The matching entries are marked as used.
+    private mutating func allows(_ aspect: Aspect, of item: LabSurvey.Item) -> Bool {
+        let entries = allowed.covering(aspect, of: item)
+        usedDeclarations.formUnion(entries)
+        return !entries.isEmpty
+    }
+
+    /// Whether an item was stored in the `emptyDir` of a pod that has ended.
+    private func isEphemeral(_ item: LabSurvey.Item) -> Bool {
+        let ids: [String?] = [item.id, item.parentID, item.server]
+        return !ephemeral.isDisjoint(with: ids.compactMap(\.self))
     }
 }

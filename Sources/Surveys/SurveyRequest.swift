@@ -2,16 +2,21 @@ import Foundation
 
 /// A request to survey one place, with the command that runs the readers there.
 package struct SurveyRequest: Encodable, Sendable {
-    /// A function in `Sources/Python/survey` that asks one real program.
+    /// A Python function in `Sources/Python/survey` that reads one program or one part of a machine.
     package enum Reader: String, Encodable, Sendable {
         case units, cron, ports, containers, firewall, kubernetes, vault, postgres, mariadb, redis, etcd
         case programs, folders, claims, sqlite, files, traces
     }
 
-    /// A program that a manifest's `baseline` dumps, as an entry of `programs.toml` does.
+    /// A program whose data is dumped by a `baseline` command of the manifest.
+    ///
+    /// It has the same fields as an entry of `programs.toml`.
     package struct Program: Encodable, Sendable {
-        let name: String, run: String
-        let process: [String], folders: [String], ignore: [String]
+        let name: String
+        let run: String
+        let process: [String]
+        let folders: [String]
+        let ignore: [String]
 
         package init(name: String, run: String, process: [String], folders: [String], ignore: [String]) {
             self.name = name
@@ -22,10 +27,15 @@ package struct SurveyRequest: Encodable, Sendable {
         }
     }
 
-    /// The details that a reader needs about an item that another reading has found.
+    /// The details that a reader needs about an item that an earlier survey or another reader has found.
     private struct Known: Encodable {
-        let place: String, kind: LabSurvey.Kind, name: String, within: String
-        let about: [String: String], isExtra: Bool, isWhole: Bool
+        let place: String
+        let kind: LabSurvey.Kind
+        let name: String
+        let within: String
+        let about: [String: String]
+        let isExtra: Bool
+        let isWhole: Bool
 
         init(_ item: LabSurvey.Item) {
             place = item.place
@@ -40,22 +50,24 @@ package struct SurveyRequest: Encodable, Sendable {
 
     package var place: String
     package var readers: [Reader]
-    /// How long they may take together.
+    /// The timeout for all readers together.
     package var seconds: Int
     /// The data folders that the manifest names.
     package var folders: [String] = []
-    /// The folders of the manifest's tools, which count as the files of packages.
+    /// The folders of the manifest's tools, whose files are treated like the files of packages.
     package var installed: [String] = []
-    /// The ``LabSurvey/Item/about`` of each claim, by its name.
+    /// The details (``LabSurvey/Item/about``) of each claim, by the claim's name.
     package var claims: [String: [String: String]] = [:]
-    /// Vault's address, if no variable has it.
+    /// The address of Vault, for the case that no environment variable contains it.
     package var vault: String?
     package var programs: [Program] = []
-    /// The host names for which a port is asked for a certificate, by its number.
+    /// For each port number, the host names whose certificates are requested from that port.
     package var sites: [String: [String]] = [:]
-    /// Whether to read what only the comparison around a change needs.
+    /// Whether to read the further details that are needed to compare the lab before and after a change.
     package var isForChange = false
-    /// The files that tasks have installed; a folder whose files are too many to be named leaves them out.
+    /// The files that tasks have installed.
+    ///
+    /// If a folder has too many files to list each one, these files are left out of its totals.
     package var settings: Set<String> = []
     private var servers: [Known] = []
     private var earlier: [Known]?
@@ -65,23 +77,29 @@ package struct SurveyRequest: Encodable, Sendable {
         self.readers = readers
         self.place = place
         self.seconds = seconds
-        let readsFiles = !Set(readers).isDisjoint(with: [.folders, .claims, .sqlite, .files, .traces])
-        let others = Set(first?.items(.machine).map(\.place) ?? []).subtracting([place])
-        earlier = first?.items.filter { item in
-            item.trace == nil
-                ? [.server, .claim, .firewall].contains(item.kind) || item.certificates != nil
-                    || item.kind == .secret && !item.isExtra
-                : readsFiles && !item.about.isEmpty && !others.contains(item.place)
-        }.map(Known.init)
+        if let first { earlier = itemsToReadAgain(from: first).map(Known.init) }
     }
 
-    /// Tells the readers of files what the other readers have found on this machine.
+    /// Returns the items of the first survey that the readers of this request need to know.
+    private func itemsToReadAgain(from first: LabSurvey) -> [LabSurvey.Item] {
+        let readsFiles = !Set(readers).isDisjoint(with: [.folders, .claims, .sqlite, .files, .traces])
+        let otherMachines = Set(first.items(.machine).map(\.place)).subtracting([place])
+        return first.items.filter { item in
+            if item.trace != nil {
+                return readsFiles && !item.about.isEmpty && !otherMachines.contains(item.place)
+            }
+            if [.server, .claim, .firewall].contains(item.kind) || item.certificates != nil { return true }
+            return item.kind == .secret && !item.isExtra
+        }
+    }
+
+    /// Passes the servers that other readers have found on this machine to the readers of files.
     package mutating func add(_ found: LabSurvey) { servers = found.items(.server).map(Known.init) }
 
-    /// The command that takes ``input()``, and prints a ``LabSurvey`` as JSON.
+    /// The command that reads ``input()`` from its standard input, and prints a ``LabSurvey`` as JSON.
     package static let command = ["python3", "-IS", "-c", text(PackageResources.start_py)]
 
-    /// The readers' sources, by the names of their modules.
+    /// The source code of the readers, by the names of their Python modules.
     package static let modules = [
         "survey": PackageResources.survey_py, "place": PackageResources.place_py,
         "processes": PackageResources.processes_py, "configuration": PackageResources.configuration_py,
@@ -104,7 +122,7 @@ package struct SurveyRequest: Encodable, Sendable {
         "copies": PackageResources.copies_py, "plain_values": PackageResources.plain_values_py,
     ].mapValues(text)
 
-    /// The standard input of ``command``.
+    /// Returns the standard input for ``command``: one line of JSON for the request, and one for the source code.
     package func input() throws -> String {
         try Self.line(of: self) + Self.sources.get()
     }

@@ -1,153 +1,232 @@
 /// All data of a lab: each database, volume and data folder, with the services that it belongs to.
 package struct LabData: Sendable {
-    /// One row in the table of all data.
+    /// One database, volume or data folder, which is one row in the table of all data.
     package struct Part: Sendable {
-        /// Such as `app: /srv/uploads` or `app: database shop`.
+        /// The name of the part, such as `app: /srv/uploads` or `app: database shop`.
         package let label: String
-        /// For a database in a server, these are all files of that server.
+        /// The files of the part; for a database in a server, these are all files of that server.
         package let files: [LabFile]
         package var server: LabSurvey.Item?
-        /// Its name in that server.
+        /// The name of the database in ``server``.
         package var database: String?
-        /// Whether it is only a folder among those of installed programs, which no service was seen to use.
+        /// Whether the part is a program's folder, for example in /opt, that no service was seen to use.
         package var isUnused = false
 
-        /// Whether it is one of some top folders, or a server without databases that has its files there.
+        /// Whether the part is one of the given top folders.
+        ///
+        /// A server without databases also counts if all its files are in these folders.
         package func isAmong(_ folders: [String]) -> Bool {
-            folders.contains { label.hasSuffix(": \($0)") }
-                || server != nil && database == nil
-                    && files.allSatisfy { folders.contains(where: $0.path.isAt) }
+            if folders.contains(where: { label.hasSuffix(": \($0)") }) { return true }
+            guard server != nil, database == nil else { return false }
+            return files.allSatisfy { file in folders.contains(where: file.path.isAt) }
         }
     }
 
     package private(set) var parts: [Part] = []
-    /// The labels of the databases that have no table, and so are no parts; in production they may have data.
+    /// The labels of the databases that have no table.
+    ///
+    /// They are not in ``parts``, although they may have data in production.
     package private(set) var emptyDatabases: [String] = []
-    /// Each file of the parts, once.
+    /// The files of all parts, without duplicates.
     package let files: [LabFile]
     /// The folders and files that jobs write their backups to, by their machines.
     package let backups: [String: Set<String>]
+    /// All files and folders of the survey, including those that are not data.
     private let everything: [LabFile]
 
-    /// - Parameter newBackups: The files that backup jobs have made since the survey, by their machines.
+    /// Finds the data in a survey.
+    ///
+    /// - Parameter newBackups: The files that backup jobs have created since the survey, by their machines.
     package init(in survey: LabSurvey, newBackups: [String: Set<String>] = [:]) {
-        let all = LabFile.all(in: survey)
-        let backups = Self.places(of: newBackups, among: all)
-        let wholes = all.filter { $0.isFolder && $0.server != nil }
-        files = all.filter { file in
-            file.isData && backups[file.machine]?.contains(where: file.path.isAt) != true
-                && !wholes.contains { $0.machine == file.machine && file.path.hasPrefix($0.path + "/") }
-        }
-        everything = all
-        self.backups = backups
+        everything = LabFile.all(in: survey)
+        backups = Self.backupPlaces(of: newBackups, among: everything)
+        files = Self.dataFiles(among: everything, backups: backups)
+
         let servers = survey.items(.server)
         for server in servers {
-            parts += Self.parts(of: server, files.filter { $0.server == server.label }, in: survey)
+            let serverFiles = files.filter { $0.server == server.label }
+            parts += Self.parts(of: server, serverFiles, in: survey)
         }
-        let plain = files.filter { file in !servers.contains { $0.label == file.server } }
-        parts += plain.filter { $0.item.kind == .database }.map { Part(label: $0.item.label, files: [$0]) }
-        for own in Dictionary(grouping: plain.filter { $0.item.kind != .database }, by: \.root.id).values {
-            let root = own[0].root
-            let name =
-                root.claim.map { "claim \($0)" } ?? (root.kind == .volume ? "volume \(root.name)" : root.name)
-            let isUnused = own.allSatisfy { $0.services.isEmpty && $0.item.facts["owner"] == "root:root" }
-            let isOfPrograms =
-                root.isExtra && ["/opt", "/var/lib", "/var/spool"].contains(where: root.path.isAt)
-            parts.append(
-                Part(label: "\(root.place): \(name)", files: own, isUnused: isUnused && isOfPrograms))
-        }
+        let serverLabels: Set<String?> = Set(servers.map(\.label))
+        parts += Self.parts(withoutServer: files.filter { !serverLabels.contains($0.server) })
         parts.sort { $0.label < $1.label }
-        // Every PostgreSQL server has a database `postgres`, to log in to.
-        let served = survey.items(.database).filter { ![nil, "postgres"].contains($0.about["database"]) }
-        emptyDatabases = Set(served.map(\.label)).subtracting(parts.map(\.label)).sorted()
+
+        let databases = survey.items(.database).filter { database in
+            // Every PostgreSQL server has a database `postgres`, which exists only for logging in.
+            database.about["database"] != nil && database.about["database"] != "postgres"
+        }
+        emptyDatabases = Set(databases.map(\.label)).subtracting(parts.map(\.label)).sorted()
     }
 
+    /// Returns the files that are data, without backups and without the single files inside a server's folder.
+    private static func dataFiles(among all: [LabFile], backups: [String: Set<String>]) -> [LabFile] {
+        let serverFolders = all.filter { file in file.isFolder && file.server != nil }
+        return all.filter { file in
+            guard file.isData else { return false }
+            let isBackup = backups[file.machine, default: []].contains(where: file.path.isAt)
+            guard !isBackup else { return false }
+            let isInServerFolder = serverFolders.contains { folder in
+                folder.machine == file.machine && file.path.hasPrefix(folder.path + "/")
+            }
+            return !isInServerFolder
+        }
+    }
+
+    /// Returns one part for each database with tables, or a single part if the server has no databases.
     private static func parts(of server: LabSurvey.Item, _ files: [LabFile], in survey: LabSurvey) -> [Part] {
         let databases = survey.items(.database).filter { $0.server == server.label }
         guard !databases.isEmpty else {
             return files.isEmpty ? [] : [Part(label: server.label, files: files, server: server)]
         }
-        // The survey has a table for the large objects of every database.
-        let used = Set(survey.items(.table).filter { $0.name != "of large objects" }.map(\.parentID))
-        return databases.filter { used.contains($0.id) }.map {
-            Part(label: $0.label, files: files, server: server, database: $0.about["database"])
+        // The survey lists the large objects of every database as a table, even if the database is empty.
+        let tables = survey.items(.table).filter { $0.name != "of large objects" }
+        let idsWithTables = Set(tables.map(\.parentID))
+        let usedDatabases = databases.filter { idsWithTables.contains($0.id) }
+        return usedDatabases.map { database in
+            Part(label: database.label, files: files, server: server, database: database.about["database"])
         }
     }
 
-    /// For each new file, the highest folder around it that is below a top folder and has nothing of a server.
-    private static func places(of new: [String: Set<String>], among all: [LabFile]) -> [String: Set<String>] {
-        var found: [String: Set<String>] = [:]
-        for (machine, own) in Dictionary(grouping: all, by: \.machine) {
-            let roots = Set(own.map(\.root.path))
-            let inUse = own.filter {
-                $0.server != nil || $0.item.kind == .database || $0.item.trace?.isOpen == true
+    /// Returns one part for each SQLite database, and one for each volume or top folder with other files.
+    private static func parts(withoutServer files: [LabFile]) -> [Part] {
+        var parts: [Part] = []
+        for database in files where database.item.kind == .database {
+            parts.append(Part(label: database.item.label, files: [database]))
+        }
+        let otherFiles = files.filter { $0.item.kind != .database }
+        for filesOfRoot in Dictionary(grouping: otherFiles, by: \.root.id).values {
+            parts.append(part(in: filesOfRoot[0].root, with: filesOfRoot))
+        }
+        return parts
+    }
+
+    private static func part(in root: LabSurvey.Item, with files: [LabFile]) -> Part {
+        let name: String
+        if let claim = root.claim {
+            name = "claim \(claim)"
+        } else {
+            name = root.kind == .volume ? "volume \(root.name)" : root.name
+        }
+        let hasNoUser = files.allSatisfy { file in
+            file.services.isEmpty && file.item.facts["owner"] == "root:root"
+        }
+        let isAmongPrograms =
+            root.isExtra && ["/opt", "/var/lib", "/var/spool"].contains(where: root.path.isAt)
+        return Part(label: "\(root.place): \(name)", files: files, isUnused: hasNoUser && isAmongPrograms)
+    }
+
+    /// Guesses the folders that contain the backups, from the files that backup jobs have created.
+    ///
+    /// For each new file, it takes the highest folder that is below a top folder and contains no file in use. If there
+    /// is no such folder, it takes the file itself.
+    private static func backupPlaces(
+        of newFiles: [String: Set<String>], among all: [LabFile]
+    ) -> [String: Set<String>] {
+        var places: [String: Set<String>] = [:]
+        for (machine, files) in Dictionary(grouping: all, by: \.machine) {
+            let topFolders = Set(files.map(\.root.path))
+            let filesInUse = files.filter { file in
+                file.server != nil || file.item.kind == .database || file.item.trace?.isOpen == true
             }
-            for path in new[machine, default: []].subtracting(own.flatMap(\.members)) {
-                let above = path.foldersAbove.prefix { folder in
-                    !roots.contains(folder) && !inUse.contains { $0.path.isAt(folder) }
+            let newPaths = newFiles[machine, default: []].subtracting(files.flatMap(\.members))
+            for path in newPaths {
+                var place = path
+                for folder in path.foldersAbove {
+                    if topFolders.contains(folder) { break }
+                    if filesInUse.contains(where: { $0.path.isAt(folder) }) { break }
+                    place = folder
                 }
-                found[machine, default: []].insert(above.last ?? path)
+                places[machine, default: []].insert(place)
             }
         }
-        return found
+        return places
     }
 
-    /// The fewest files and folders that have all of some files, and no other data, backup or setting.
+    /// Returns the fewest files and folders that contain all chosen files, and no other data, backup or setting.
     package func paths(around chosen: [LabFile]) -> [LabFile] {
-        let ids = Set(chosen.map(\.item.id))
-        return Dictionary(grouping: chosen, by: \.machine).sorted { $0.key < $1.key }.flatMap {
-            machine, own in
-            let here = everything.filter { $0.machine == machine }
-            let others = here.filter {
-                ($0.hasContent || $0.item.looksLike == .backup) && !ids.contains($0.item.id)
+        let chosenIDs = Set(chosen.map(\.item.id))
+        let chosenByMachine = Dictionary(grouping: chosen, by: \.machine).sorted { $0.key < $1.key }
+        var result: [LabFile] = []
+        for (machine, files) in chosenByMachine {
+            let folders = folders(on: machine, containingOnly: chosenIDs)
+            var seenPaths: Set<String> = []
+            for file in files {
+                let highestFolder = file.path.foldersAbove.compactMap { folders[$0] }.last
+                let entry = highestFolder ?? file
+                if seenPaths.insert(entry.path).inserted { result.append(entry) }
             }
-            let kept = Set(
-                (others.map(\.path) + backups[machine, default: []]).flatMap { [$0] + $0.foldersAbove })
-            // The survey does not have the files of packages, which may be in a top folder.
-            let folders = here.filter {
-                $0.isFolder && !kept.contains($0.path) && !($0.item == $0.root && $0.root.isExtra)
-            }
-            let byPath = Dictionary(folders.map { ($0.path, $0) }) { $1 }
-            var seen: Set<String> = []
-            return own.map { $0.path.foldersAbove.compactMap { byPath[$0] }.last ?? $0 }
-                .filter { seen.insert($0.path).inserted }
         }
+        return result
     }
 
-    /// How the table names a part: by its own folder, if its top folder also has other parts.
+    /// Returns the folders of a machine that contain no content and no backup besides the chosen files, by their paths.
+    private func folders(on machine: String, containingOnly chosenIDs: Set<String>) -> [String: LabFile] {
+        let files = everything.filter { $0.machine == machine }
+        let otherFiles = files.filter { file in
+            (file.hasContent || file.item.looksLike == .backup) && !chosenIDs.contains(file.item.id)
+        }
+        var pathsInUse: Set<String> = []
+        for path in otherFiles.map(\.path) + backups[machine, default: []] {
+            pathsInUse.insert(path)
+            pathsInUse.formUnion(path.foldersAbove)
+        }
+
+        var folders: [String: LabFile] = [:]
+        for folder in files where folder.isFolder && !pathsInUse.contains(folder.path) {
+            // A top folder may also contain files of packages, which the survey does not list.
+            let mayContainPackages = folder.item == folder.root && folder.root.isExtra
+            if !mayContainPackages { folders[folder.path] = folder }
+        }
+        return folders
+    }
+
+    /// Returns the name of a part in the table of all data.
+    ///
+    /// If the part shares its top folder with other parts, the name is the part's own subfolder where possible.
     package func title(of part: Part) -> String {
         guard !neighbours(of: part).isEmpty else { return part.label }
-        let own = paths(around: part.files)
-        return own.count == 1 ? "\(own[0].machine): \(own[0].path)" : part.label
+        let ownPaths = paths(around: part.files)
+        guard ownPaths.count == 1 else { return part.label }
+        return "\(ownPaths[0].machine): \(ownPaths[0].path)"
     }
 
-    /// Whether it is only a second store beside that of a server, and nothing has it open, as after a package's first start.
+    /// Whether a part is an unused data folder next to the data folder of a server.
+    ///
+    /// The first start of a package can leave such a folder. No process has a file in it open.
     package func isLeftOver(_ part: Part) -> Bool {
-        part.files.allSatisfy { $0.item.isWhole && $0.isFolder && $0.item.trace?.openFiles?.isEmpty != false }
-            && neighbours(of: part).contains { $0.server != nil }
+        let isUnusedStore = part.files.allSatisfy { file in
+            let openFiles = file.item.trace?.openFiles ?? []
+            return file.item.isWhole && file.isFolder && openFiles.isEmpty
+        }
+        return isUnusedStore && neighbours(of: part).contains { $0.server != nil }
     }
 
-    /// The files of servers and of other top folders that are inside a part's top folder.
+    /// Returns the files inside a part's top folder that belong to a server or to another top folder.
     private func neighbours(of part: Part) -> [LabFile] {
-        guard part.server == nil, let own = part.files.first, own.root.kind == .folder,
-            own.item.kind != .database
-        else { return [] }
-        return files.filter {
-            $0.machine == own.machine && $0.path.isAt(own.root.path)
-                && ($0.server != nil || $0.root.id != own.root.id)
+        guard part.server == nil, let own = part.files.first else { return [] }
+        guard own.root.kind == .folder, own.item.kind != .database else { return [] }
+        return files.filter { file in
+            guard file.machine == own.machine, file.path.isAt(own.root.path) else { return false }
+            return file.server != nil || file.root.id != own.root.id
         }
     }
 
-    /// Whether a file is the data of a service, which a job may have it write, and so is no copy.
+    /// Whether a path is in the live data of a service, and so is not a backup.
+    ///
+    /// A backup job can make a service write its own files, which must not be mistaken for the job's copies.
     package func isNoCopy(_ path: String, on machine: String) -> Bool {
-        backups[machine]?.contains(where: path.isAt) != true
-            && files.contains { $0.machine == machine && !$0.services.isEmpty && path.isAt($0.path) }
+        let isBackup = backups[machine, default: []].contains(where: path.isAt)
+        guard !isBackup else { return false }
+        return files.contains { file in
+            file.machine == machine && !file.services.isEmpty && path.isAt(file.path)
+        }
     }
 }
 
 extension String {
-    /// The folders around this path, the nearest first.
+    /// The folders that contain this path, the nearest first; for `/a/b/c`, these are `/a/b` and `/a`.
     fileprivate var foldersAbove: [String] {
-        indices.dropFirst().filter { self[$0] == "/" }.reversed().map { String(self[..<$0]) }
+        let slashes = indices.dropFirst().filter { self[$0] == "/" }
+        return slashes.reversed().map { slash in String(self[..<slash]) }
     }
 }

@@ -1,10 +1,11 @@
 /// A file or a folder of a survey, with its path on its machine and the services that it belongs to.
 package struct LabFile: Sendable {
     package let item: LabSurvey.Item
-    /// The volume, claim or top folder that it is in.
+    /// The volume, claim or top folder that contains the file.
     package let root: LabSurvey.Item
-    package let machine: String, path: String
-    /// As ``LabSurvey/Item/service`` names them.
+    package let machine: String
+    package let path: String
+    /// The names of the services that own the file, such as `gallery on app`.
     package fileprivate(set) var services: Set<String> = []
 
     init(_ item: LabSurvey.Item, in root: LabSurvey.Item) {
@@ -18,103 +19,140 @@ package struct LabFile: Sendable {
     package var server: String? { item.server }
     package var isFolder: Bool { ![.file, .database].contains(item.kind) }
 
-    /// Whether it has content of its own, unlike a plain folder, a link or a cache.
+    /// Whether the item has content of its own, unlike a plain folder, a link, an empty file or a cache.
     var hasContent: Bool {
-        guard item.looksLike == nil, !(item.isWhole && item.trace?.files?.isEmpty == true) else {
-            return false
-        }
-        guard item.kind == .file, !item.isWhole else {
-            return item.isWhole || item.count != nil || [.database, .repository].contains(item.kind)
-        }
-        return item.facts["size", default: "0"] != "0"
+        guard item.looksLike == nil else { return false }
+        if item.isWhole { return item.trace?.files?.isEmpty != true }
+        if item.kind == .file { return item.facts["size", default: "0"] != "0" }
+        return item.count != nil || [.database, .repository].contains(item.kind)
     }
 
-    /// Whether only a backup can bring it back.
+    /// Whether the file is data, which only a backup can restore.
     ///
-    /// The plays bring settings, programs and logins.
+    /// Settings, programs and logins are not data, because the lab's playbooks install them again.
     var isData: Bool {
-        guard hasContent, item.worth != .none, !"\(path)/".contains("/.ssh/") else { return false }
+        let isForSSH = "\(path)/".contains("/.ssh/")
+        guard hasContent, item.worth != .none, !isForSSH else { return false }
+        if item.server != nil || !root.isExtra { return true }
+
+        // The survey records the size of a program, but no digest of its content.
         let isProgram = item.facts["size"] != nil && item.facts["content"] == nil && item.doubt == nil
-        let isOfSystem =
-            ["/", "/var/lib"].contains(root.path) && item.kind == .file
-            || ["/boot", "/etc", "/root", "/usr"].contains(where: path.isAt)
-        return item.server != nil || !root.isExtra || !(isProgram || isOfSystem)
+        let isLooseSystemFile = ["/", "/var/lib"].contains(root.path) && item.kind == .file
+        let isInSystemFolder = ["/boot", "/etc", "/root", "/usr"].contains(where: path.isAt)
+        return !isProgram && !isLooseSystemFile && !isInSystemFolder
     }
 
-    /// The plain files that a copy of it must read.
+    /// The paths of the plain files that a backup of this item must read.
     package var members: [String] {
         if item.kind == .repository { return ["\(path)/HEAD"] }
-        return isFolder ? (item.trace?.files ?? [:]).keys.map { "\(path)/\($0)" } : [path]
+        guard isFolder else { return [path] }
+        let files = item.trace?.files ?? [:]
+        return files.keys.map { name in "\(path)/\(name)" }
     }
 
     /// All files, folders and single-file databases of a survey, each with its services.
     static func all(in survey: LabSurvey) -> [LabFile] {
-        let located = survey.items.filter { $0.about["machine"] != nil }
-        let roots = located.filter { $0.kind != .database }
-        let children = Dictionary(grouping: survey.items.filter(\.kind.isInFolder), by: \.parentID)
-        var files = roots.flatMap { root in
-            ([root] + children[root.id, default: []]).map { LabFile($0, in: root) }
+        let itemsOnMachines = survey.items.filter { $0.about["machine"] != nil }
+        let roots = itemsOnMachines.filter { $0.kind != .database }
+        let childrenByRoot = Dictionary(grouping: survey.items.filter(\.kind.isInFolder), by: \.parentID)
+        var files: [LabFile] = []
+        for root in roots {
+            files.append(LabFile(root, in: root))
+            files += childrenByRoot[root.id, default: []].map { LabFile($0, in: root) }
         }
-        for database in located where database.kind == .database {
-            let around = roots.filter {
-                $0.about["machine"] == database.about["machine"] && database.path.isAt($0.path)
-            }
-            files.append(LabFile(database, in: around.max { $0.path.count < $1.path.count } ?? database))
+        for database in itemsOnMachines where database.kind == .database {
+            files.append(LabFile(database, in: nearestRoot(of: database, among: roots) ?? database))
         }
         let owners = Owners(in: survey)
         for index in files.indices { files[index].services = owners.services(of: files[index]) }
         return files
     }
+
+    /// Returns the innermost volume or top folder that contains the file of a database.
+    private static func nearestRoot(
+        of database: LabSurvey.Item, among roots: [LabSurvey.Item]
+    ) -> LabSurvey.Item? {
+        let enclosingRoots = roots.filter { root in
+            root.about["machine"] == database.about["machine"] && database.path.isAt(root.path)
+        }
+        return enclosingRoots.max { $0.path.count < $1.path.count }
+    }
 }
 
 /// Finds the services that own a file.
 ///
-/// The workloads with its claim come first, then containers that mount it, then units.
+/// It looks first for workloads that use the file's claim, then for containers that mount the file, and then for units.
 private struct Owners {
-    private typealias Sign = (machine: String, value: String, service: String)
+    /// A folder or a user account that a service uses on a machine.
+    private struct Usage {
+        let service: String
+        let machine: String
+        /// The path of the folder, or the name of the user.
+        let name: String
+    }
 
-    private let workloads: [String: [String]]
-    private let mounts: [Sign], users: [Sign], writtenFolders: [Sign]
+    private var workloadsByClaim: [String: [String]] = [:]
+    private let mounts: [Usage]
+    private let users: [Usage]
+    private let writtenFolders: [Usage]
 
     init(in survey: LabSurvey) {
-        func signs(_ key: String, of kind: LabSurvey.Kind) -> [Sign] {
-            survey.items(kind).flatMap { item in item.list(key).map { (item.place, $0, item.service) } }
+        mounts = Self.usages("mounts", of: survey.items(.container))
+        users = Self.usages("users", of: survey.items(.unit))
+        writtenFolders = Self.usages("writes in", of: survey.items(.unit))
+        for claim in survey.items(.claim) { workloadsByClaim[claim.name] = claim.list("workloads") }
+    }
+
+    private static func usages(_ key: String, of items: [LabSurvey.Item]) -> [Usage] {
+        items.flatMap { item in
+            item.list(key).map { name in Usage(service: item.service, machine: item.place, name: name) }
         }
-        workloads = Dictionary(survey.items(.claim).map { ($0.name, $0.list("workloads")) }) { $1 }
-        mounts = signs("mounts", of: .container)
-        users = signs("users", of: .unit)
-        writtenFolders = signs("writes in", of: .unit)
     }
 
     func services(of file: LabFile) -> Set<String> {
-        if let claim = file.claim { return Set(workloads[claim, default: []].map { "\($0) in Kubernetes" }) }
-        func services(_ signs: [Sign], _ fits: (String) -> Bool) -> Set<String> {
-            Set(signs.filter { $0.machine == file.machine && fits($0.value) }.map(\.service))
+        if let claim = file.claim {
+            return Set(workloadsByClaim[claim, default: []].map { "\($0) in Kubernetes" })
         }
-        // A container that mounts all of /var does not own what is in there.
-        let isAround = { (folder: String) in file.path.isAt(folder) && folder.isAt(file.root.path) }
-        let ofContainers = services(mounts, isAround)
-        guard ofContainers.isEmpty else { return ofContainers }
+        let containers = services(withFolderOf: file, among: mounts)
+        guard containers.isEmpty else { return containers }
+
         let owner = file.item.facts["owner"] ?? file.root.facts["owner"] ?? ""
-        return services(users) { owner.hasPrefix("\($0):") }.union(services(writtenFolders, isAround))
+        let owningUsers = users.filter { user in
+            user.machine == file.machine && owner.hasPrefix("\(user.name):")
+        }
+        return services(withFolderOf: file, among: writtenFolders).union(owningUsers.map(\.service))
+    }
+
+    /// Returns the services that use a folder which contains a file.
+    ///
+    /// A folder above the file's top folder does not count. A container that mounts all of /var does not own its files.
+    private func services(withFolderOf file: LabFile, among folders: [Usage]) -> Set<String> {
+        let matches = folders.filter { folder in
+            folder.machine == file.machine && file.path.isAt(folder.name) && folder.name.isAt(file.root.path)
+        }
+        return Set(matches.map(\.service))
     }
 }
 
 extension LabSurvey.Item {
-    /// The service that a unit or a container is, or is a part of, such as `gallery on app`.
-    package var service: String { "\(about["project"] ?? name.replacing(".service", with: "")) on \(place)" }
+    /// For a unit or a container, the name of the service that it belongs to, such as `gallery on app`.
+    package var service: String {
+        let serviceName = about["project"] ?? name.replacing(".service", with: "")
+        return "\(serviceName) on \(place)"
+    }
 
     package var path: String { about["path"] ?? name }
 
-    /// `NAMESPACE/NAME` if it is the volume of a claim.
+    /// For the volume of a claim, the claim's name as `NAMESPACE/NAME`; otherwise nil.
     var claim: String? { name.hasPrefix("of claim ") ? String(name.dropFirst("of claim ".count)) : nil }
 
+    /// Returns the lines of one entry of ``about``.
     func list(_ key: String) -> [String] {
         about[key]?.split(separator: "\n").map(String.init) ?? []
     }
 }
 
 extension String {
-    /// Whether this path is that of a folder, or of something in it.
+    /// Whether this path is equal to a folder, or is inside that folder.
     package func isAt(_ folder: String) -> Bool { self == folder || hasPrefix(folder + "/") }
 }

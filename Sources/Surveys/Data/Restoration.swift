@@ -1,24 +1,29 @@
 /// The data that a section has restored when it ran just after a backup.
 package struct Restoration: Sendable {
-    /// A file, or all that is in a folder.
+    /// A file, or a folder with all its contents.
     package struct Path: Sendable, Hashable {
-        package let machine: String, name: String, isFolder: Bool
+        package let machine: String
+        package let name: String
+        package let isFolder: Bool
     }
 
-    /// The units and containers that it has started again.
+    /// The units and containers that the section has restarted.
     package let restarted: [LabSurvey.Item]
-    /// The servers of which it has replaced files; ``paths`` has all their data.
+    /// The servers whose files the section has replaced; ``paths`` includes all their data.
     package let servers: [LabSurvey.Item]
     package private(set) var paths: [Path] = []
-    /// The claims in which it has replaced files.
+    /// The claims in which the section has replaced files.
     package private(set) var claims: [String] = []
-    /// Whether all of it may also be the work of a server that has only stopped and started.
+    /// Whether a mere restart of a server could also have caused all these changes.
     package let mayBeARestart: Bool
-    /// Whether it has replaced the files of replicas, and of no other server.
+    /// Whether the section has replaced the files of replicas, and of no other server.
     package let isOfReplicas: Bool
-    /// Why the survey could not read one of ``servers``.
+    /// The label of the first of ``servers`` that could not be read, with the reason; nil if all were read.
     package var unreadServer: String? {
-        servers.lazy.compactMap { one in one.doubt.map { "\(one.label), and \($0)" } }.first
+        for server in servers {
+            if let reason = server.doubt { return "\(server.label), and \(reason)" }
+        }
+        return nil
     }
 
     /// Compares the surveys before and after the section.
@@ -30,70 +35,130 @@ package struct Restoration: Sendable {
         from before: LabSurvey, to after: LabSurvey, backups: [String: Set<String>],
         hasKeptWrites: (LabSurvey.Item) -> Bool
     ) {
-        let now = after.itemsByID
-        func isNew(_ key: String, of old: LabSurvey.Item) -> Bool {
-            now[old.id].map { $0.about[key] != old.about[key] } == true
-        }
-        let data = before.items.filter { $0.isData && backups[$0.place]?.contains($0.path) != true }
-        let files = data.filter { old in old.server == nil && now[old.id].map(old.isPutBack) == true }
-        let started = before.items(.server).filter { isNew("process", of: $0) }
-        let replaced = started.filter { server in
-            data.filter { $0.server == server.label }.contains { own in
-                !hasKeptWrites(server) && own.isMostlyNew(in: now[own.id])
-                    || files.contains { $0.place == own.place && $0.path.hasPrefix("\(own.path)/") }
-            }
+        let files = RestoredFiles(from: before, to: after, backups: backups)
+        let restartedServers = files.restarted(before.items(.server), judgedBy: "process")
+        let replacedServers = restartedServers.filter { server in
+            files.hasReplacedData(of: server, hasKeptWrites: hasKeptWrites)
         }
         restarted =
-            before.items(.unit).filter { isNew("start", of: $0) }
-            + before.items(.container).filter { isNew("pid", of: $0) }
-        // A restore may replace only the few files that differ.
-        servers = files.isEmpty && replaced.isEmpty ? started : replaced
-        mayBeARestart = files.isEmpty
-        isOfReplicas = !replaced.isEmpty && replaced.allSatisfy(\.isReplica)
-        let labels = servers.map(\.label)
-        let hit = files + data.filter { $0.server.map(labels.contains) == true }
-        for root in before.items where root.kind != .database && root.about["machine"] != nil {
-            let isInRoot = { (item: LabSurvey.Item) in item.isIn(root, of: before) }
-            guard let machine = root.about["machine"], hit.contains(where: isInRoot) else { continue }
+            files.restarted(before.items(.unit), judgedBy: "start")
+            + files.restarted(before.items(.container), judgedBy: "pid")
+        // A restore may replace only the few files that differ. So if nothing else was found, each restart counts.
+        servers = files.putBack.isEmpty && replacedServers.isEmpty ? restartedServers : replacedServers
+        mayBeARestart = files.putBack.isEmpty
+        isOfReplicas = !replacedServers.isEmpty && replacedServers.allSatisfy(\.isReplica)
+        addPathsAndClaims(of: files, in: before, backups: backups)
+    }
+
+    /// Fills ``paths`` and ``claims`` from each volume and top folder that contains restored data.
+    private mutating func addPathsAndClaims(
+        of files: RestoredFiles, in survey: LabSurvey, backups: [String: Set<String>]
+    ) {
+        let serverLabels: Set<String?> = Set(servers.map(\.label))
+        let serverFiles = files.all.filter { serverLabels.contains($0.server) }
+        let restored = files.putBack + serverFiles
+        for root in survey.items where root.kind != .database {
+            guard let machine = root.about["machine"] else { continue }
+            guard restored.contains(where: { $0.isIn(root, of: survey) }) else { continue }
             if let claim = root.claim {
                 claims.append(claim)
                 continue
             }
-            func paths(_ items: [LabSurvey.Item]) -> [Path] {
-                items.filter(isInRoot).map {
-                    let name = $0.path.hasPrefix("/") ? $0.path : "\(root.path)/\($0.path)"
-                    return Path(
-                        machine: machine, name: name, isFolder: ![.file, .database].contains($0.kind))
-                }
-            }
-            let all =
-                paths(hit.filter { $0.server != nil })
-                + Self.widen(
-                    paths(files), below: root.path, among: paths(data), sparing: backups[machine] ?? [])
-            self.paths += all.filter { one in !all.contains { one.name.hasPrefix("\($0.name)/") } }
+            let plainPaths = Self.widen(
+                Self.paths(of: files.putBack, in: root, survey), below: root.path,
+                among: Self.paths(of: files.all, in: root, survey), sparing: backups[machine] ?? [])
+            paths += Self.outermost(of: Self.paths(of: serverFiles, in: root, survey) + plainPaths)
         }
     }
 
-    /// Takes a whole folder if most of it was put back, so that a drill misses the rest.
-    ///
-    /// Not in the folders of the system, where the rest belongs to packages and to other programs.
-    private static func widen(
-        _ hit: [Path], below folder: String, among all: [Path], sparing backups: Set<String>
-    ) -> [Path] {
-        guard hit.count > 1 else { return hit }
-        let prefix = folder == "/" ? folder : "\(folder)/"
-        let isShared =
-            folder.wholeMatch(of: /\/|\/(etc|usr)(\/.*)?|\/(root|srv|opt|var(\/[^\/]+)?|home(\/[^\/]+)?)/)
-            != nil
-        if !isShared, 2 * hit.count >= all.count(where: { $0.name.hasPrefix(prefix) }),
-            !backups.contains(where: { $0.hasPrefix(prefix) })
-        {
-            return [Path(machine: hit[0].machine, name: folder, isFolder: true)]
+    /// Returns the paths of those items that are in one volume or top folder.
+    private static func paths(of items: [LabSurvey.Item], in root: LabSurvey.Item, _ survey: LabSurvey)
+        -> [Path]
+    {
+        let itemsInRoot = items.filter { $0.isIn(root, of: survey) }
+        return itemsInRoot.map { item in Path(LabFile(item, in: root)) }
+    }
+
+    /// Returns the paths that are not inside another of these paths.
+    private static func outermost(of paths: [Path]) -> [Path] {
+        paths.filter { path in
+            !paths.contains { folder in path.name.hasPrefix("\(folder.name)/") }
         }
-        return Dictionary(grouping: hit) { $0.name.dropFirst(prefix.count).prefix { $0 != "/" } }
-            .sorted { $0.key < $1.key }.flatMap {
-                widen($1, below: prefix + $0, among: all, sparing: backups)
+    }
+
+    /// Replaces restored files by their whole folder if at least half of that folder was restored.
+    ///
+    /// A drill then destroys the whole folder, and so notices the files that the restore leaves out. A folder that
+    /// contains backups, or that many programs share, is never taken as a whole.
+    private static func widen(
+        _ restored: [Path], below folder: String, among all: [Path], sparing backups: Set<String>
+    ) -> [Path] {
+        guard restored.count > 1 else { return restored }
+        let prefix = folder == "/" ? folder : "\(folder)/"
+        if !isShared(folder) {
+            let fileCount = all.count { $0.name.hasPrefix(prefix) }
+            let containsBackups = backups.contains { $0.hasPrefix(prefix) }
+            if 2 * restored.count >= fileCount, !containsBackups {
+                return [Path(machine: restored[0].machine, name: folder, isFolder: true)]
             }
+        }
+        let pathsBySubfolder = Dictionary(grouping: restored) { path in
+            path.name.dropFirst(prefix.count).prefix { character in character != "/" }
+        }
+        var widened: [Path] = []
+        for (subfolder, paths) in pathsBySubfolder.sorted(by: { $0.key < $1.key }) {
+            widened += widen(paths, below: prefix + subfolder, among: all, sparing: backups)
+        }
+        return widened
+    }
+
+    /// Whether a folder also contains files of packages and other programs, as `/etc/nginx`, `/srv` and `/var/lib` do.
+    private static func isShared(_ folder: String) -> Bool {
+        let systemFolders = /\/|\/(etc|usr)(\/.*)?|\/(root|srv|opt|var(\/[^\/]+)?|home(\/[^\/]+)?)/
+        return folder.wholeMatch(of: systemFolders) != nil
+    }
+}
+
+/// Finds the files that a section has restored, from the surveys before and after the section.
+private struct RestoredFiles {
+    /// All files and server folders of the first survey, except for caches and backups.
+    let all: [LabSurvey.Item]
+    /// The files that belong to no server, and that the section has restored.
+    let putBack: [LabSurvey.Item]
+    private let laterItems: [String: LabSurvey.Item]
+
+    init(from before: LabSurvey, to after: LabSurvey, backups: [String: Set<String>]) {
+        let laterItems = after.itemsByID
+        self.laterItems = laterItems
+        all = before.items.filter { item in
+            item.isData && !backups[item.place, default: []].contains(item.path)
+        }
+        putBack = all.filter { old in
+            guard old.server == nil, let new = laterItems[old.id] else { return false }
+            return old.isPutBack(as: new)
+        }
+    }
+
+    /// Returns the services that were restarted.
+    ///
+    /// - Parameter key: The entry of ``LabSurvey/Item/about`` that changes at each start, such as `pid`.
+    func restarted(_ services: [LabSurvey.Item], judgedBy key: String) -> [LabSurvey.Item] {
+        services.filter { old in
+            guard let new = laterItems[old.id] else { return false }
+            return new.about[key] != old.about[key]
+        }
+    }
+
+    /// Whether most files of a server are new and its latest writes are gone, or a file in its folder was restored.
+    func hasReplacedData(of server: LabSurvey.Item, hasKeptWrites: (LabSurvey.Item) -> Bool) -> Bool {
+        for data in all where data.server == server.label {
+            if !hasKeptWrites(server), data.isMostlyNew(in: laterItems[data.id]) { return true }
+            let containsRestoredFile = putBack.contains { file in
+                file.place == data.place && file.path.hasPrefix("\(data.path)/")
+            }
+            if containsRestoredFile { return true }
+        }
+        return false
     }
 }
 
@@ -106,61 +171,33 @@ extension Restoration.Path {
 extension LabSurvey.Item {
     fileprivate var isData: Bool { trace?.written != nil && looksLike == nil }
 
-    /// A SQLite database is in no item, so it counts for the nearest folder around it.
+    /// Whether this item is in a volume or a top folder.
+    ///
+    /// A SQLite database has no parent item, so it belongs to the nearest folder that contains its file.
     fileprivate func isIn(_ root: Self, of survey: LabSurvey) -> Bool {
-        guard kind == .database else { return parentID ?? id == root.id }
-        return survey.items.filter {
-            $0.about["machine"] == about["machine"] && path.hasPrefix("\($0.path)/")
+        guard kind == .database else { return (parentID ?? id) == root.id }
+        let enclosingFolders = survey.items.filter { folder in
+            folder.about["machine"] == about["machine"] && path.hasPrefix("\(folder.path)/")
         }
-        .max { $0.path.count < $1.path.count }?.id == root.id
+        let nearestFolder = enclosingFolders.max { $0.path.count < $1.path.count }
+        return nearestFolder?.id == root.id
     }
 
-    /// A program writes something new, but a restore of a fresh backup writes what was there.
+    /// Whether a restore has written this item, and not the item's own program.
+    ///
+    /// A program writes new content, but the restore of a fresh backup writes the same content again. A database or a
+    /// folder that a program rewrites counts as restored if it was deleted and created again.
     fileprivate func isPutBack(as new: Self) -> Bool {
-        guard let was = trace, let now = new.trace else { return false }
-        guard !isWhole, kind != .database else { return was.born != now.born }
-        return was.written != now.written && facts["content"] == new.facts["content"] && rows == new.rows
+        guard let oldTrace = trace, let newTrace = new.trace else { return false }
+        if isWhole || kind == .database { return oldTrace.born != newTrace.born }
+        let hasSameContent = facts["content"] == new.facts["content"] && rows == new.rows
+        return oldTrace.written != newTrace.written && hasSameContent
     }
 
+    /// Whether more than half of this item's files have changed, or the item is gone.
     fileprivate func isMostlyNew(in new: Self?) -> Bool {
-        guard let was = trace, let now = new?.trace else { return true }
-        return 2 * was.touched(by: now).count > was.files?.count ?? 1
-    }
-}
-
-extension LabSurvey {
-    /// Whether some servers had data, and a later survey shows some of it.
-    package func hasData(of servers: [Item], in later: LabSurvey) -> Bool {
-        let labels = servers.map(\.label)
-        let now = later.itemsByID
-        let data = items.filter { $0.server.map(labels.contains) == true && $0.count ?? 0 > 0 }
-        return !data.isEmpty && data.allSatisfy { now[$0.id]?.count ?? 0 > 0 }
-    }
-
-    /// Whether a later survey lacks any data, or shows it with other owners; the records of a trial do not count.
-    package func hasLostData(in later: LabSurvey) -> Bool {
-        SurveyComparison(from: self, to: later).differences.contains { one in
-            one.gravity != .otherContent && !one.item.name.contains(/drill.ledger/)
-                && (!one.isOfRecords || one.hasShrunk) && !one.item.kind.starts && one.item.kind != .sequence
-        }
-    }
-
-    /// The text files below `/etc` that are not as a package has brought them, by their machines.
-    package var settings: [String: [String]] {
-        let own = items(.file).filter {
-            $0.name.hasPrefix("/etc/") && $0.lines != nil && $0.about["identity"] == nil
-        }
-        return Dictionary(grouping: own, by: \.place).mapValues { $0.map(\.name) }
-    }
-
-    /// The logs and caches of a machine.
-    package func caches(on machine: String) -> [String] {
-        items.filter { $0.looksLike == .cache && $0.place == machine }.map(\.path)
-    }
-
-    /// The folders and files that programs on a machine rewrite by themselves.
-    package func rewrittenPaths(on machine: String) -> [String] {
-        items.filter { $0.isWhole && $0.server != nil && [machine, "kubernetes"].contains($0.place) }.map(
-            \.path)
+        guard let oldTrace = trace, let newTrace = new?.trace else { return true }
+        let fileCount = oldTrace.files?.count ?? 1
+        return 2 * oldTrace.touched(by: newTrace).count > fileCount
     }
 }

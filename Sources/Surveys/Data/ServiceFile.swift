@@ -2,34 +2,48 @@
 package struct ServiceFile: Encodable, Sendable {
     package let machine: String
     let path: String
-    /// The folder by which messages name it together with its neighbours.
+    /// The top folder or the claim that contains the file, by which messages group the files.
     let top: String
     let services: Set<String>
-    /// Whether it must stay writable; a plain file, such as a key, may be made read-only without harm.
+    /// Whether the item must stay writable.
+    ///
+    /// A plain file that is not open for writing, such as a key, may become read-only without harm.
     let isWritten: Bool
 
-    /// The data of a lab, the folders that it is in, and the folders that are still empty.
+    /// Returns a lab's data files, the folders that directly contain them, and the folders that are still empty.
     ///
     /// - Parameter installed: The files that tasks have installed, which are settings and programs.
     package static func all(in survey: LabSurvey, besides installed: Set<String>) -> [ServiceFile] {
         let files = LabFile.all(in: survey)
-        func folder(around file: LabFile) -> String {
-            "\(file.machine):\(file.path[..<(file.path.lastIndex(of: "/") ?? file.path.startIndex)])"
-        }
         func isData(_ file: LabFile) -> Bool { file.isData && !installed.contains(file.path) }
-        let withData = Set(files.filter(isData).map(folder))
-        let withAnything = Set(files.map(folder))
-        func isDataFolder(_ file: LabFile) -> Bool {
-            let name = "\(file.machine):\(file.path)"
-            let isEmpty = !withAnything.contains(name) && !file.hasContent && !file.path.isAt("/etc")
-            return file.isFolder && file.item.looksLike == nil && (isEmpty || withData.contains(name))
+        let foldersWithData = Set(files.filter(isData).map(\.parentLocation))
+        let foldersWithAnything = Set(files.map(\.parentLocation))
+
+        func isDataFolder(_ folder: LabFile) -> Bool {
+            guard folder.isFolder, folder.item.looksLike == nil else { return false }
+            if foldersWithData.contains(folder.ownLocation) { return true }
+            let isEmpty = !foldersWithAnything.contains(folder.ownLocation) && !folder.hasContent
+            return isEmpty && !folder.path.isAt("/etc")
         }
-        return files.filter { isData($0) || isDataFolder($0) }.map { file in
-            ServiceFile(
-                machine: file.machine, path: file.path,
-                top: file.claim.map { "claim \($0)" } ?? file.root.path,
-                services: file.services,
-                isWritten: file.item.kind != .file || file.item.trace?.isOpen == true)
-        }
+        let needed = files.filter { file in isData(file) || isDataFolder(file) }
+        return needed.map(serviceFile)
+    }
+
+    private static func serviceFile(for file: LabFile) -> ServiceFile {
+        let top = file.claim.map { "claim \($0)" } ?? file.root.path
+        let isWritten = file.item.kind != .file || file.item.trace?.isOpen == true
+        return ServiceFile(
+            machine: file.machine, path: file.path, top: top, services: file.services, isWritten: isWritten)
+    }
+}
+
+extension LabFile {
+    /// The machine and the path, such as `app:/srv/album/1.jpg`.
+    fileprivate var ownLocation: String { "\(machine):\(path)" }
+
+    /// The machine and the path of the folder that contains this file, such as `app:/srv/album`.
+    fileprivate var parentLocation: String {
+        let folderEnd = path.lastIndex(of: "/") ?? path.startIndex
+        return "\(machine):\(path[..<folderEnd])"
     }
 }

@@ -1,8 +1,10 @@
 /// The data that some faults name, or that some sections restore.
 package struct Targets: Codable, Sendable {
-    /// Absolute paths, by their machine; the empty name stands for any machine.
+    /// The absolute paths, by their machines; the empty key means any machine.
     package var paths: [String: Set<String>] = [:]
-    /// The names of databases, and `redis` for such a server, in the same way.
+    /// The names of databases, by their machines; the empty key means any machine.
+    ///
+    /// A server without named databases is listed by its program, such as `redis`.
     package var databases: [String: Set<String>] = [:]
     package var claims: Set<String> = []
     /// The machines that are destroyed as a whole.
@@ -11,47 +13,64 @@ package struct Targets: Codable, Sendable {
     package init() {}
 
     package init(joining all: [Targets]) {
-        for one in all {
-            paths.merge(one.paths) { $0.union($1) }
-            databases.merge(one.databases) { $0.union($1) }
-            claims.formUnion(one.claims)
-            machines.formUnion(one.machines)
+        for targets in all {
+            paths.merge(targets.paths) { own, added in own.union(added) }
+            databases.merge(targets.databases) { own, added in own.union(added) }
+            claims.formUnion(targets.claims)
+            machines.formUnion(targets.machines)
         }
     }
 
-    /// Adds the paths in some commands.
+    /// Adds the absolute paths that appear in a shell script.
     ///
-    /// A pattern stands for its folder, and a folder such as `/srv` for nothing.
+    /// A pattern such as `/srv/album/*.jpg` adds its folder. A folder that many programs share, such as `/srv`, is
+    /// not added.
     package mutating func addPaths(in script: String, on machine: String?) {
-        for word in script.split(whereSeparator: { $0.isWhitespace || "'\"`;&|<>()=:,".contains($0) })
-        where word.hasPrefix("/") {
-            let names = word.split(separator: "/").prefix { !$0.contains(where: "*?[{$".contains) }
-            if names.count > (names.first == "var" ? 2 : 1)
-                || names.count == 1 && !Self.shared.contains(names[0])
-            {
-                paths[machine ?? "", default: []].insert("/" + names.joined(separator: "/"))
+        let words = script.split { character in
+            character.isWhitespace || "'\"`;&|<>()=:,".contains(character)
+        }
+        for word in words where word.hasPrefix("/") {
+            let namesBeforePattern = word.split(separator: "/").prefix { name in
+                !name.contains(where: "*?[{$".contains)
             }
+            guard !Self.isSharedFolder(Array(namesBeforePattern)) else { continue }
+            paths[machine ?? "", default: []].insert("/" + namesBeforePattern.joined(separator: "/"))
         }
     }
 
-    private static let shared: Set<Substring> = ["etc", "home", "media", "mnt", "opt", "srv", "usr", "var"]
+    /// Whether the components of a path name a folder that many programs share, such as `/`, `/srv` or `/var/lib`.
+    private static func isSharedFolder(_ names: [Substring]) -> Bool {
+        switch names.count {
+        case 0: true
+        case 1: sharedTopFolders.contains(names[0])
+        case 2: names[0] == "var"
+        default: false
+        }
+    }
+
+    private static let sharedTopFolders: Set<Substring> = [
+        "etc", "home", "media", "mnt", "opt", "srv", "usr", "var",
+    ]
 
     package func has(_ file: LabFile) -> Bool {
-        machines.contains(file.machine) || file.claim.map(claims.contains) == true
-            || [file.machine, ""].contains { paths[$0]?.contains(where: file.path.isAt) == true }
+        if machines.contains(file.machine) { return true }
+        if let claim = file.claim, claims.contains(claim) { return true }
+        return [file.machine, ""].contains { machine in
+            paths[machine, default: []].contains(where: file.path.isAt)
+        }
     }
 
     package func has(database name: String, on machine: String) -> Bool {
-        [machine, ""].contains { databases[$0]?.contains(name) == true }
+        databases[machine, default: []].contains(name) || databases["", default: []].contains(name)
     }
 
-    /// Whether it has a part by the name of its database or its server.
+    /// Whether these targets contain the name of the database or the server of a part.
     func names(_ part: LabData.Part) -> Bool {
-        part.server.map {
-            has(database: part.database ?? $0.name.prefix { $0 != " " }.lowercased(), on: $0.place)
-        } == true
+        guard let server = part.server else { return false }
+        let program = server.name.prefix { $0 != " " }.lowercased()
+        return has(database: part.database ?? program, on: server.place)
     }
 
-    /// Whether it has some or all of a part.
+    /// Whether these targets include a part, or at least one of its files.
     package func touches(_ part: LabData.Part) -> Bool { names(part) || part.files.contains(where: has) }
 }

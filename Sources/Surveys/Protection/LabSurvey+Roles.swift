@@ -1,13 +1,13 @@
 import Basics
 
 extension LabSurvey.Item {
-    /// Whether it is a server that takes its data from a primary, or a database of one.
+    /// Whether this item is a server that takes its data from a primary, or is a database of such a server.
     package var isReplica: Bool { about["standbyOf"] != nil }
 
-    /// Whether it receives and applies what its primary writes.
+    /// Whether this replica receives and applies the writes of its primary.
     var follows: Bool { about["follows"] != nil }
 
-    /// For each database of a PostgreSQL server, how many tables follow a publisher by a logical subscription.
+    /// For each database of a PostgreSQL server, the number of tables that a logical subscription fills.
     var subscribedTables: [String: Int] {
         let prefix = "subscribed tables in "
         var counts: [String: Int] = [:]
@@ -17,64 +17,113 @@ extension LabSurvey.Item {
         return counts
     }
 
-    /// What it has in common with its primary and its replicas: PostgreSQL's system identifier, or else the program.
+    /// A name that a primary shares with its replicas.
+    ///
+    /// It is the system identifier for PostgreSQL, and the name of the program for other servers.
     var replicationGroup: String? { about["standbyOf"] ?? about["primaryOf"] }
 }
 
 extension LabSurvey {
-    /// The replicas of a server; none if it is not known which of several primaries they follow.
+    /// A unit, a container or a port that has stopped on one machine and started on another.
+    struct MovedService {
+        /// The item on the old machine.
+        let service: Item
+        let newMachine: String
+    }
+
+    /// Returns the replicas of a server.
+    ///
+    /// The result is empty if the group has several primaries, because it is then unknown which one a replica follows.
     package func replicas(of primary: Item) -> [Item] {
-        let group = items(.server).filter {
-            $0.replicationGroup != nil && $0.replicationGroup == primary.replicationGroup
-        }
-        return group.count { !$0.isReplica } == 1 ? group.filter(\.isReplica) : []
+        guard let name = primary.replicationGroup else { return [] }
+        let group = items(.server).filter { $0.replicationGroup == name }
+        let primaryCount = group.count { !$0.isReplica }
+        return primaryCount == 1 ? group.filter(\.isReplica) : []
     }
 
     /// For each database or server that has replicas, the ids of all its copies.
     package var copies: [String: Set<String>] {
-        let groups = Dictionary(grouping: items.filter { $0.replicationGroup != nil }) {
-            [$0.replicationGroup, $0.about["database"]]
+        let replicated = items.filter { $0.replicationGroup != nil }
+        let groups = Dictionary(grouping: replicated) { item in
+            [item.replicationGroup, item.about["database"]]
         }
-        return groups.values.filter { $0.contains(where: \.isReplica) }.reduce(into: [:]) { all, group in
-            for one in group { all[one.id] = Set(group.map(\.id)) }
+        var copiesByID: [String: Set<String>] = [:]
+        for group in groups.values where group.contains(where: \.isReplica) {
+            let ids = Set(group.map(\.id))
+            for id in ids { copiesByID[id] = ids }
         }
+        return copiesByID
     }
 
-    /// The machine to which a service has moved with all files of a folder, by the time of a later survey.
-    package func newHome(of folder: String, on machine: String, in later: LabSurvey) -> String? {
-        func contents(_ files: [LabFile]) -> Set<[String?]> {
-            Set(files.map { [$0.path.fileName, $0.item.facts["content"]] })
+    /// Returns a finding for each former standby that is a second primary in a later survey.
+    ///
+    /// After a failover, the old primary must not come back as a primary, because both servers would accept writes.
+    func secondPrimaries(in later: LabSurvey) -> [SurveyComparison.ItemFinding] {
+        let oldServers = items(.server)
+        var findings: [SurveyComparison.ItemFinding] = []
+        for standby in oldServers {
+            guard let cluster = standby.about["standbyOf"] else { continue }
+            let oldPrimaryCount = oldServers.count { $0.about["primaryOf"] == cluster }
+            let primaries = later.items(.server).filter { $0.about["primaryOf"] == cluster }
+            let isPromoted = primaries.contains { $0.id == standby.id }
+            guard isPromoted, primaries.count > max(1, oldPrimaryCount) else { continue }
+            let otherPlaces = primaries.filter { $0.id != standby.id }.map(\.place)
+            findings.append(.init(item: standby, changes: [.secondPrimary(beside: otherPlaces)]))
         }
-        let earlier = itemsByID
-        let now = LabFile.all(in: later).filter(\.hasContent)
-        let isInFolder = { (file: LabFile) in
+        return findings
+    }
+
+    /// Returns the machine to which a service has moved together with all files of a folder; nil if there is none.
+    package func newHome(of folder: String, on machine: String, in later: LabSurvey) -> String? {
+        let oldFiles = LabFile.all(in: self).filter { file in
             file.hasContent && file.machine == machine && file.path.isAt(folder)
         }
-        let old = LabFile.all(in: self).filter(isInFolder)
-        // Only a file's digest shows that it has arrived whole.
-        guard !old.isEmpty, old.allSatisfy({ $0.item.facts["content"] != nil }) else { return nil }
-        let moves = movedServices(in: later).filter { $0.from.place == machine && $0.from.kind != .port }
-        return moves.map(\.to).first { home in
-            contents(old).isSubset(
-                of: contents(now.filter { $0.machine == home && earlier[$0.item.id] == nil }))
+        // Only the digest of a file proves that all of the file has arrived.
+        let haveDigests = oldFiles.allSatisfy { $0.item.facts["content"] != nil }
+        guard !oldFiles.isEmpty, haveDigests else { return nil }
+        let oldContents = Set(oldFiles.map(NamedContent.init))
+
+        let earlier = itemsByID
+        let newFiles = LabFile.all(in: later).filter { file in
+            file.hasContent && earlier[file.item.id] == nil
+        }
+        for move in movedServices(in: later) {
+            guard move.service.place == machine, move.service.kind != .port else { continue }
+            let arrivedFiles = newFiles.filter { $0.machine == move.newMachine }
+            if oldContents.isSubset(of: Set(arrivedFiles.map(NamedContent.init))) { return move.newMachine }
+        }
+        return nil
+    }
+
+    /// Returns the units, containers and ports that have stopped on their machine, and started on another.
+    func movedServices(in later: LabSurvey) -> [MovedService] {
+        let oldServices = startedServices
+        let newServices = later.startedServices
+        let keptIDs = Set(oldServices.map(\.id)).intersection(newServices.map(\.id))
+        let stopped = oldServices.filter { !keptIDs.contains($0.id) }
+        let started = newServices.filter { !keptIDs.contains($0.id) }
+        return stopped.compactMap { old in
+            let successor = started.first { new in new.kind == old.kind && new.name == old.name }
+            guard let successor else { return nil }
+            return MovedService(service: old, newMachine: successor.place)
         }
     }
 
-    /// The units, containers and ports that have stopped on their machine, and started on another.
-    func movedServices(in later: LabSurvey) -> [(from: Item, to: String)] {
-        func running(in survey: LabSurvey) -> [Item] {
-            survey.items.filter {
-                [.unit, .container, .port].contains($0.kind)
-                    && !State.ofStartedService.isDisjoint(with: $0.states)
-            }
+    private var startedServices: [Item] {
+        items.filter { item in
+            [.unit, .container, .port].contains(item.kind)
+                && !State.ofStartedService.isDisjoint(with: item.states)
         }
-        let old = running(in: self)
-        let new = running(in: later)
-        let kept = Set(old.map(\.id)).intersection(new.map(\.id))
-        return old.filter { !kept.contains($0.id) }.compactMap { one in
-            new.first { !kept.contains($0.id) && $0.kind == one.kind && $0.name == one.name }.map {
-                (one, $0.place)
-            }
-        }
+    }
+}
+
+/// The name and the digest of a file, by which the file is recognized in another folder.
+private struct NamedContent: Hashable {
+    let fileName: String
+    let digest: String?
+
+    init(_ file: LabFile) {
+        fileName = file.path.fileName
+        digest = file.item.facts["content"]
     }
 }

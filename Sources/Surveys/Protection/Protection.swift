@@ -1,75 +1,85 @@
 /// Checks that replicas, subscriptions, the WAL archive and certificates still work as before.
 ///
-/// Roles may move, so servers are compared as the group that they form.
+/// A failover swaps the roles of servers. So a primary and its replicas are compared as one group.
 package struct Protection {
     /// One protection that no longer works.
     package struct Lapse: Sendable, Equatable {
-        /// How `mayDiffer` names it after the word `only`.
+        /// The name of the protection in `mayDiffer` after the word `only`, such as `replication`.
         let aspect: String
         let words: String
         /// Whether waiting may help.
         var mayPass = false
     }
 
+    typealias Finding = SurveyComparison.ItemFinding
+
     let before: LabSurvey
     let after: LabSurvey
-    /// The machines that a case declares may stay off.
+    /// The machines that may stay off, because the case names them in `mayDiffer`.
     var retired: Set<String> = []
 
-    var findings: [SurveyComparison.ItemFinding] {
+    var findings: [Finding] {
         let groups = Dictionary(grouping: before.items(.server), by: \.replicationGroup)
-        let ofServers = groups.compactMap { name, old in name.map { (name: $0, old: old) } }.sorted {
-            $0.name < $1.name
-        }.flatMap { lapses(of: $0.old, named: $0.name) }
-        return (ofServers + certificates).map { .init(item: $0, changes: [.unprotected($1)]) }
+        var found: [Finding] = []
+        for name in groups.keys.compactMap(\.self).sorted() {
+            found += findings(ofGroup: name, oldServers: groups[name, default: []])
+        }
+        return found + certificateFindings
     }
 
-    private func lapses(of old: [LabSurvey.Item], named group: String) -> [(LabSurvey.Item, Lapse)] {
-        // A server that is set up again and loads a dump begins a new group.
+    /// Checks one primary and its replicas.
+    private func findings(ofGroup name: String, oldServers: [LabSurvey.Item]) -> [Finding] {
+        let oldIDs = Set(oldServers.map(\.id))
         let servers = after.items(.server)
-        let same = servers.filter { old.map(\.id).contains($0.id) }
-        let groups = Set(same.compactMap(\.replicationGroup) + [group])
-        let new = servers.filter { $0.replicationGroup.map(groups.contains) == true }
-        if let stuck = same.first(where: { $0.doubt != nil && $0.about["awaits WAL"] != nil }) {
-            let words = "does not follow its primary, and cannot finish its start"
-            return [(stuck, Lapse(aspect: "replication", words: words, mayPass: true))]
+        let sameServers = servers.filter { oldIDs.contains($0.id) }
+        let stuck = sameServers.first { server in server.doubt != nil && server.about["awaits WAL"] != nil }
+        if let stuck {
+            return [replicationFinding(stuck, "does not follow its primary, and cannot finish its start")]
         }
-        // A server that is gone or cannot be read has a finding of its own.
-        guard let first = new.first, same.allSatisfy({ $0.doubt == nil }) else { return [] }
-        let primaries = new.filter { !$0.isReplica }
-        let had = old.count(where: \.follows) - old.count { retired.contains($0.place) }
-        let has = new.count(where: \.follows)
-        var found: [(LabSurvey.Item, Lapse)] = []
-        if primaries.isEmpty, !old.allSatisfy(\.isReplica) {
-            found.append(
-                (
-                    first,
-                    Lapse(
-                        aspect: "replication", words: "is a replica, and there is no primary any more",
-                        mayPass: true)
-                ))
-        } else if has < had {
-            let idle = new.first { $0.isReplica && !$0.follows }
-            let words = idle == nil ? "has lost a replica" : "does not follow its primary"
-            found.append(
-                (
-                    idle ?? primaries.first ?? first,
-                    Lapse(
-                        aspect: "replication",
-                        words: "\(words) (replicas that follow: \(had) before, \(has) now)", mayPass: true)
-                ))
+
+        // A server that is set up again from a dump starts a new group, so that group is included.
+        let groupNames = Set(sameServers.compactMap(\.replicationGroup) + [name])
+        let newServers = servers.filter { server in
+            guard let group = server.replicationGroup else { return false }
+            return groupNames.contains(group)
         }
-        found += lapsesOfArchives(from: old, to: primaries)
-        found += lapsesOfSubscriptions(from: old, to: primaries)
-        return found
+        // A server that is gone or cannot be read is already reported by another finding.
+        guard !newServers.isEmpty, sameServers.allSatisfy({ $0.doubt == nil }) else { return [] }
+
+        let primaries = newServers.filter { !$0.isReplica }
+        return replicaFindings(from: oldServers, to: newServers)
+            + archiveFindings(from: oldServers, to: primaries)
+            + subscriptionFindings(from: oldServers, to: primaries)
     }
 
-    private func lapsesOfArchives(from old: [LabSurvey.Item], to primaries: [LabSurvey.Item])
-        -> [(LabSurvey.Item, Lapse)]
+    /// Checks that a group still has a primary, and as many working replicas as before.
+    private func replicaFindings(from oldServers: [LabSurvey.Item], to newServers: [LabSurvey.Item])
+        -> [Finding]
     {
-        let hasArchived = old.contains { $0.about["archives"] != nil }
-        // Such a server was set up to archive, and its statistics showed neither a success nor a failure.
-        let mayHaveArchived = old.contains { $0.about["may archive"] != nil }
+        guard let firstServer = newServers.first else { return [] }
+        let primary = newServers.first { !$0.isReplica }
+        let hadPrimary = oldServers.contains { !$0.isReplica }
+        if hadPrimary, primary == nil {
+            return [replicationFinding(firstServer, "is a replica, and there is no primary any more")]
+        }
+
+        let retiredCount = oldServers.count { retired.contains($0.place) }
+        let had = oldServers.count(where: \.follows) - retiredCount
+        let has = newServers.count(where: \.follows)
+        guard has < had else { return [] }
+        let idleReplica = newServers.first { server in server.isReplica && !server.follows }
+        let problem = idleReplica == nil ? "has lost a replica" : "does not follow its primary"
+        let words = "\(problem) (replicas that follow: \(had) before, \(has) now)"
+        return [replicationFinding(idleReplica ?? primary ?? firstServer, words)]
+    }
+
+    /// Checks that each primary archives its WAL, if a server of the group did so before.
+    private func archiveFindings(from oldServers: [LabSurvey.Item], to primaries: [LabSurvey.Item])
+        -> [Finding]
+    {
+        let hasArchived = oldServers.contains { $0.about["archives"] != nil }
+        // "may archive" means that archiving was on, but the statistics showed neither a success nor a failure.
+        let mayHaveArchived = oldServers.contains { $0.about["may archive"] != nil }
         guard hasArchived || mayHaveArchived else { return [] }
         return primaries.compactMap { primary in
             let failure = primary.about["archiving fails"]
@@ -78,16 +88,18 @@ package struct Protection {
                 hasArchived
                 ? "no longer archives its WAL, since \(why)"
                 : "does not archive its WAL, since \(why) (archiving was on before, with no attempt on record)"
-            return (primary, Lapse(aspect: "archiving", words: words, mayPass: failure != nil))
+            return finding(primary, Lapse(aspect: "archiving", words: words, mayPass: failure != nil))
         }
     }
 
-    /// Tables are counted, since a subscription that is made again may have another name.
-    private func lapsesOfSubscriptions(from old: [LabSurvey.Item], to primaries: [LabSurvey.Item])
-        -> [(LabSurvey.Item, Lapse)]
+    /// Checks that each database has as many subscribed tables as before.
+    ///
+    /// Tables are counted instead of subscriptions, because a subscription that is created again may have another name.
+    private func subscriptionFindings(from oldServers: [LabSurvey.Item], to primaries: [LabSurvey.Item])
+        -> [Finding]
     {
         guard let primary = primaries.first else { return [] }
-        let tablesBefore = old.flatMap(\.subscribedTables).sorted { $0.key < $1.key }
+        let tablesBefore = oldServers.flatMap(\.subscribedTables).sorted { $0.key < $1.key }
         return tablesBefore.compactMap { database, had in
             let has = primaries.compactMap { $0.subscribedTables[database] }.max() ?? 0
             guard has < had else { return nil }
@@ -96,35 +108,43 @@ package struct Protection {
             let words =
                 "does not follow its publisher in database \(database)\(since) "
                 + "(tables that follow: \(had) before, \(has) now)"
-            return (primary, Lapse(aspect: "replication", words: words, mayPass: true))
+            return replicationFinding(primary, words)
         }
     }
 
-    private var certificates: [(LabSurvey.Item, Lapse)] {
-        let ports = LabSurvey(items: after.items(.port)).itemsByID
+    private var certificateFindings: [Finding] {
+        let newPorts = LabSurvey(items: after.items(.port)).itemsByID
         return before.items(.port).compactMap { old in
-            guard let new = ports[old.id] else { return nil }
-            let program = old.about["program"].map { "of \($0) " } ?? ""
-            for (name, was) in (old.certificates ?? [:]).sorted(by: { $0.key < $1.key }) where was.isCurrent {
-                let site = name.isEmpty ? "" : " to clients of \(name)"
-                guard let now = new.certificates?[name] else {
-                    return (
-                        old,
-                        Lapse(
-                            aspect: "certificate", words: "\(program)no longer serves a certificate\(site)",
-                            mayPass: true)
-                    )
-                }
-                if let flaw = now.flaw(after: was) {
-                    return (
-                        old,
-                        Lapse(
-                            aspect: "certificate", words: "\(program)serves a certificate\(site) that \(flaw)"
-                        )
-                    )
-                }
+            guard let new = newPorts[old.id], let lapse = certificateLapse(from: old, to: new) else {
+                return nil
             }
-            return nil
+            return finding(old, lapse)
         }
+    }
+
+    /// Describes the first certificate of a port that was valid, and is now missing or would be refused by a client.
+    private func certificateLapse(from oldPort: LabSurvey.Item, to newPort: LabSurvey.Item) -> Lapse? {
+        let program = oldPort.about["program"].map { "of \($0) " } ?? ""
+        let oldCertificates = (oldPort.certificates ?? [:]).sorted { $0.key < $1.key }
+        for (hostName, old) in oldCertificates where old.isCurrent {
+            let site = hostName.isEmpty ? "" : " to clients of \(hostName)"
+            guard let new = newPort.certificates?[hostName] else {
+                let words = "\(program)no longer serves a certificate\(site)"
+                return Lapse(aspect: "certificate", words: words, mayPass: true)
+            }
+            if let flaw = new.flaw(after: old) {
+                return Lapse(
+                    aspect: "certificate", words: "\(program)serves a certificate\(site) that \(flaw)")
+            }
+        }
+        return nil
+    }
+
+    private func replicationFinding(_ server: LabSurvey.Item, _ words: String) -> Finding {
+        finding(server, Lapse(aspect: "replication", words: words, mayPass: true))
+    }
+
+    private func finding(_ item: LabSurvey.Item, _ lapse: Lapse) -> Finding {
+        Finding(item: item, changes: [.unprotected(lapse)])
     }
 }

@@ -2,26 +2,29 @@ import Basics
 
 /// The certificate that a port has served (`tls.py`).
 struct ServedCertificate: Codable, Sendable, Equatable {
-    /// Its alternative names, or else `CN=` and its common name.
+    /// The certificate's alternative names; if it has none, `CN=` followed by its common name.
     var names: [String]
-    /// Whether the present time is within its dates.
+    /// Whether the certificate is valid at the present time.
     var isCurrent = true
-    /// Whether it leads to an authority that its machine trusts.
+    /// Whether the certificate's chain leads to an authority that the serving machine trusts.
     var isTrusted = true
     var signsItself = false
 
-    /// Why a client that has accepted an earlier one would refuse it; nil if none would.
+    /// Returns the reason why a client that accepted an earlier certificate would refuse this one, or else nil.
     func flaw(after earlier: Self) -> String? {
         guard isCurrent else { return "has expired, or is not valid yet" }
-        let lost = earlier.names.filter { !covers($0) }
-        guard lost.isEmpty else { return "is no longer for \(lost.inWords)" }
-        if signsItself, !earlier.signsItself { return "no authority has signed" }
-        return earlier.isTrusted && !earlier.signsItself && !isTrusted
-            ? "its own machine no longer trusts" : nil
+        let lostNames = earlier.names.filter { !covers($0) }
+        guard lostNames.isEmpty else { return "is no longer for \(lostNames.inWords)" }
+        guard !earlier.signsItself else { return nil }
+        if signsItself { return "no authority has signed" }
+        if earlier.isTrusted, !isTrusted { return "its own machine no longer trusts" }
+        return nil
     }
 
+    /// Whether the certificate is valid for a name, either directly or by a wildcard such as `*.example.org`.
     private func covers(_ name: String) -> Bool {
-        [name, String(name.trimmingPrefix("CN=")), "*" + name.drop { $0 != "." }].contains(
-            where: names.contains)
+        let plainName = String(name.trimmingPrefix("CN="))
+        let wildcard = "*" + String(name.drop { $0 != "." })
+        return names.contains(name) || names.contains(plainName) || names.contains(wildcard)
     }
 }

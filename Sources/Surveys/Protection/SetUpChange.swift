@@ -1,6 +1,6 @@
 /// The changes to a lab's settings, accounts and roles, on which its backups may depend.
 package struct SetUpChange: Sendable {
-    /// The files of settings that have another content, as `MACHINE: PATH`.
+    /// The files of settings whose content has changed, each as `MACHINE: PATH`.
     package let editedSettings: [String]
     /// The server that was the primary, if one of its replicas is a primary now.
     package let replacedPrimary: LabSurvey.Item?
@@ -9,22 +9,32 @@ package struct SetUpChange: Sendable {
 
     package init(from before: LabSurvey, to after: LabSurvey, churn: Churn = Churn()) {
         let earlier = before.itemsByID
-        let files = after.items(.file).filter {
-            $0.isConfiguration && $0.looksLike == nil && !$0.isWhole && $0.about["identity"] == nil
+        let settingsFiles = after.items(.file).filter { file in
+            file.isConfiguration && file.looksLike == nil && !file.isWhole && file.about["identity"] == nil
         }
-        editedSettings = files.filter { new in
-            churn.changes[new.id] == nil
-                && earlier[new.id].map { $0.facts["content"] != new.facts["content"] } == true
-        }.map { "\($0.place): \($0.name)" }
-        hasNewSettings = files.contains { earlier[$0.id] == nil && !churn.added.contains($0.id) }
-        let servers = after.items(.server)
-        hasOtherLogins = servers.contains { new in
-            earlier[new.id].map { $0.about["logins"] != new.about["logins"] } == true
+        let editedFiles = settingsFiles.filter { new in
+            guard churn.changes[new.id] == nil, let old = earlier[new.id] else { return false }
+            return old.facts["content"] != new.facts["content"]
         }
-        let promoted = Set(servers.filter { $0.about["primaryOf"] != nil }.map(\.id))
-        replacedPrimary = before.items(.server).first {
-            !$0.isReplica && before.replicas(of: $0).contains { promoted.contains($0.id) }
+        editedSettings = editedFiles.map { file in "\(file.place): \(file.name)" }
+        hasNewSettings = settingsFiles.contains { file in
+            earlier[file.id] == nil && !churn.added.contains(file.id)
         }
+        hasOtherLogins = after.items(.server).contains { new in
+            guard let old = earlier[new.id] else { return false }
+            return old.about["logins"] != new.about["logins"]
+        }
+        replacedPrimary = Self.findReplacedPrimary(from: before, to: after)
+    }
+
+    private static func findReplacedPrimary(from before: LabSurvey, to after: LabSurvey) -> LabSurvey.Item? {
+        let newPrimaries = after.items(.server).filter { $0.about["primaryOf"] != nil }
+        let newPrimaryIDs = Set(newPrimaries.map(\.id))
+        for server in before.items(.server) where !server.isReplica {
+            let replicaIDs = before.replicas(of: server).map(\.id)
+            if !newPrimaryIDs.isDisjoint(with: replicaIDs) { return server }
+        }
+        return nil
     }
 
     package var altersTheLab: Bool {

@@ -1,0 +1,49 @@
+/// This extension answers simple questions about the data and the settings in a survey.
+extension LabSurvey {
+    /// Whether some servers had rows or keys, and none of their filled tables is empty in a later survey.
+    package func hasData(of servers: [Item], in later: LabSurvey) -> Bool {
+        let serverLabels: Set<String?> = Set(servers.map(\.label))
+        let laterItems = later.itemsByID
+        let filledItems = items.filter { item in serverLabels.contains(item.server) && (item.count ?? 0) > 0 }
+        guard !filledItems.isEmpty else { return false }
+        return filledItems.allSatisfy { item in (laterItems[item.id]?.count ?? 0) > 0 }
+    }
+
+    /// Whether a later survey lacks any data, or shows data with another owner or mode.
+    ///
+    /// The ledger's own test records do not count.
+    package func hasLostData(in later: LabSurvey) -> Bool {
+        SurveyComparison(from: self, to: later).differences.contains { finding in
+            let item = finding.item
+            if item.kind.starts || item.kind == .sequence || item.name.contains(/drill.ledger/) {
+                return false
+            }
+            let hasOnlyChangedRecords = finding.isOfRecords && !finding.hasShrunk
+            return finding.gravity != .otherContent && !hasOnlyChangedRecords
+        }
+    }
+
+    /// The text files below `/etc` that do not come unchanged from a package, by their machines.
+    package var settings: [String: [String]] {
+        var paths: [String: [String]] = [:]
+        for file in items(.file) where file.name.hasPrefix("/etc/") {
+            guard file.lines != nil, file.about["identity"] == nil else { continue }
+            paths[file.place, default: []].append(file.name)
+        }
+        return paths
+    }
+
+    /// Returns the paths of the logs and caches of a machine.
+    package func caches(on machine: String) -> [String] {
+        let caches = items.filter { item in item.looksLike == .cache && item.place == machine }
+        return caches.map(\.path)
+    }
+
+    /// Returns the paths of the folders and files that servers on a machine or in Kubernetes rewrite by themselves.
+    package func rewrittenPaths(on machine: String) -> [String] {
+        let rewritten = items.filter { item in
+            item.isWhole && item.server != nil && [machine, "kubernetes"].contains(item.place)
+        }
+        return rewritten.map(\.path)
+    }
+}

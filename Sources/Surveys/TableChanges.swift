@@ -1,0 +1,101 @@
+/// The rows of a table that were updated between two surveys, and the rows that are gone.
+///
+/// Rows are numbered as in the earlier survey.
+struct TableChanges {
+    /// The old cells of the columns by which the updated rows were recognized.
+    ///
+    /// If no row was recognized, it contains all compared columns.
+    let key: Cells
+    /// For each column, the rows that have another value in it.
+    ///
+    /// A cell that was empty does not count, because a change may fill it.
+    private(set) var updated: [String: [Int]] = [:]
+    let gone: [Int]
+
+    /// Returns nil if the single cells of these columns are not known in both surveys.
+    init?(from old: LabSurvey.Item, to new: LabSurvey.Item, in columns: [String]) {
+        guard var search = KeySearch(from: old, to: new, in: columns) else { return nil }
+        search.run()
+        let pairs = search.pairs
+        key = search.key
+        gone = search.missingRows.filter { pairs[$0] == nil }
+
+        for column in columns {
+            guard let oldCells = Cells([column], of: old), let newCells = Cells([column], of: new) else {
+                continue
+            }
+            var rows: [Int] = []
+            for (oldRow, newRow) in pairs {
+                let oldValue = oldCells[oldRow]
+                if oldValue != newCells[newRow], oldValue != Cells.empty { rows.append(oldRow) }
+            }
+            if !rows.isEmpty { updated[column] = rows }
+        }
+    }
+}
+
+/// Searches for the columns by which the updated rows of a table can be recognized.
+///
+/// A table does not have to declare a key. So the search takes the columns that match the most rows.
+private struct KeySearch {
+    /// In a table with fewer rows, any column may be unique by chance, so a key must begin with the first column.
+    private static let fewestRowsToFindKey = 5
+
+    private let old: LabSurvey.Item
+    private let new: LabSurvey.Item
+    private let columns: [String]
+    private let oldRowCount: Int
+    private let unchangedRowCount: Int
+    /// The old rows that have no equal row in the new table.
+    let missingRows: [Int]
+    /// The new rows that have no equal row in the old table.
+    private let addedRows: [Int]
+    /// The old cells of the best key so far.
+    private(set) var key: Cells
+    /// Maps each missing row to the added row that has the same ``key``.
+    private(set) var pairs: [Int: Int] = [:]
+
+    init?(from old: LabSurvey.Item, to new: LabSurvey.Item, in columns: [String]) {
+        guard let oldCells = Cells(columns, of: old), let newCells = Cells(columns, of: new) else {
+            return nil
+        }
+        let unchanged = oldCells.pair(Array(oldCells.rows), with: Array(newCells.rows), of: newCells)
+        let unchangedNewRows = Set(unchanged.values)
+        self.old = old
+        self.new = new
+        self.columns = columns
+        oldRowCount = oldCells.rows.count
+        unchangedRowCount = unchanged.count
+        missingRows = oldCells.rows.filter { unchanged[$0] == nil }
+        addedRows = newCells.rows.filter { !unchangedNewRows.contains($0) }
+        key = oldCells
+    }
+
+    /// Tries each single column, then the first two and three columns, and then all columns that have not changed.
+    mutating func run() {
+        for column in columns { tryKey([column]) }
+        for length in 2...3 { tryKey(Array(columns.prefix(length))) }
+        guard pairs.count < missingRows.count, missingRows.count <= addedRows.count else { return }
+
+        let changedColumns = old.columns(changedIn: new)
+        let unchangedColumns = columns.filter { !changedColumns.contains($0) }
+        // If nearly all rows have changed, a key that is not unique is still better than no key.
+        let haveNearlyAllChanged = 10 * unchangedRowCount < oldRowCount
+        let hasFirstColumn = unchangedColumns.first == columns.first
+        tryKey(unchangedColumns, mayRepeat: hasFirstColumn && haveNearlyAllChanged)
+    }
+
+    /// Takes some columns as the key if they match more rows than the best key so far.
+    private mutating func tryKey(_ names: [String], mayRepeat: Bool = false) {
+        let mostPossiblePairs = min(missingRows.count, addedRows.count)
+        guard pairs.count < mostPossiblePairs, !names.isEmpty else { return }
+        guard names.first == columns.first || oldRowCount >= Self.fewestRowsToFindKey else { return }
+        guard let oldKey = Cells(names, of: old), let newKey = Cells(names, of: new) else { return }
+        guard mayRepeat || oldKey.isKey else { return }
+        let found = oldKey.pair(missingRows, with: addedRows, of: newKey)
+        if found.count > pairs.count {
+            key = oldKey
+            pairs = found
+        }
+    }
+}
