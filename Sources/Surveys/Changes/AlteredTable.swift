@@ -1,97 +1,134 @@
+/// A table that is new or has new columns, so that data from another table may have moved into it.
+struct GrownTable {
+    let table: LabSurvey.Item
+    /// The columns that the table did not have before the change.
+    let newColumns: [String]
+}
+
 /// Describes how a change has altered a table's columns, and where it has moved rows or values.
 struct AlteredTable: Sendable {
     let old: LabSurvey.Item
-    /// The later table with the old names of its columns, and with the rows that have moved to new partitions.
+    /// The table after the change, prepared for a comparison with ``old``.
+    ///
+    /// Renamed columns have their old names, and the rows that have moved to new partitions are included.
     private(set) var new: LabSurvey.Item
-    /// The new name of each renamed column, and the new table of each moved one.
-    private(set) var renamed: [String: String] = [:], moved: [String: String] = [:]
-    private(set) var dropped: [String] = [], added: [String]
-    /// How many of its rows each new partition has taken.
+    /// The new name of each renamed column, by its old name.
+    private(set) var renamed: [String: String] = [:]
+    /// For each column that has moved to another table, the name of that table.
+    private(set) var moved: [String: String] = [:]
+    private(set) var dropped: [String] = []
+    private(set) var added: [String]
+    /// The number of rows that have moved to each new partition, by the partition's name.
     private(set) var movedRows: [String: Int] = [:]
 
-    /// - Parameter others: The other tables after the change, each with the columns that it did not have before.
-    init(
-        from old: LabSurvey.Item, to new: LabSurvey.Item,
-        beside others: [(table: LabSurvey.Item, columns: [String])]
-    ) {
+    /// - Parameter others: The other tables to which columns or rows may have moved.
+    init(from old: LabSurvey.Item, to new: LabSurvey.Item, beside others: [GrownTable]) {
         self.old = old
         self.new = new
         added = new.columns(missingFrom: old)
-        for column in old.columns(missingFrom: new) where new.columns != nil {
-            if let index = added.firstIndex(where: { isRenamed(column, to: $0) }) {
-                renamed[column] = added.remove(at: index)
-            } else if let values = MovedColumn(column, from: old, to: new),
-                let home = others.first(where: { values.isAmong($0.columns, of: $0.table) })
-            {
-                moved[column] = home.table.name
-            } else {
-                dropped.append(column)
-            }
+        if new.columns != nil {
+            for column in old.columns(missingFrom: new) { classify(missingColumn: column, beside: others) }
         }
-        let oldNames = Dictionary(uniqueKeysWithValues: renamed.map { ($1, $0) })
-        self.new.columns = new.columns?.map { oldNames[$0] ?? $0 }
-        for other in others where other.columns == old.columns && isPartition(other.table) {
+        restoreOldColumnNames()
+        for other in others where other.newColumns == old.columns && isPartition(other.table) {
             takeRowsBack(from: other.table)
         }
     }
 
     /// The columns that an insert could leave out before, and must fill now.
     var newlyRequired: [String] {
-        let before = (old.requiredColumns ?? []).map { renamed[$0] ?? $0 }
-        return (new.requiredColumns ?? []).filter { !before.contains($0) }
+        let requiredBefore = (old.requiredColumns ?? []).map { renamed[$0] ?? $0 }
+        return (new.requiredColumns ?? []).filter { !requiredBefore.contains($0) }
     }
 
-    /// Whether its old rows cannot be found again: each has another checksum, and single cells are not known.
-    var isOnlyCounted: Bool {
-        old.count ?? 0 > 0 && new.count != nil && old.columns != new.columns
-            && (old.cells == nil || new.cells == nil) && new.about["rows"] == nil
-    }
-
-    private func isRenamed(_ column: String, to name: String) -> Bool {
-        guard let from = old.columns?.firstIndex(of: column), let to = new.columns?.firstIndex(of: name)
-        else {
-            return false
-        }
-        if let id = old.columnIDs?[from], id == new.columnIDs?[to] { return true }
-        guard let was = old.values(of: column), let now = new.values(of: name) else {
-            return from == to && old.rows != nil && old.rows == new.rows
-        }
-        guard was.values.isEmpty else { return 2 * was.shared(with: now).values.count > was.values.count }
-        // An empty column is known only by its place. The last one may have been dropped, and another one added.
-        let isBeforeOldColumn = new.columns?[to...].contains { old.columns?.contains($0) == true } == true
-        return old.columnIDs == nil && from == to && isBeforeOldColumn
-    }
-
-    /// Whether the queries that found its rows also find those of another table.
+    /// Whether the rows can only be counted, and not compared.
     ///
-    /// They do not find those of an archive.
+    /// When the columns change, every row gets another checksum. The rows can then be compared only cell by
+    /// cell, but a survey does not record the cells of a large table.
+    var isOnlyCounted: Bool {
+        guard (old.count ?? 0) > 0, new.count != nil, old.columns != new.columns else { return false }
+        let areCellsUnknown = old.cells == nil || new.cells == nil
+        return areCellsUnknown && new.about["rows"] == nil
+    }
+
+    /// Decides whether a column was renamed, moved to another table, or dropped.
+    private mutating func classify(missingColumn column: String, beside others: [GrownTable]) {
+        if let index = added.firstIndex(where: { isRenamed(column, to: $0) }) {
+            renamed[column] = added.remove(at: index)
+        } else if let values = MovedColumn(column, from: old, to: new),
+            let destination = others.first(where: { values.isAmong($0.newColumns, of: $0.table) })
+        {
+            moved[column] = destination.table.name
+        } else {
+            dropped.append(column)
+        }
+    }
+
+    private mutating func restoreOldColumnNames() {
+        var oldNames: [String: String] = [:]
+        for (oldName, newName) in renamed { oldNames[newName] = oldName }
+        new.columns = new.columns?.map { oldNames[$0] ?? $0 }
+    }
+
+    /// Whether a new column is an old column under another name, judged by its id, its values or its position.
+    private func isRenamed(_ oldName: String, to newName: String) -> Bool {
+        guard let oldColumns = old.columns, let oldIndex = oldColumns.firstIndex(of: oldName),
+            let newColumns = new.columns, let newIndex = newColumns.firstIndex(of: newName)
+        else { return false }
+        if let id = old.columnIDs?[oldIndex], id == new.columnIDs?[newIndex] { return true }
+
+        let hasSamePosition = oldIndex == newIndex
+        guard let oldValues = old.values(of: oldName), let newValues = new.values(of: newName) else {
+            return hasSamePosition && old.rows != nil && old.rows == new.rows
+        }
+        if !oldValues.values.isEmpty {
+            let keptCount = oldValues.shared(with: newValues).values.count
+            return 2 * keptCount > oldValues.values.count
+        }
+        // An empty column can be recognized only by its position. That does not work at the end of the
+        // table, where the change may have dropped one column and added another.
+        let isBeforeOldColumn = newColumns[newIndex...].contains { oldColumns.contains($0) }
+        return old.columnIDs == nil && hasSamePosition && isBeforeOldColumn
+    }
+
+    /// Whether the other table is a partition, so that the app's old queries still find the rows in it.
+    ///
+    /// An archive table is not a partition: those queries do not find the rows that have moved to an archive.
     private func isPartition(_ other: LabSurvey.Item) -> Bool {
-        other.parentID == new.parentID
-            && other.partitionOf?.contains(new.partitionOf?.last ?? new.name) == true
+        let topmostTable = new.partitionOf?.last ?? new.name
+        return other.parentID == new.parentID && other.partitionOf?.contains(topmostTable) == true
     }
 
     /// Adds the rows that have moved to a partition back to ``new``, so that they do not count as lost.
-    private mutating func takeRowsBack(from other: LabSurvey.Item) {
-        guard new.count ?? 0 < old.count ?? 0, let was = old.rows, let there = other.rows else { return }
-        let taken = was.split(by: new.rows ?? Checksums(values: [])).missing.shared(with: there).values.count
-        guard taken > 0, new.columns == nil || new.columns == other.columns else { return }
-        movedRows[other.name] = taken
-        new.count = (new.count ?? 0) + taken
-        new.rows = Checksums(values: ((new.rows?.values ?? []) + there.values).sorted())
-        new.cells = other.cells.flatMap { more in new.cells.map { Checksums(values: $0.values + more.values) }
+    private mutating func takeRowsBack(from partition: LabSurvey.Item) {
+        let hasFewerRows = (new.count ?? 0) < (old.count ?? 0)
+        guard hasFewerRows, let oldRows = old.rows, let partitionRows = partition.rows else { return }
+        let remainingRows = new.rows ?? Checksums(values: [])
+        let missingRows = oldRows.split(by: remainingRows).missing
+        let movedCount = missingRows.shared(with: partitionRows).values.count
+        guard movedCount > 0, new.columns == nil || new.columns == partition.columns else { return }
+
+        movedRows[partition.name] = movedCount
+        new.count = (new.count ?? 0) + movedCount
+        new.rows = Checksums(values: (remainingRows.values + partitionRows.values).sorted())
+        if let ownCells = new.cells, let partitionCells = partition.cells {
+            new.cells = Checksums(values: ownCells.values + partitionCells.values)
+        } else {
+            new.cells = nil
         }
     }
 }
 
 extension LabSurvey.Item {
+    /// Returns the columns of this table that the other table does not have.
     func columns(missingFrom other: Self?) -> [String] {
         (columns ?? []).filter { other?.columns?.contains($0) != true }
     }
 
-    /// The cells of a column that are not empty; nil if its cells are not known.
+    /// Returns the checksums of the non-empty cells in a column, or nil if the survey did not record the cells.
     func values(of column: String) -> Checksums? {
-        Cells([column], of: self).map { cells in
-            cells.checksums(of: cells.rows.filter { cells[$0] != Cells.empty })
-        }
+        guard let cells = Cells([column], of: self) else { return nil }
+        let filledRows = cells.rows.filter { cells[$0] != Cells.empty }
+        return cells.checksums(of: filledRows)
     }
 }

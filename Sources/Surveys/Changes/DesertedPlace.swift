@@ -1,76 +1,129 @@
-/// A volume, a claim or a data folder that its service no longer has after a change.
+/// A volume, a claim or a data folder that its service no longer uses after a change.
 ///
-/// Its data is lost to that service, even if it is still on the disk, unless it was copied to the new place.
+/// The service has lost that data even if it is still on the disk, unless it was copied to the new place.
 struct DesertedPlace {
     let item: LabSurvey.Item
     let change: ItemChange
-    /// The data that it had.
+    /// The data files that were in this place before the change.
     let files: [LabFile]
 
+    /// Returns all places that a change has deserted, sorted by their ids.
     static func all(of data: DataItems, from before: LabSurvey, to after: LabSurvey, origins: Origins)
         -> [Self]
     {
-        let later = after.itemsByID
-        let claims = before.items(.claim).filter { !after.mayLack($0, unlike: before) }.compactMap { claim in
-            Self(claim: claim, now: later[claim.id], files: data.files.filter { $0.claim == claim.name })
-        }
-        // Only the volumes that a container mounts are read.
-        let volumes = Dictionary(grouping: data.files.filter { $0.claim == nil }, by: \.root.id).values
-            .filter { [.volume, .folder].contains($0[0].root.kind) }
-            .filter { later[$0[0].root.id] == nil && !after.mayLack($0[0].root, unlike: before) }
-            .map { files in
-                let root = files[0].root
-                let change =
-                    root.isExtra ? ItemChange.gone : .leftBehind("is gone, or no container mounts it")
-                return Self(item: root, change: change, files: files)
-            }
-        return (claims + volumes + folders(of: data, from: before, to: after, origins: origins))
-            .sorted { $0.item.id < $1.item.id }
-    }
-
-    /// The folders of services whose path a setting has replaced by that of a new folder.
-    private static func folders(
-        of data: DataItems, from before: LabSurvey, to after: LabSurvey, origins: Origins
-    ) -> [Self] {
-        let later = after.itemsByID
-        let known = Dictionary(before.items(.folder).map { ($0.label, $0) }) { first, _ in first }
-        let present = Set(after.items(.folder).filter { $0.looksLike == nil }.map(\.label))
-        var found: [String: Self] = [:]
-        for setting in before.items(.file) where !data.ids.contains(setting.id) {
-            guard let was = setting.namedFolders, let now = later[setting.id]?.namedFolders, was != now else {
-                continue
-            }
-            let label = { (path: String) in "\(setting.place): folder \(path)" }
-            let successor = now.subtracting(was).sorted().first { path in
-                known[label(path)] == nil && present.contains(label(path))
-                    && !origins.newlyInstalled.contains { $0.isAt(path) }
-            }
-            guard let successor else { continue }
-            for path in was.subtracting(now) where present.contains(label(path)) {
-                let files = data.files.filter { file in
-                    file.machine == setting.place && file.path.isAt(path) && !file.services.isEmpty
-                        && !now.contains { $0.isAt(path) && file.path.isAt($0) }
-                }
-                guard let folder = known[label(path)], !files.isEmpty else { continue }
-                let change = ItemChange.leftBehind(
-                    "is left behind, since \(setting.name) now names \(successor)")
-                found[folder.id] = Self(item: folder, change: change, files: files)
-            }
-        }
-        return Array(found.values)
+        let search = Search(data: data, before: before, after: after, origins: origins)
+        let places = search.claims + search.volumes + search.folders
+        return places.sorted { $0.item.id < $1.item.id }
     }
 }
 
-extension DesertedPlace {
-    /// A claim that could not be read may have data too.
-    private init?(claim: LabSurvey.Item, now: LabSurvey.Item?, files: [LabFile]) {
-        guard !files.isEmpty || claim.doubt != nil else { return nil }
-        guard let now else {
-            self.init(item: claim, change: .gone, files: files)
-            return
+/// Compares two surveys to find the deserted places of each kind.
+private struct Search {
+    private typealias Item = LabSurvey.Item
+
+    private let data: DataItems
+    private let before: LabSurvey
+    private let after: LabSurvey
+    private let origins: Origins
+    /// The items after the change, by their ids.
+    private let later: [String: Item]
+    /// The folders before the change, by their labels.
+    private let oldFolders: [String: Item]
+    /// The labels of the folders after the change, without caches and backups.
+    private let presentFolders: Set<String>
+
+    init(data: DataItems, before: LabSurvey, after: LabSurvey, origins: Origins) {
+        self.data = data
+        self.before = before
+        self.after = after
+        self.origins = origins
+        later = after.itemsByID
+        oldFolders = Dictionary(before.items(.folder).map { ($0.label, $0) }) { first, _ in first }
+        presentFolders = Set(after.items(.folder).filter { $0.looksLike == nil }.map(\.label))
+    }
+
+    /// The Kubernetes claims that are gone, or that no workload mounts any more.
+    var claims: [DesertedPlace] {
+        let readableClaims = before.items(.claim).filter { !after.mayLack($0, unlike: before) }
+        return readableClaims.compactMap { desertedPlace(ofClaim: $0) }
+    }
+
+    /// The volumes and top folders that the later survey no longer has.
+    var volumes: [DesertedPlace] {
+        let filesByRoot = Dictionary(grouping: data.files.filter { $0.claim == nil }, by: \.root.id)
+        var places: [DesertedPlace] = []
+        for files in filesByRoot.values {
+            let root = files[0].root
+            guard [.volume, .folder].contains(root.kind) else { continue }
+            guard later[root.id] == nil, !after.mayLack(root, unlike: before) else { continue }
+            // A survey reads only the volumes that a container mounts, so a missing volume may still exist.
+            let change: ItemChange = root.isExtra ? .gone : .leftBehind("is gone, or no container mounts it")
+            places.append(DesertedPlace(item: root, change: change, files: files))
         }
-        // A workload may be renamed, and a job of one may be removed. So the claim is deserted only if none has it.
-        guard let workload = claim.list("workloads").first, now.list("workloads").isEmpty else { return nil }
-        self.init(item: claim, change: .leftBehind("is no longer mounted by \(workload)"), files: files)
+        return places
+    }
+
+    /// The data folders that are left behind, because a settings file now names a new folder instead.
+    var folders: [DesertedPlace] {
+        var placesByID: [String: DesertedPlace] = [:]
+        for setting in before.items(.file) where !data.ids.contains(setting.id) {
+            for place in foldersLeftBehind(by: setting) { placesByID[place.item.id] = place }
+        }
+        return Array(placesByID.values)
+    }
+
+    private func desertedPlace(ofClaim claim: Item) -> DesertedPlace? {
+        let files = data.files.filter { $0.claim == claim.name }
+        // A claim that could not be read may have data too.
+        guard !files.isEmpty || claim.doubt != nil else { return nil }
+        guard let laterClaim = later[claim.id] else {
+            return DesertedPlace(item: claim, change: .gone, files: files)
+        }
+        // A change may rename a workload or remove one of its jobs. So the claim is deserted only if no
+        // workload at all mounts it.
+        guard let workload = claim.list("workloads").first, laterClaim.list("workloads").isEmpty else {
+            return nil
+        }
+        return DesertedPlace(
+            item: claim, change: .leftBehind("is no longer mounted by \(workload)"), files: files)
+    }
+
+    private func foldersLeftBehind(by setting: Item) -> [DesertedPlace] {
+        guard let oldPaths = setting.namedFolders, let newPaths = later[setting.id]?.namedFolders else {
+            return []
+        }
+        let machine = setting.place
+        let addedPaths = newPaths.subtracting(oldPaths).sorted()
+        guard let successor = addedPaths.first(where: { isNewDataFolder($0, on: machine) }) else { return [] }
+        let change = ItemChange.leftBehind("is left behind, since \(setting.name) now names \(successor)")
+
+        var places: [DesertedPlace] = []
+        for path in oldPaths.subtracting(newPaths) {
+            let label = "\(machine): folder \(path)"
+            guard presentFolders.contains(label), let folder = oldFolders[label] else { continue }
+            let files = filesOfServices(in: path, on: machine, outside: newPaths)
+            if !files.isEmpty { places.append(DesertedPlace(item: folder, change: change, files: files)) }
+        }
+        return places
+    }
+
+    /// Whether the folder is new, and the change's tasks have installed no files in it.
+    private func isNewDataFolder(_ path: String, on machine: String) -> Bool {
+        let label = "\(machine): folder \(path)"
+        guard oldFolders[label] == nil, presentFolders.contains(label) else { return false }
+        return !origins.newlyInstalled.contains { $0.isAt(path) }
+    }
+
+    /// Returns the data files in a folder that belong to a service, except for those in a subfolder that is still named.
+    private func filesOfServices(in folder: String, on machine: String, outside namedPaths: Set<String>)
+        -> [LabFile]
+    {
+        let namedSubfolders = namedPaths.filter { $0.isAt(folder) }
+        return data.files.filter { file in
+            guard file.machine == machine, file.path.isAt(folder), !file.services.isEmpty else {
+                return false
+            }
+            return !namedSubfolders.contains(where: file.path.isAt)
+        }
     }
 }

@@ -1,30 +1,41 @@
 import Basics
 
 extension [Effect] {
-    /// Up to so many columns are declared one by one, and at least so many similar tables share one entry.
-    private static let few = 3
+    /// The most entries for overwritten values that are listed without being shortened.
+    private static let mostPlainEntries = 3
+    /// The fewest tables with the same prefix that share one entry.
+    private static let fewestSimilarTables = 3
 
-    /// The entries of `--may-differ` that declare all these losses, in a list that a person can read.
+    /// The entries of `--may-differ` that allow all these losses, shortened so that a person can read them.
     ///
-    /// An entry for rewritten values may name several tables, but it never excuses a row that is gone.
+    /// An entry for overwritten values may name several tables, but it never allows a row to be deleted.
     package var entries: [String] {
         let rewrites = filter(\.isRewrite)
-        guard rewrites.flatMap(\.entries).count > Self.few else { return flatMap(\.entries).distinct }
-        let families = Dictionary(grouping: rewrites.map(\.item), by: \.entryForSimilarTables)
-        let ofRewrites = rewrites.flatMap { rewrite -> [String] in
-            if let shared = rewrite.item.entryForSimilarTables,
-                families[shared, default: []].count >= Self.few
-            {
-                return [shared]
-            }
-            return rewrite.entries.count == 1 ? rewrite.entries : [rewrite.item.label(of: .values)]
+        guard rewrites.flatMap(\.entries).count > Self.mostPlainEntries else {
+            return flatMap(\.entries).distinct
         }
-        return (filter { !$0.isRewrite }.flatMap(\.entries) + ofRewrites).distinct
+        let otherEntries = filter { !$0.isRewrite }.flatMap(\.entries)
+        return (otherEntries + Self.shortenedEntries(for: rewrites)).distinct
+    }
+
+    /// Returns one entry for each table with overwritten values, where similar tables get the same entry.
+    private static func shortenedEntries(for rewrites: [Effect]) -> [String] {
+        let similarTables = Dictionary(grouping: rewrites.map(\.item), by: \.entryForSimilarTables)
+        return rewrites.map { rewrite in
+            if let sharedEntry = rewrite.item.entryForSimilarTables,
+                similarTables[sharedEntry, default: []].count >= fewestSimilarTables
+            {
+                return sharedEntry
+            }
+            return rewrite.entries.count == 1 ? rewrite.entries[0] : rewrite.item.label(of: .values)
+        }
     }
 }
 
 extension LabSurvey.Item {
-    /// The entry for the values of all tables with the same prefix, such as `ir_`; nil if its name has no prefix.
+    /// An entry that covers the values of all tables with this table's prefix, such as `ir_*`.
+    ///
+    /// It is nil if the table's name has no prefix.
     fileprivate var entryForSimilarTables: String? {
         guard let prefix = name.prefixMatch(of: /[A-Za-z0-9]+[_.]/) else { return nil }
         var similar = self

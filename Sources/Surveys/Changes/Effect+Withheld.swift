@@ -1,40 +1,48 @@
 import Basics
 
 extension Effect {
-    /// The kinds of item whose names come from a schema or from the plays, and never from production's data.
-    private static let named: Set<LabSurvey.Kind> = [
+    /// The kinds of item whose names come from a schema or a playbook, and never from production's data.
+    private static let kindsWithSafeNames: Set<LabSurvey.Kind> = [
         .machine, .table, .view, .sequence, .unit, .timer, .container, .workload, .application, .port,
     ]
 
-    /// Some effects on real data, without a value and without the name of a user's file.
+    /// Rewrites effects on production's data so that they show no value and no name of a user's file.
     ///
-    /// - Parameter installed: The paths that tasks have installed.
+    /// - Parameter installed: The paths that tasks have installed. These paths may be shown.
     package static func withheld(_ effects: [Effect], installed: Set<String>) -> [Effect] {
-        let isNamed = { (one: Effect) in
-            named.contains(one.item.kind) || installed.contains(one.item.name)
-                || one.item.about["database"] != nil
+        let named = effects.filter { $0.hasSafeName(installed: installed) }
+        let unnamed = effects.filter { !$0.hasSafeName(installed: installed) }
+        let groups = Dictionary(grouping: unnamed) { effect in
+            "\(effect.item.place) \(effect.item.kind) \(effect.kind)"
         }
-        let shown = effects.filter(isNamed).map { one in
-            var plain = one
-            // A database in one file has the name of that file.
-            if one.item.server == nil { plain.what = one.what.replacing(/(?s) \(.*/, with: "") }
-            if one.kind == .notSeen || one.item.kind.isInFolder || one.detail.contains(/\/|moved to/) {
-                plain.detail = one.kind.verb
-            }
-            return plain
+        let counted = groups.sorted { $0.key < $1.key }.map { onlyCounting($0.value) }
+        return named.map(\.withoutPrivateDetails) + counted
+    }
+
+    private func hasSafeName(installed: Set<String>) -> Bool {
+        Self.kindsWithSafeNames.contains(item.kind) || installed.contains(item.name)
+            || item.about["database"] != nil
+    }
+
+    /// A copy that still names the item, but has no text that could contain a user's path or value.
+    private var withoutPrivateDetails: Effect {
+        var safe = self
+        // A database without a server is named after its file, so the name in parentheses is removed.
+        if item.server == nil { safe.what = what.replacing(/(?s) \(.*/, with: "") }
+        if kind == .notSeen || item.kind.isInFolder || detail.contains(/\/|moved to/) {
+            safe.detail = kind.verb
         }
-        let others = Dictionary(grouping: effects.filter { !isNamed($0) }) {
-            "\($0.item.place) \($0.item.kind) \($0.kind)"
-        }
-        return shown
-            + others.sorted { $0.key < $1.key }.map { _, group in
-                var all = group[0]
-                all.what =
-                    "\(all.item.place): \(group.map(\.count).reduce(0, +).counting(all.item.kind.rawValue))"
-                all.detail = all.kind.verb
-                all.entries = []
-                return all
-            }
+        return safe
+    }
+
+    /// Joins similar effects into one that shows only their number, such as `app: 12 files`.
+    private static func onlyCounting(_ group: [Effect]) -> Effect {
+        let total = group.map(\.count).reduce(0, +)
+        var joined = group[0]
+        joined.what = "\(joined.item.place): \(total.counting(joined.item.kind.rawValue))"
+        joined.detail = joined.kind.verb
+        joined.entries = []
+        return joined
     }
 }
 

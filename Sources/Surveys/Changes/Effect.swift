@@ -1,22 +1,22 @@
 import Basics
 
-/// One thing that a change has done, in names and counts.
+/// One thing that a change has done, described with names and counts only.
 package struct Effect: Sendable {
     package enum Kind: Sendable { case lost, notSeen, declared, removed, changed, added }
 
     package let kind: Kind
-    /// Such as `office: table invoices (books)`.
+    /// The name that the report shows, such as `office: table invoices (books)`.
     package var what: String
     package var detail: String
-    /// The item that it is of, or the first of several.
+    /// The affected item, or the first one if the effect covers several items.
     package let item: LabSurvey.Item
-    /// For a loss, the narrowest entries that would declare it.
+    /// For a loss, the narrowest entries of `--may-differ` that would allow it.
     package var entries: [String] = []
-    /// How many items it is of.
+    /// The number of items that the effect covers.
     package internal(set) var count = 1
-    /// Whether it is of one column of its table.
+    /// Whether the effect concerns only one column of a table.
     private(set) var isOfColumn = false
-    /// Whether it is of values in a table whose rows are still there.
+    /// Whether the effect is that values were overwritten in rows that still exist.
     package private(set) var isRewrite = false
 
     init(_ kind: Kind, _ item: LabSurvey.Item, _ detail: String = "") {
@@ -32,16 +32,18 @@ package struct Effect: Sendable {
         isOfColumn = true
     }
 
-    /// With more files than this in one folder, they are one effect.
+    /// The most files of one folder that are listed one by one; more files are joined into one effect.
     static let mostFiles = 3
 
-    /// The findings of a comparison, with the files of a folder together, and rewritten values last.
+    /// Turns the findings of a comparison into effects.
+    ///
+    /// The files of a folder are joined, and overwritten values come last.
     package static func all(_ kind: Kind, of findings: [SurveyComparison.ItemFinding]) -> [Effect] {
         let all = joiningFiles(findings.flatMap { effects(kind, of: $0) })
         return all.filter { !$0.isRewrite } + all.filter(\.isRewrite)
     }
 
-    /// The first few differences, after what they come to.
+    /// Returns a headline, such as `data is lost`, and then one line for each of the first three differences.
     package static func facts(of differences: [SurveyComparison.ItemFinding]) -> [String] {
         let lines = all(.lost, of: differences).map { "\($0.what): \($0.detail)" }
         let more = lines.count > 3 ? ["and \(lines.count - 3) more"] : []
@@ -55,25 +57,42 @@ package struct Effect: Sendable {
         return isOfServices ? "a service is missing" : "data is lost"
     }
 
+    /// Joins the effects on the files of one folder, if more than ``mostFiles`` files have the same effect.
+    ///
+    /// The joined effect takes the position of the first file.
     static func joiningFiles(_ effects: [Effect]) -> [Effect] {
-        let key = { (one: Effect) in [one.item.family, one.detail, "\(one.kind)"] }
-        var groups = Dictionary(grouping: effects.filter { $0.item.kind == .file }, by: key)
-            .filter { $1.count > mostFiles }
-        let joined = Set(groups.keys)
-        return effects.compactMap { one in
-            guard joined.contains(key(one)) else { return one }
-            guard let files = groups.removeValue(forKey: key(one)) else { return nil }
-            var folder = one
-            folder.count = files.count
-            let path = one.item.name.lastIndex(of: "/").map { one.item.name[..<$0] }
-            folder.what = path.map { "\(one.item.place): folder \($0)" } ?? one.item.parentID ?? one.what
-            folder.detail = "\(files.count.counting("file")) \(one.detail.isEmpty ? "added" : one.detail)"
-            folder.entries = one.entries.isEmpty ? [] : [folder.what]
-            return folder
+        let groups = Dictionary(grouping: effects.filter { $0.item.kind == .file }, by: \.keyForJoining)
+        var joinedKeys: Set<[String]> = []
+        var result: [Effect] = []
+        for effect in effects {
+            let key = effect.keyForJoining
+            guard let files = groups[key], files.count > mostFiles else {
+                result.append(effect)
+                continue
+            }
+            if joinedKeys.insert(key).inserted { result.append(effect.forFolder(fileCount: files.count)) }
         }
+        return result
     }
 
-    /// One effect, or two for a table that has both lost rows and got other values.
+    /// A key that is equal for the same effect on different files of one folder.
+    private var keyForJoining: [String] { [item.family, detail, "\(kind)"] }
+
+    /// Turns this effect on one file into an effect on the file's folder, such as `12 files deleted`.
+    private func forFolder(fileCount: Int) -> Effect {
+        var folder = self
+        folder.count = fileCount
+        if let lastSlash = item.name.lastIndex(of: "/") {
+            folder.what = "\(item.place): folder \(item.name[..<lastSlash])"
+        } else {
+            folder.what = item.parentID ?? what
+        }
+        folder.detail = "\(fileCount.counting("file")) \(detail.isEmpty ? "added" : detail)"
+        folder.entries = entries.isEmpty ? [] : [folder.what]
+        return folder
+    }
+
+    /// Returns one effect for a finding, or two for a table that has both lost rows and overwritten values.
     private static func effects(_ kind: Kind, of finding: SurveyComparison.ItemFinding) -> [Effect] {
         guard let rewrite = finding.rewrite, finding.isOfRecords, let count = finding.item.count else {
             return [Effect(kind, of: finding)]
@@ -81,35 +100,45 @@ package struct Effect: Sendable {
         func effect(_ change: ItemChange) -> Effect {
             Effect(kind, of: SurveyComparison.ItemFinding(item: finding.item, changes: [change]))
         }
-        var values = effect(.otherRows(rewrite.rows, of: count, columns: rewrite.columns))
-        values.isRewrite = true
-        guard rewrite.missingRows > 0 else {
-            return finding.hasShrunk ? [Effect(kind, of: finding)] : [values]
+        var overwrittenValues = effect(.otherRows(rewrite.rows, of: count, columns: rewrite.columns))
+        overwrittenValues.isRewrite = true
+        if rewrite.missingRows > 0 {
+            let lostRows = effect(.fewer(had: count, has: count - rewrite.missingRows))
+            return [lostRows, overwrittenValues]
         }
-        return [effect(.fewer(had: count, has: count - rewrite.missingRows)), values]
+        return finding.hasShrunk ? [Effect(kind, of: finding)] : [overwrittenValues]
     }
 
     private init(_ kind: Kind, of finding: SurveyComparison.ItemFinding) {
-        let item = finding.item
-        let details =
-            finding.changes.map { Self.words(for: $0, of: item) } + [finding.doubt?.words].compactMap(\.self)
-        self.init(kind, item, details.distinct.prefix(3).joined(separator: ", "))
-        entries =
-            finding.changes.flatMap { change in
-                switch change {
-                case .otherRows(_, _, let columns) where !columns.isEmpty:
-                    columns.map { item.label(of: .column($0)) }
-                case .lostColumn, .lostPart, .otherPart, .unprotected: [item.label(of: change.aspect)]
-                default: [item.label]
-                }
-            }.distinct
-        if entries.isEmpty {
-            let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
-            entries = [isLargeTable ? item.label(of: .values) : item.label]
-        }
+        var details = finding.changes.map { Self.words(for: $0, of: finding.item) }
+        if let doubt = finding.doubt { details.append(doubt.words) }
+        self.init(kind, finding.item, details.distinct.prefix(3).joined(separator: ", "))
+        entries = Self.entries(allowing: finding)
         if case .lostColumn = finding.changes.first { what = entries[0] }
     }
 
+    /// Returns the narrowest entries of `--may-differ` that allow a finding; there is always at least one.
+    private static func entries(allowing finding: SurveyComparison.ItemFinding) -> [String] {
+        let item = finding.item
+        guard !finding.changes.isEmpty else {
+            let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
+            return [isLargeTable ? item.label(of: .values) : item.label]
+        }
+        var entries: [String] = []
+        for change in finding.changes {
+            switch change {
+            case .otherRows(_, _, let columns) where !columns.isEmpty:
+                entries += columns.map { item.label(of: .column($0)) }
+            case .lostColumn, .lostPart, .otherPart, .unprotected:
+                entries.append(item.label(of: change.aspect))
+            default:
+                entries.append(item.label)
+            }
+        }
+        return entries.distinct
+    }
+
+    /// Describes one difference, such as `50 of 200 rows are gone`.
     private static func words(for change: ItemChange, of item: LabSurvey.Item) -> String {
         func share(_ some: Int, of all: Int) -> String {
             "\(some.withCommas) of \(all.counting(item.kind.member)) \(some == 1 ? "is" : "are")"
@@ -134,9 +163,9 @@ package struct Effect: Sendable {
 }
 
 extension LabSurvey.Item {
-    /// Its label in fewer words, with its database or its volume.
+    /// A shorter form of the label, followed by the item's database or volume in parentheses.
     fileprivate var title: String {
-        let own =
+        let shortLabel =
             switch kind {
             case .file where name.hasPrefix("/"): "\(place): \(name)"
             case .unit: label.replacing(".service", with: "")
@@ -144,6 +173,6 @@ extension LabSurvey.Item {
             default: label
             }
         let isInside = within.hasPrefix("database ") || within.hasPrefix("volume ")
-        return isInside ? "\(own) (\(within.trimmingPrefix("database ")))" : own
+        return isInside ? "\(shortLabel) (\(within.trimmingPrefix("database ")))" : shortLabel
     }
 }

@@ -1,6 +1,6 @@
 /// Sorts the effects of a change by the service or the database that each one belongs to.
 package struct EffectGroups {
-    /// The tables of one database, and how many of them a change has left as they were.
+    /// The number of tables in one database, and how many of them the change has not touched.
     package struct Database {
         package let name: String
         package let tables: Int
@@ -15,11 +15,16 @@ package struct EffectGroups {
 
     package init(of change: HarmlessEffects) {
         kept = change.kept
-        let running = (change.first.items + change.last.items).filter {
-            [.unit, .container].contains($0.kind)
+        let allItems = change.first.items + change.last.items
+        let programs = allItems.filter { [.unit, .container].contains($0.kind) }
+        var services: [String: Set<String>] = [:]
+        var stems: [String: String] = [:]
+        for program in programs {
+            services[program.place, default: []].insert(program.serviceStem)
+            if stems[program.service] == nil { stems[program.service] = program.serviceStem }
         }
-        services = Dictionary(grouping: running, by: \.place).mapValues { Set($0.map(\.serviceStem)) }
-        let stems = Dictionary(running.map { ($0.service, $0.serviceStem) }) { first, _ in first }
+        self.services = services
+
         var owners: [String: String] = [:]
         for file in LabFile.all(in: change.first) + LabFile.all(in: change.last) {
             owners[file.item.id] = file.services.min().flatMap { stems[$0] }
@@ -27,7 +32,7 @@ package struct EffectGroups {
         self.owners = owners
     }
 
-    /// Such as `club: synapse` or `club: database erp`.
+    /// Returns the name of the effect's group, such as `club: synapse` or `club: database erp`.
     package func name(for effect: Effect) -> String {
         let item = effect.item
         if item.kind == .database { return item.label }
@@ -35,32 +40,29 @@ package struct EffectGroups {
         return "\(item.place): \(service(of: item) ?? "other changes")"
     }
 
-    /// The word by which several such effects are counted, such as `table` or `file`.
+    /// Returns the noun that is used to count effects like this one, such as `table` or `file`.
     package func noun(for effect: Effect) -> String {
         if effect.isOfColumn { return "column" }
         if effect.item.isPackage { return "package" }
         return effect.count > 1 ? "file" : effect.item.kind.rawValue
     }
 
-    /// Each database of the base that has tables; a table counts as unchanged if it was compared and has no effect.
+    /// Returns each database that had tables before the change, sorted by name.
+    ///
+    /// A table counts as unchanged if it was compared, and none of the effects concerns it.
     package func databases(after effects: [Effect]) -> [Database] {
-        let same = Set(kept.after.items.map(\.id)).subtracting(effects.map(\.item.id))
-        let tables = kept.data.contents.filter { item in
-            let isOurs =
-                item.name.contains(/drill.ledger/) || item.name == "of large objects" && item.count == 0
-            return item.kind == .table && !isOurs
-        }
-        return Dictionary(grouping: tables) { $0.parentID ?? $0.place }.sorted { $0.key < $1.key }.map {
-            name, tables in
-            Database(name: name, tables: tables.count, unchanged: tables.count { same.contains($0.id) })
+        let unchangedIDs = Set(kept.after.items.map(\.id)).subtracting(effects.map(\.item.id))
+        let tables = kept.data.contents.filter(\.isTableOfTheUser)
+        let tablesByDatabase = Dictionary(grouping: tables) { $0.parentID ?? $0.place }
+        return tablesByDatabase.sorted { $0.key < $1.key }.map { name, tables in
+            let unchanged = tables.count { table in unchangedIDs.contains(table.id) }
+            return Database(name: name, tables: tables.count, unchanged: unchanged)
         }
     }
 
     private func service(of item: LabSurvey.Item) -> String? {
         if item.isPackage { return "packages" }
-        if item.place == "kubernetes" {
-            return item.name.firstMatch(of: /([\w-]+)\//).map { "namespace \($0.1)" }
-        }
+        if item.place == "kubernetes" { return item.kubernetesNamespace.map { "namespace \($0)" } }
         if [.unit, .timer, .container].contains(item.kind) { return item.serviceStem }
         if let owner = owners[item.id] { return owner }
         // A path such as /etc/nginx/nginx.conf names its service, and a port has the name of its unit.
@@ -74,9 +76,15 @@ extension LabSurvey.Item {
     /// The beginning of the name of an item that stands for a Debian package.
     static let packagePrefix = "package "
 
+    /// Whether this is a table, but not the ledger's own table or an empty list of large objects.
+    fileprivate var isTableOfTheUser: Bool {
+        guard kind == .table, !name.contains(/drill.ledger/) else { return false }
+        return name != "of large objects" || count != 0
+    }
+
     fileprivate var isPackage: Bool { kind == .definition && name.hasPrefix(Self.packagePrefix) }
 
-    /// The name of a unit's or a container's service, without an instance or an ending.
+    /// The bare name of a unit's or a container's service, such as `redis` for `redis@cache.service`.
     fileprivate var serviceStem: String { about["project"] ?? Self.stem(of: name[...]) }
 
     fileprivate static func stem(of name: Substring) -> String { String(name.prefix { !"@.".contains($0) }) }

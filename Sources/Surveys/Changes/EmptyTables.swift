@@ -1,29 +1,31 @@
-/// The tables of one database that have no row in the lab, so that no migration can lose anything in them.
+/// The tables of one database that have no rows in the lab, so that a migration is not tested on them.
 package struct EmptyTables {
-    /// Such as `office: database books`.
+    /// The label of the database, such as `office: database books`.
     package let database: String
-    /// Those that the change has altered come first.
+    /// The names of the empty tables, beginning with the tables that the change has altered.
     package let names: [String]
-    /// Whether the change has altered something in the database, or has brought a file of SQL.
+    /// Whether the change has altered something in the database, or has touched an SQL file.
     ///
-    /// A `DELETE` or an `UPDATE` leaves no trace in an empty table itself.
+    /// The SQL file counts because a `DELETE` or an `UPDATE` leaves no trace in an empty table.
     package let isMigrated: Bool
 
-    /// Leaves out the tables that the clients fill.
+    /// Returns the empty tables of each database, without the tables that the clients fill.
     package static func all(in data: DataItems, after effects: [Effect], churn: Churn) -> [EmptyTables] {
-        let altered = Set(effects.map(\.item.id))
-        let migrated = Set(effects.compactMap(\.item.parentID))
-        let bringsSQL = effects.contains { $0.item.name.hasSuffix(".sql") }
-        let empty = data.contents.filter { item in
-            item.kind == .table && item.count == 0 && !churn.hasGrown(item)
-                && !item.name.contains(/drill.ledger|^of large objects$/)
+        let alteredIDs = Set(effects.map(\.item.id))
+        let alteredDatabases = Set(effects.compactMap(\.item.parentID))
+        let touchesSQL = effects.contains { $0.item.name.hasSuffix(".sql") }
+        let emptyTables = data.contents.filter { item in
+            guard item.kind == .table, item.count == 0, !churn.hasGrown(item) else { return false }
+            return !item.name.contains(/drill.ledger|^of large objects$/)
         }
-        let byDatabase = Dictionary(grouping: empty) { $0.parentID ?? $0.place }
-        return byDatabase.sorted { $0.key < $1.key }.map { database, tables in
-            let first = tables.filter { altered.contains($0.id) }.map(\.name).sorted()
-            let rest = tables.filter { !altered.contains($0.id) }.map(\.name).sorted()
-            return EmptyTables(
-                database: database, names: first + rest, isMigrated: bringsSQL || migrated.contains(database))
+        let tablesByDatabase = Dictionary(grouping: emptyTables) { $0.parentID ?? $0.place }
+        var result: [EmptyTables] = []
+        for (database, tables) in tablesByDatabase.sorted(by: { $0.key < $1.key }) {
+            let altered = tables.filter { alteredIDs.contains($0.id) }.map(\.name).sorted()
+            let others = tables.filter { !alteredIDs.contains($0.id) }.map(\.name).sorted()
+            let isMigrated = touchesSQL || alteredDatabases.contains(database)
+            result.append(EmptyTables(database: database, names: altered + others, isMigrated: isMigrated))
         }
+        return result
     }
 }

@@ -6,9 +6,14 @@ import Basics
 package struct HarmlessEffects {
     private typealias Item = LabSurvey.Item
 
+    /// The survey before the change.
     let first: LabSurvey
+    /// The survey after the change.
     let last: LabSurvey
-    private let earlier: [String: Item], later: [String: Item]
+    /// The items before the change, by their ids.
+    private let earlier: [String: Item]
+    /// The items after the change, by their ids.
+    private let later: [String: Item]
     package let kept: KeptData
     private let origins: Origins
     package let churn: Churn
@@ -25,27 +30,24 @@ package struct HarmlessEffects {
 
     /// The effects as a flat list, before the files of a folder are joined.
     package var each: [Effect] {
-        let edited = last.items.flatMap(\.packageFindings).filter { churn.changes[$0.item.id] == nil }.map {
-            $0.changes == [.gone] ? Effect(.removed, $0.item, "removed") : Effect(.changed, $0.item, "edited")
-        }
-        let ofPackages = Set(edited.map(\.item.label))
-        let old = first.items.filter(isListed).compactMap(effect)
-        return kept.tables.flatMap(effects) + packages + old + edited
-            + additions.filter { !ofPackages.contains($0.item.label) }
+        let onTables = kept.tables.flatMap(effects)
+        let onOldItems = first.items.filter(isListed).compactMap(effect)
+        let onPackageFiles = packageFileEffects
+        let packageFileLabels = Set(onPackageFiles.map(\.item.label))
+        let otherAdditions = additions.filter { !packageFileLabels.contains($0.item.label) }
+        return onTables + packageEffects + onOldItems + onPackageFiles + otherAdditions
     }
 
-    /// The labels of the units that have ended by themselves, which is no effect of the change.
+    /// The labels of the units that have exited by themselves, and not because of the change.
     package var endedUnits: [String] { kept.endedUnits.sorted() }
 
-    /// The paths of the settings that it has written, by their machines.
+    /// The paths of the settings files that the change has written, by their machines.
     package var writtenFiles: [String: Set<String>] {
-        let written = LabFile.all(in: last).filter { file in
-            let item = file.item
-            return item.kind == .file && isListed(item) && !kept.data.ids.contains(item.id)
-                && !churn.added.contains(item.id)
-                && churn.changes[item.id] == nil && earlier[item.id]?.facts != item.facts
+        var paths: [String: Set<String>] = [:]
+        for file in LabFile.all(in: last) where isWrittenSetting(file.item) {
+            paths[file.machine, default: []].insert(file.path)
         }
-        return Dictionary(grouping: written, by: \.machine).mapValues { Set($0.map(\.path)) }
+        return paths
     }
 
     /// Orders effects for display.
@@ -58,184 +60,183 @@ package struct HarmlessEffects {
 
     /// The labels of the columns of old tables that an insert could leave out before, and must fill now.
     package var newlyRequiredColumns: [String] {
-        kept.tables.flatMap { table in table.newlyRequired.map { table.old.label(of: .column($0)) } }
+        kept.tables.flatMap { table in
+            table.newlyRequired.map { column in table.old.label(of: .column(column)) }
+        }
     }
 
-    private func isListed(_ item: Item) -> Bool {
-        item.looksLike == nil && !churn.isPassing(item) && !(item.isWhole && item.server != nil)
-            && !origins.ofTheBase.contains(where: item.name.isAt)
+    private func isWrittenSetting(_ item: Item) -> Bool {
+        guard item.kind == .file, isListed(item), !kept.data.ids.contains(item.id) else { return false }
+        let changesByItself = churn.added.contains(item.id) || churn.changes[item.id] != nil
+        return !changesByItself && earlier[item.id]?.facts != item.facts
     }
+
+    /// Whether the effects on an item are worth showing to the user.
+    ///
+    /// Caches, backups, short-lived items, a server's own files and the programs of a built-in base are not shown.
+    private func isListed(_ item: Item) -> Bool {
+        guard item.looksLike == nil, !churn.isPassing(item) else { return false }
+        let isStorageOfServer = item.isWhole && item.server != nil
+        return !isStorageOfServer && !origins.ofTheBase.contains(where: item.name.isAt)
+    }
+
+    // MARK: Tables and packages
 
     private func effects(on table: AlteredTable) -> [Effect] {
-        table.renamed.sorted(by: <).map { Effect(.changed, column: $0, of: table.old, "renamed to \($1)") }
-            + table.moved.sorted(by: <).map { Effect(.changed, column: $0, of: table.old, "moved to \($1)") }
-            + table.movedRows.sorted(by: <).map {
-                Effect(.changed, table.old, "\($1.counting("row")) moved to \($0)")
-            }
-            + table.added.map { Effect(.added, column: $0, of: table.old) }
+        var effects: [Effect] = []
+        for (column, newName) in table.renamed.sorted(by: <) {
+            effects.append(Effect(.changed, column: column, of: table.old, "renamed to \(newName)"))
+        }
+        for (column, otherTable) in table.moved.sorted(by: <) {
+            effects.append(Effect(.changed, column: column, of: table.old, "moved to \(otherTable)"))
+        }
+        for (partition, count) in table.movedRows.sorted(by: <) {
+            effects.append(Effect(.changed, table.old, "\(count.counting("row")) moved to \(partition)"))
+        }
+        for column in table.added {
+            effects.append(Effect(.added, column: column, of: table.old))
+        }
+        return effects
     }
 
-    private var packages: [Effect] {
-        first.items.flatMap { root -> [Effect] in
-            guard let was = root.packages, let now = later[root.id]?.packages else { return [] }
-            return Set(was.keys).union(now.keys).filter { was[$0] != now[$0] }.sorted().map { name in
+    /// One effect for each Debian package that was installed, removed or given another version.
+    private var packageEffects: [Effect] {
+        var effects: [Effect] = []
+        for root in first.items {
+            guard let oldVersions = root.packages, let newVersions = later[root.id]?.packages else {
+                continue
+            }
+            let names = Set(oldVersions.keys).union(newVersions.keys)
+            for name in names.sorted() where oldVersions[name] != newVersions[name] {
                 let item = Item(.definition, Item.packagePrefix + name, in: root.place)
-                guard let version = now[name] else { return Effect(.removed, item, "removed") }
-                return was[name].map { Effect(.changed, item, "was \($0), is \(version)") }
-                    ?? Effect(.added, item, version)
+                effects.append(Self.effect(onPackage: item, from: oldVersions[name], to: newVersions[name]))
             }
         }
+        return effects
     }
+
+    private static func effect(onPackage item: Item, from oldVersion: String?, to newVersion: String?)
+        -> Effect
+    {
+        guard let newVersion else { return Effect(.removed, item, "removed") }
+        guard let oldVersion else { return Effect(.added, item, newVersion) }
+        return Effect(.changed, item, "was \(oldVersion), is \(newVersion)")
+    }
+
+    /// One effect for each file of a package that the change has edited or removed.
+    private var packageFileEffects: [Effect] {
+        let findings = last.items.flatMap(\.packageFindings).filter { churn.changes[$0.item.id] == nil }
+        return findings.map { finding in
+            let isGone = finding.changes == [.gone]
+            return isGone
+                ? Effect(.removed, finding.item, "removed") : Effect(.changed, finding.item, "edited")
+        }
+    }
+
+    // MARK: Items that existed before the change
 
     private func effect(on old: Item) -> Effect? {
-        if let new = kept.moves[old.id] { return move(of: old, to: new) }
-        guard let new = later[old.id] else {
-            let isNamedElsewhere =
-                kept.data.ids.contains(old.id) || old.claim != nil
-                || kept.findings.contains { $0.item.id == old.id }
-                || old.surroundings.contains { earlier[$0] != nil && later[$0] == nil }
-            return isNamedElsewhere || last.mayLack(old, unlike: first)
-                ? nil : Effect(.removed, old, "removed")
-        }
+        if let moved = kept.moves[old.id] { return move(of: old, to: moved) }
+        guard let new = later[old.id] else { return removal(of: old) }
         guard old != new else { return nil }
-        let words = restart(of: old, as: new) + edits(of: old, as: new) + growth(of: old, as: new)
-        guard !words.isEmpty else { return nil }
-        let more = words.count > 3 ? ", and \(words.count - 3) more" : ""
-        return Effect(.changed, old, words.prefix(3).joined(separator: ", ") + more)
+        let edit = ItemEdit(old: old, new: new, kept: kept, churn: churn)
+        let phrases = edit.phrases
+        guard !phrases.isEmpty else { return nil }
+        let more = phrases.count > 3 ? ", and \(phrases.count - 3) more" : ""
+        return Effect(.changed, old, phrases.prefix(3).joined(separator: ", ") + more)
+    }
+
+    /// Returns the effect for a missing item, or nil if another line of the report already covers it.
+    ///
+    /// The result is also nil if the item may be missing only because the later survey could not read it.
+    private func removal(of old: Item) -> Effect? {
+        if kept.data.ids.contains(old.id) || old.claim != nil { return nil }
+        if kept.findings.contains(where: { $0.item.id == old.id }) { return nil }
+        let isInRemovedParent = old.surroundings.contains { earlier[$0] != nil && later[$0] == nil }
+        if isInRemovedParent || last.mayLack(old, unlike: first) { return nil }
+        return Effect(.removed, old, "removed")
     }
 
     private func move(of old: Item, to new: Item) -> Effect? {
-        guard old.label != new.label || old.parentID.flatMap({ later[$0] }) != nil && !old.name.hasPrefix("/")
-        else { return nil }
-        guard old.family != new.family else { return Effect(.changed, old, "renamed to \(new.name)") }
-        let folder = new.name.lastIndex(of: "/").map { String(new.name[..<$0]) } ?? new.within
-        let home = old.kind == .file ? folder : old.name == new.name ? new.within : new.name
-        return Effect(.changed, old, "moved to \(old.place == new.place ? "" : "\(new.place): ")\(home)")
-    }
-
-    private func restart(of old: Item, as new: Item) -> [String] {
-        func differs(_ key: String) -> Bool { old.about[key] != new.about[key] }
-        guard old.states.contains(.runs), new.states.contains(.runs) else { return [] }
-        return switch old.kind {
-        case .machine where differs("boot"): ["rebooted"]
-        case .container where differs("image"): ["now runs \(new.about["image", default: ""])"]
-        case .container where differs("pid"), .unit where differs("start"): ["restarted"]
-        default: []
-        }
-    }
-
-    /// Describes the edits to an item's settings.
-    ///
-    /// The survey comparison judges the item's data.
-    private func edits(of old: Item, as new: Item) -> [String] {
-        let isData = kept.data.ids.contains(old.id)
-        // The columns that come and go have their own lines.
-        let columns = (old.columns(missingFrom: new) + new.columns(missingFrom: old)).map { "column \($0)" }
-        func isShown(_ part: String) -> Bool {
-            !part.hasPrefix("the entries of ") && !part.hasPrefix("the definition of ")
-                && !columns.contains(part)
-        }
-        var settings = old
-        if isData {
-            settings.count = nil
-            settings.rows = nil
-            settings.position = nil
-            settings.facts = old.facts.filter { old.onlyContent.facts[$0.key] == nil }
-            if old.words == nil { settings.parts = old.parts.filter { old.onlyContent.parts[$0.key] == nil } }
-        }
-        var mask = churn.changes[old.id] ?? .init()
-        mask.aspects.insert(.lines)
-        if kept.endedUnits.contains(old.id) { mask.aspects.insert(.state(LabSurvey.State.runs.rawValue)) }
-        let changes = ItemComparison(old: settings, new: new, ignoring: mask).changes.compactMap {
-            change -> String? in
-            switch change {
-            case .otherFact("content", _, _), .otherFact("size", _, _), .otherRows, .fewer, .repeated:
-                "edited"
-            case .otherPart(let name): isShown(name) ? "\(name) changed" : nil
-            case .lostPart(let name): isShown(name) ? "\(name) removed" : nil
-            default: change.words(for: old.kind)
+        if old.label == new.label {
+            // The item has not moved by itself if it went along with its parent, or kept its absolute path.
+            guard let parentID = old.parentID, later[parentID] != nil, !old.name.hasPrefix("/") else {
+                return nil
             }
         }
-        // Only a later survey reports the addresses that Kubernetes has chosen.
-        let isOfSurvey = { (part: String) in part.contains(/^(spec\.clusterIP|the node port|its caBundle)/) }
-        let parts = new.parts.keys.filter {
-            old.parts[$0] == nil && old.kind != .repository && isShown($0) && !isOfSurvey($0)
-        }
-        let states = new.states.filter { !old.states.contains($0) && churn.motions[old.id] == nil }
-        let all = changes + parts.sorted().map { "\($0) added" } + states.map { "now \($0.rawValue)" }
-        return all.isEmpty ? [] : showingValues(in: all.distinct, from: old, to: new, despite: mask)
+        if old.family == new.family { return Effect(.changed, old, "renamed to \(new.name)") }
+        let otherMachine = old.place == new.place ? "" : "\(new.place): "
+        return Effect(.changed, old, "moved to \(otherMachine)\(Self.destination(of: old, movedTo: new))")
     }
 
-    /// Gives each changed number, duration or schedule its old and its new value.
-    private func showingValues(in edits: [String], from old: Item, to new: Item, despite mask: Churn.Changes)
-        -> [String]
-    {
-        let changed = (new.plainValues ?? [:]).filter { name, value in
-            old.plainValues?[name] != value && !mask.aspects.contains(.part(name))
-        }
-        let repeated = changed.keys.flatMap { ["\($0) changed", "\($0) added"] }
-        let values = changed.sorted(by: <).map { name, value in
-            old.plainValues?[name].map { "\(name) changed from \($0) to \(value)" }
-                ?? "\(name) is now \(value)"
-        }
-        return edits.filter { !repeated.contains($0) } + values
+    /// Returns the name that follows `moved to`, such as a file's new folder or a table's new database.
+    private static func destination(of old: Item, movedTo new: Item) -> String {
+        guard old.kind == .file else { return old.name == new.name ? new.within : new.name }
+        guard let lastSlash = new.name.lastIndex(of: "/") else { return new.within }
+        return String(new.name[..<lastSlash])
     }
 
-    private func growth(of old: Item, as new: Item) -> [String] {
-        guard !churn.hasGrown(old), !old.name.contains(/drill.ledger/) else { return [] }
-        if let had = old.count, let has = new.count, has > had {
-            return ["\((has - had).counting(old.kind.member)) added"]
-        }
-        if let was = old.lines, let now = new.lines, kept.data.ids.contains(old.id),
-            churn.changes[old.id] == nil,
-            was != now, was.count(missingFrom: now) == 0
-        {
-            return ["\(now.count(missingFrom: was).counting("line")) added"]
-        }
-        return (old.columns ?? []).compactMap { column in
-            guard old.cells != new.cells, let had = old.values(of: column)?.values.count,
-                let has = new.values(of: column)?.values.count, has > had
-            else { return nil }
-            return "\((has - had).counting("empty cell")) of \(column) filled"
-        }
-    }
+    // MARK: New items
 
+    /// One effect for each new item, except for the items inside a new folder, database or server.
     private var additions: [Effect] {
-        let arrived = Set(kept.moves.values.map(\.id))
-        // The clients write other secrets and files in each sandbox, but to the same places.
-        let busy = Set(churn.added.compactMap(\.neighbourhood))
-        let new = last.items.filter { item in
-            let isOfClients =
-                (item.kind == .secret && item.server != nil || item.within.hasPrefix("volume "))
-                && item.id.neighbourhood.map(busy.contains) == true
-            // What a task has installed is listed even among files that come and go.
-            return earlier[item.id] == nil && !churn.added.contains(item.id) && !isOfClients
-                && (isListed(item) || origins.newlyInstalled.contains(item.name))
+        let newItems = itemsAddedByTheChange
+        let movedIDs = Set(kept.moves.values.map(\.id))
+        // A survey lists a package's top folder only when the user has a file in it. So such a folder may
+        // be old, although the first survey does not have it.
+        let filesInTopFolders = newItems.filter { $0.kind.isInFolder && $0.isExtra }
+        let possiblyOldFolders = Set(filesInTopFolders.compactMap(\.parentID))
+        let newIDs = Set(newItems.map(\.id)).subtracting(possiblyOldFolders)
+        let outermost = newItems.filter { item in
+            newIDs.contains(item.id) && !movedIDs.contains(item.id)
+                && newIDs.isDisjoint(with: item.surroundings)
         }
-        // A top folder of a package is reported only once it has a file of the user's, so it need not be new.
-        let filled = Set(new.filter { $0.kind.isInFolder && $0.isExtra }.compactMap(\.parentID))
-        let ids = Set(new.map(\.id)).subtracting(filled)
-        return new.filter {
-            ids.contains($0.id) && !arrived.contains($0.id) && ids.isDisjoint(with: $0.surroundings)
-        }.map { item in
-            guard item.kind == .folder, !item.isWhole, item.count == nil else {
-                return Effect(.added, item, item.count?.counting(item.kind.member) ?? "")
+        return outermost.map { Effect(.added, $0, Self.size(of: $0, among: newItems)) }
+    }
+
+    /// The items that only the later survey has, without those that the lab or its clients add by themselves.
+    private var itemsAddedByTheChange: [Item] {
+        // In each sandbox the clients write secrets and files with other names, but to the same places.
+        let placesOfClients = Set(churn.added.compactMap(\.neighbourhood))
+        func isWrittenByClients(_ item: Item) -> Bool {
+            let isSecretOfServer = item.kind == .secret && item.server != nil
+            guard isSecretOfServer || item.within.hasPrefix("volume ") else { return false }
+            guard let place = item.id.neighbourhood else { return false }
+            return placesOfClients.contains(place)
+        }
+        return last.items.filter { item in
+            guard earlier[item.id] == nil, !churn.added.contains(item.id), !isWrittenByClients(item) else {
+                return false
             }
-            let files = new.count { $0.kind != .folder && $0.place == item.place && $0.name.isAt(item.name) }
-            return Effect(.added, item, files == 0 ? "empty" : files.counting("file"))
+            // A file that a task has installed is listed even if it is among short-lived files.
+            return isListed(item) || origins.newlyInstalled.contains(item.name)
         }
+    }
+
+    /// Describes the size of a new item, such as `3 files`; the text is empty if the item has no count.
+    private static func size(of item: Item, among newItems: [Item]) -> String {
+        if let count = item.count { return count.counting(item.kind.member) }
+        guard item.kind == .folder, !item.isWhole else { return "" }
+        let fileCount = newItems.count { other in
+            other.kind != .folder && other.place == item.place && other.name.isAt(item.name)
+        }
+        return fileCount == 0 ? "empty" : fileCount.counting("file")
     }
 }
 
 extension LabSurvey.Item {
-    /// The ids of the folder, the database and the server that it is in.
+    /// The ids of the folder, the database and the server that contain this item.
     fileprivate var surroundings: [String] { [folderID, parentID, server].compactMap(\.self) }
 }
 
 extension String {
-    /// An id such as `vault: secret kv/app/a/7 in mount kv/` with at most its first two folders, and without its last name.
+    /// This item id, shortened so that nearby items share it; nil if the item is not inside another item.
+    ///
+    /// At most the first two folders of the path remain. For example, `vault: secret kv/app/a/7 in mount kv/`
+    /// becomes `vault: secret kv/app in mount kv/`.
     fileprivate var neighbourhood: String? {
-        guard let end = firstRange(of: " in ")?.lowerBound else { return nil }
-        return self[..<end].split(separator: "/").dropLast().prefix(2).joined(separator: "/") + self[end...]
+        guard let endOfPath = firstRange(of: " in ")?.lowerBound else { return nil }
+        let folders = self[..<endOfPath].split(separator: "/").dropLast()
+        return folders.prefix(2).joined(separator: "/") + self[endOfPath...]
     }
 }

@@ -1,7 +1,7 @@
 extension KeptData {
-    /// A warning for each folder that still has its data, and that an edited setting no longer names.
+    /// Returns a warning for each folder that still has data, but that an edited setting no longer names.
     ///
-    /// That is no sure loss, since the folder may be the program's default.
+    /// This is only a warning, because the program may still use the folder by default.
     package func warningsOfForgottenFolders(from first: LabSurvey, to last: LabSurvey) -> [String] {
         let later = last.itemsByID
         let reported = Set(findings.map(\.item.label))

@@ -1,81 +1,60 @@
-/// The surveys before and after a change, cut down to what the change must keep.
+/// The surveys before and after a change, reduced to the data that the change must keep.
 ///
-/// Settings and programs are left out, and all that was renamed or moved has its old name again. So
-/// ``SurveyComparison`` can judge them as it judges a recovery.
+/// Settings and programs are left out, and each renamed or moved item has its old name again. So
+/// ``SurveyComparison`` can judge the two surveys in the same way as it judges a recovery.
 package struct KeptData: Sendable {
     private typealias Item = LabSurvey.Item
 
-    private(set) var before = LabSurvey(), after = LabSurvey()
+    private(set) var before = LabSurvey()
+    private(set) var after = LabSurvey()
     /// The losses that comparing two items cannot find, such as a volume that is no longer mounted.
     private(set) var findings: [SurveyComparison.ItemFinding] = []
-    /// Why the change may not survive a boot.
-    let changeOnAMachine: String?, changedSetting: String?
+    /// Describes a change on a machine that may not survive a reboot; nil if there is none.
+    let changeOnAMachine: String?
+    /// Describes an edited setting that may not survive a reboot; nil if there is none.
+    let changedSetting: String?
     package let data: DataItems
     /// The items that were renamed or moved, by their old ids.
     package let moves: [String: LabSurvey.Item]
     private(set) var tables: [AlteredTable] = []
-    /// The ids of the units that the change has not restarted, and that have ended by themselves meanwhile.
+    /// The ids of the units that exited by themselves during the change, and that the change did not restart.
     let endedUnits: Set<String>
-    /// The old and the new commits of the repositories that were pushed to.
+    /// The checksums of all commits, old and new, in the repositories that have received a push.
     private let commits: Set<UInt32>
 
     package init(from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
         let earlier = first.itemsByID
-        var later = last.itemsByID
-        let impact = Impact(of: CaseHistory(), from: earlier, to: later, churn: churn)
-        let settings = (LabFile.all(in: first) + LabFile.all(in: last)).filter(
-            origins.afterTheChange.isSetting)
+        let impact = Impact(of: CaseHistory(), from: earlier, to: last.itemsByID, churn: churn)
+        let allFiles = LabFile.all(in: first) + LabFile.all(in: last)
+        let settings = allFiles.filter(origins.afterTheChange.isSetting)
         changeOnAMachine = impact.changeOnAMachine
         changedSetting = impact.changedSetting(among: Set(settings.map(\.item.id)))
-        let data = DataItems(in: first, origins: origins)
-        self.data = data
         endedUnits = last.unitsThatEnded(since: first)
-        let pushed = last.items(.repository).filter { $0.count ?? 0 > earlier[$0.id]?.count ?? .max }
-        commits = Set(pushed.flatMap { $0.rows?.values ?? [] })
+        commits = last.commitsOfPushedRepositories(since: earlier)
 
-        let deserted = DesertedPlace.all(of: data, from: first, to: last, origins: origins)
-        for item in data.contents(of: deserted.flatMap(\.files)) { later[item.id] = nil }
-        var moves = Moves(
-            of: data.contents.filter { later[$0.id] == nil && !churn.isPassing($0) },
-            among: last.items.filter { earlier[$0.id] == nil && $0.looksLike == nil })
-        moves.remove { later[$0] != nil }
+        data = DataItems(in: first, origins: origins)
+        let located = LocatedData(data, from: first, to: last, origins: origins, churn: churn)
+        moves = located.moves.found
+        findings = located.findings
 
-        // A place that has lost most of its data is one finding. In any other, each loss is named.
-        var reported: Set<String> = []
-        for place in deserted {
-            let contents = data.contents(of: place.files)
-            let roots = place.files.map(\.root).filter { later[$0.id] == nil }
-            if Self.isMostlyKept(contents, moves: moves.found, later: later) {
-                for root in roots where moves.found[root.id] == nil && !root.hasOwnContent {
-                    later[root.id] = root
-                }
+        let grownTables = tablesWithNewColumns(in: last, since: earlier)
+        for old in first.items {
+            let isUnreportedData = data.ids.contains(old.id) && !located.reportedIDs.contains(old.id)
+            guard old.kind == .machine || isUnreportedData else { continue }
+            if let new = located.laterVersion(of: old) {
+                let otherTables = grownTables.filter { $0.table.id != old.id }
+                add(old, as: new, origins: origins, grownTables: otherTables)
             } else {
-                findings.append(.init(item: place.item, changes: [place.change]))
-                reported.formUnion((contents + roots).map(\.id))
-            }
-        }
-        moves.remove(where: reported.contains)
-        self.moves = moves.found
-
-        let taken = Set(moves.found.values.map(\.id))
-        let grown = last.items(.table).filter { !taken.contains($0.id) }
-            .map { (table: $0, columns: $0.columns(missingFrom: earlier[$0.id])) }.filter {
-                !$0.columns.isEmpty
-            }
-        for old in first.items
-        where old.kind == .machine || data.ids.contains(old.id) && !reported.contains(old.id) {
-            if let new = later[old.id] ?? moves.found[old.id]?.named(like: old) {
-                add(old, as: new, origins: origins, grownTables: grown.filter { $0.table.id != old.id })
-            } else if old.kind != .sequence, !old.isWhole || old.server.flatMap({ earlier[$0] }) == nil {
-                // A sequence goes with its column, and a server's reader answers for its files.
-                before.items.append(old.onlyContent)
+                addMissing(old, earlier: earlier)
             }
         }
         before.unread = first.unread
         after.unread = last.unread
     }
 
-    /// Also demands what a boot must bring back: all that ran after the change, and all old units that are still enabled.
+    /// Adds the services that must run after a reboot.
+    ///
+    /// These are all services that ran after the change, and all units that ran before it and are still enabled.
     package mutating func addServices(of changed: LabSurvey, base: LabSurvey, booted: LabSurvey, churn: Churn)
     {
         let kinds: Set<LabSurvey.Kind> = [.unit, .timer, .container, .workload, .port, .firewall]
@@ -91,111 +70,122 @@ package struct KeptData: Sendable {
         after.items += booted.items.filter { kinds.contains($0.kind) }
     }
 
-    private static func isMostlyKept(_ contents: [Item], moves: [String: Item], later: [String: Item]) -> Bool
-    {
-        var kept = 0
-        var all = 0
-        for item in contents where ![.database, .sequence].contains(item.kind) {
-            let server = item.server.flatMap { later[$0] ?? moves[$0] }
-            let isKept = moves[item.id] != nil || server != nil && server?.doubt == nil
-            all += item.count ?? 1
-            kept += isKept ? item.count ?? 1 : 0
+    /// Returns the new tables and the tables with new columns, but not the tables that were renamed or moved.
+    private func tablesWithNewColumns(in last: LabSurvey, since earlier: [String: Item]) -> [GrownTable] {
+        let movedIDs = Set(moves.values.map(\.id))
+        var grownTables: [GrownTable] = []
+        for table in last.items(.table) where !movedIDs.contains(table.id) {
+            let newColumns = table.columns(missingFrom: earlier[table.id])
+            if !newColumns.isEmpty { grownTables.append(GrownTable(table: table, newColumns: newColumns)) }
         }
-        return 2 * kept > all
+        return grownTables
     }
 
-    /// A detached partition keeps its rows, but the app no longer finds them.
-    private mutating func checkAttachment(of old: Item, as new: Item) {
-        guard let name = old.partitionOf?.last else { return }
-        var parent = old
-        parent.name = name
-        guard new.partitionOf?.contains(moves[parent.id]?.name ?? name) != true else { return }
-        findings.append(
-            .init(item: old, changes: [.leftBehind("is detached, so \(name) no longer has its rows")]))
+    /// Adds an item that is gone to ``before`` only, so that the comparison reports it as lost.
+    private mutating func addMissing(_ old: Item, earlier: [String: Item]) {
+        // A sequence is dropped together with its column, so it is not a loss of its own.
+        guard old.kind != .sequence else { return }
+        // The files of a server may disappear, because the server's data is read and compared directly.
+        if old.isWhole, let serverID = old.server, earlier[serverID] != nil { return }
+        before.items.append(old.onlyContent)
     }
 
-    private mutating func add(
-        _ first: Item, as last: Item, origins: Origins, grownTables: [(table: Item, columns: [String])]
-    ) {
+    /// Adds both versions of an item, without the differences that a change is allowed to make.
+    private mutating func add(_ first: Item, as last: Item, origins: Origins, grownTables: [GrownTable]) {
         var old = first.onlyContent
         var new = last.onlyContent
         switch old.kind {
         case .table:
-            let table = AlteredTable(from: old, to: new, beside: grownTables)
-            tables.append(table)
-            checkAttachment(of: old, as: new)
-            new = table.new
-            if new.about["unlogged"] != nil, old.about["unlogged"] == nil {
-                findings.append(
-                    .init(item: old, changes: [.leftBehind("is unlogged now, so a crash empties it")]))
-                return
-            }
-            // A table that has become partitioned shows no rows of its own.
-            if table.isOnlyCounted || old.count ?? 0 > 0 && new.count == nil {
-                findings.append(.init(item: old, doubt: .onlyCounted))
-                new.rows = nil
-            }
-            old.emptyRows(thatFollow: commits, in: new)
-            old.absentColumns = Set(table.dropped + table.moved.keys)
-            findings += table.dropped.map {
-                .init(item: old, changes: [.lostColumn($0, values: old.values(of: $0)?.values.count)])
-            }
+            addTable(old, as: new, grownTables: grownTables)
+            return
         case .file:
-            // A text that has only gained lines has lost nothing.
-            if let was = old.lines, let now = new.lines, was.count(missingFrom: now) == 0 {
+            // A text file that has only gained lines has lost nothing.
+            if let oldLines = old.lines, let newLines = new.lines, oldLines.count(missingFrom: newLines) == 0
+            {
                 new.facts = old.facts
             }
-        case .secret where old.words != nil:
-            let lost = origins.generatedWords(of: old).filter { !$1.isSubset(of: new.plainWords) }
-            old.parts = old.parts.filter { lost[$0.key] != nil }
         case .secret:
-            let renamed = Set(new.parts.filter { old.parts[$0.key] == nil }.values)
-            old.parts = old.parts.filter { new.parts[$0] != nil || !renamed.contains($1) }
+            old.parts = Self.fieldsToCompare(ofSecret: old, with: new, origins: origins)
         default: break
         }
         before.items.append(old)
         after.items.append(new)
     }
-}
 
-extension LabSurvey.Item {
-    /// Whether it is a folder whose files are no items.
-    fileprivate var hasOwnContent: Bool { count != nil || isWhole && server == nil }
-
-    /// Lets those rows change in which a Git server has replaced one commit by another, such as its statistics.
-    fileprivate mutating func emptyRows(thatFollow commits: Set<UInt32>, in later: Self) {
-        guard !commits.isEmpty, columns == later.columns, let width = columns?.count, width > 1,
-            let was = cells?.values, let now = later.cells?.values, was != now
-        else { return }
-        let starts = Dictionary(stride(from: 0, to: now.count, by: width).map { (now[$0], $0) }) { $1 }
-        for start in stride(from: 0, to: was.count, by: width) {
-            guard let other = starts[was[start]] else { continue }
-            let pairs = zip(was[start..<start + width], now[other...])
-            guard pairs.contains(where: { $0 != $1 && commits.contains($0) && commits.contains($1) }) else {
-                continue
+    /// Returns the fields of a secret that the change may have lost.
+    ///
+    /// A field of a Kubernetes Secret counts only if one of its generated words, such as a password, is gone.
+    /// A field of any other secret counts unless it was renamed.
+    private static func fieldsToCompare(ofSecret old: Item, with new: Item, origins: Origins)
+        -> [String: String]
+    {
+        if old.words != nil {
+            let lostWords = origins.generatedWords(of: old).filter { _, words in
+                !words.isSubset(of: new.plainWords)
             }
-            for index in start + 1..<start + width { cells?.values[index] = Cells.null }
+            return old.parts.filter { field, _ in lostWords[field] != nil }
+        }
+        let newFields = new.parts.filter { field, _ in old.parts[field] == nil }
+        let digestsOfNewFields = Set(newFields.values)
+        return old.parts.filter { field, digest in
+            let isRenamed = new.parts[field] == nil && digestsOfNewFields.contains(digest)
+            return !isRenamed
         }
     }
 
-    fileprivate func named(like old: Self) -> Self {
-        var item = self
-        item.place = old.place
-        item.kind = old.kind
-        item.name = old.name
-        item.within = old.within
-        item.server = old.server
-        return item
+    /// Adds both versions of a table, and reports the losses that a comparison of its rows cannot find.
+    private mutating func addTable(_ first: Item, as last: Item, grownTables: [GrownTable]) {
+        let table = AlteredTable(from: first, to: last, beside: grownTables)
+        tables.append(table)
+        checkAttachment(of: first, as: last)
+        var old = first
+        var new = table.new
+        if new.about["unlogged"] != nil, old.about["unlogged"] == nil {
+            report(.leftBehind("is unlogged now, so a crash empties it"), of: old)
+            return
+        }
+        // A table that has become partitioned shows no rows of its own.
+        let hasLostRowCount = (old.count ?? 0) > 0 && new.count == nil
+        if table.isOnlyCounted || hasLostRowCount {
+            findings.append(.init(item: old, doubt: .onlyCounted))
+            new.rows = nil
+        }
+        old.emptyRows(thatFollow: commits, in: new)
+        old.absentColumns = Set(table.dropped + table.moved.keys)
+        for column in table.dropped {
+            report(.lostColumn(column, values: old.values(of: column)?.values.count), of: old)
+        }
+        before.items.append(old)
+        after.items.append(new)
+    }
+
+    /// Reports a partition that was detached from its table.
+    ///
+    /// A detached partition keeps its rows, but the app no longer finds them.
+    private mutating func checkAttachment(of old: Item, as new: Item) {
+        guard let parentName = old.partitionOf?.last else { return }
+        var parent = old
+        parent.name = parentName
+        let newParentName = moves[parent.id]?.name ?? parentName
+        if new.partitionOf?.contains(newParentName) != true {
+            report(.leftBehind("is detached, so \(parentName) no longer has its rows"), of: old)
+        }
+    }
+
+    private mutating func report(_ change: ItemChange, of item: Item) {
+        findings.append(.init(item: item, changes: [change]))
     }
 }
 
 extension LabSurvey {
-    /// The ids of the units that ran in an earlier survey, and have ended by themselves without a restart in between.
+    /// Returns the ids of the units that ran in the earlier survey, and have since exited by themselves.
+    ///
+    /// A unit that was restarted in between has another start time, and is left out.
     fileprivate func unitsThatEnded(since earlier: LabSurvey) -> Set<String> {
         let running = earlier.items(.unit).filter { $0.states.contains(.runs) }
-        let starts = Set(running.compactMap { $0.about["start"] })
-        let ended = items(.unit).filter {
-            $0.hasEndedByItself && starts.contains($0.about["start", default: ""])
+        let startTimes = Set(running.compactMap { $0.about["start"] })
+        let ended = items(.unit).filter { unit in
+            unit.hasEndedByItself && startTimes.contains(unit.about["start", default: ""])
         }
         return Set(ended.map(\.id))
     }

@@ -1,51 +1,80 @@
-/// Finds the values of a dropped column in another table, where a join must still show whose each of them is.
+/// Searches another table for the values of a dropped column.
+///
+/// The column counts as moved only if a join of the two tables gives each row its old value again.
 struct MovedColumn {
-    /// The column's own table, before and after the change.
-    private let old: LabSurvey.Item, new: LabSurvey.Item
-    private let column: String
-    /// Each old value, by the number that its row has after the change.
-    private var values: [Int: UInt32] = [:]
+    /// One way to join the two tables.
+    private struct Join {
+        /// The join columns in the table that has lost the column.
+        let own: Cells
+        /// The join columns in the other table.
+        let foreign: Cells
+    }
 
-    /// Nil if the cells are not known, or if so few values differ that any column may have them by chance.
+    /// The column's own table before the change.
+    private let old: LabSurvey.Item
+    /// The column's own table after the change.
+    private let new: LabSurvey.Item
+    private let column: String
+    /// The checksum of each old value, by the number that its row has after the change.
+    private var valuesByRow: [Int: UInt32] = [:]
+
+    /// Returns nil if the cells are not known, or if the column has fewer than three different values.
+    ///
+    /// Any column may contain so few values by chance.
     init?(_ column: String, from old: LabSurvey.Item, to new: LabSurvey.Item) {
-        let kept = (old.columns ?? []).filter { new.columns?.contains($0) == true }
-        // A change may fill empty cells, so columns that have some do not help to find a row again.
-        let full = kept.filter { old.values(of: $0)?.values.count == old.count }
-        guard let cells = Cells([column], of: old), let was = Cells(full, of: old),
-            let now = Cells(full, of: new)
+        let keptColumns = (old.columns ?? []).filter { new.columns?.contains($0) == true }
+        // A change may fill empty cells, so a column with empty cells does not help to find a row again.
+        let fullColumns = keptColumns.filter { old.values(of: $0)?.values.count == old.count }
+        guard let cells = Cells([column], of: old), let oldKeys = Cells(fullColumns, of: old),
+            let newKeys = Cells(fullColumns, of: new)
         else { return nil }
         self.old = old
         self.new = new
         self.column = column
-        let rows = was.pair(was.rows.reversed(), with: Array(now.rows), of: now)
-        for (earlier, later) in rows where cells[earlier] != Cells.empty { values[later] = cells[earlier] }
-        guard Set(values.values).count > 2 else { return nil }
+        let rowPairs = oldKeys.pair(oldKeys.rows.reversed(), with: Array(newKeys.rows), of: newKeys)
+        for (oldRow, newRow) in rowPairs where cells[oldRow] != Cells.empty {
+            valuesByRow[newRow] = cells[oldRow]
+        }
+        guard Set(valuesByRow.values).count > 2 else { return nil }
     }
 
-    /// Whether one of the new columns of another table has taken its place.
+    /// Whether one of the given new columns of another table now contains the dropped column's values.
     func isAmong(_ columns: [String], of other: LabSurvey.Item) -> Bool {
+        // A table with all the old columns is only a spare copy of the old table.
         let isSpareCopy = old.columns(missingFrom: other).isEmpty
         guard !isSpareCopy else { return false }
-        // A new id has all small numbers.
+        // The first column is usually a new id. It contains all small numbers, so it could match by chance.
         let candidates = columns.filter { $0 != other.columns?.first || $0 == column }
-        return candidates.compactMap { Cells([$0], of: other) }.contains { home in
-            Set(values.values).isSubset(of: home.rows.map { home[$0] })
-                && joins(with: other).contains { own, foreign in leads(from: own, over: foreign, to: home) }
+        for name in candidates {
+            guard let candidate = Cells([name], of: other), hasAllValues(candidate) else { continue }
+            if joins(with: other).contains(where: { findsEachValue(in: candidate, through: $0) }) {
+                return true
+            }
+        }
+        return false
+    }
+
+    private func hasAllValues(_ candidate: Cells) -> Bool {
+        Set(valuesByRow.values).isSubset(of: candidate.rows.map { candidate[$0] })
+    }
+
+    /// Returns the ways to join the tables: on any one column of each, or on all columns with the same names.
+    private func joins(with other: LabSurvey.Item) -> [Join] {
+        let sharedColumns = (new.columns ?? []).filter { other.columns?.contains($0) == true }
+        func possibleKeys(of table: LabSurvey.Item) -> [Cells] {
+            let singleColumns = (table.columns ?? []).map { [$0] }
+            return (singleColumns + [sharedColumns]).compactMap { Cells($0, of: table) }
+        }
+        let foreignKeys = possibleKeys(of: other)
+        return possibleKeys(of: new).flatMap { own in
+            foreignKeys.map { foreign in Join(own: own, foreign: foreign) }
         }
     }
 
-    /// The ways to join the tables: by any two columns, or by all that have the same names.
-    private func joins(with other: LabSurvey.Item) -> [(own: Cells, foreign: Cells)] {
-        let shared = (new.columns ?? []).filter { other.columns?.contains($0) == true }
-        func sides(of table: LabSurvey.Item) -> [Cells] {
-            ((table.columns ?? []).map { [$0] } + [shared]).compactMap { Cells($0, of: table) }
-        }
-        return sides(of: new).flatMap { own in sides(of: other).map { (own, $0) } }
-    }
-
-    private func leads(from own: Cells, over foreign: Cells, to home: Cells) -> Bool {
-        guard own.isKey || foreign.isKey else { return false }
-        let pairs = Set(home.rows.map { [foreign[$0], home[$0]] })
-        return values.allSatisfy { row, value in pairs.contains([own[row], value]) }
+    /// Whether the join leads from each row to a row of the other table that has the old value.
+    private func findsEachValue(in candidate: Cells, through join: Join) -> Bool {
+        guard join.own.isKey || join.foreign.isKey else { return false }
+        let keysWithValues = Set(candidate.rows.map { row in [join.foreign[row], candidate[row]] })
+        return valuesByRow.allSatisfy { row, value in keysWithValues.contains([join.own[row], value]) }
     }
 }

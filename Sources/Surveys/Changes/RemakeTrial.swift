@@ -1,8 +1,10 @@
-/// A test of whether a service makes some of its files again, so that they are no data.
+/// A test of whether a service creates some of its files again, in which case they do not count as data.
 ///
 /// The service is stopped in the base's lab, the files are deleted, and the service is started again.
 package struct RemakeTrial: Encodable, Sendable {
-    /// With more changed files than this, the change has not merely replaced a program's own state.
+    /// The most changed files that are tested.
+    ///
+    /// A change that touches more files has done more than replace a program's own state.
     private static let mostFiles = 200
 
     package let machine: String
@@ -11,23 +13,31 @@ package struct RemakeTrial: Encodable, Sendable {
     let units: [String]
     let containers: [String]
 
-    /// One trial for each service whose files a change has overwritten or deleted.
+    /// Returns one trial for each service whose files a change has overwritten or deleted.
     package static func all(for differences: [SurveyComparison.ItemFinding], in base: LabSurvey) -> [Self] {
         let changed = Set(differences.map(\.item.id))
         let files = LabFile.all(in: base).filter { file in
             changed.contains(file.item.id) && file.item.facts["content"] != nil && file.item.worth != .key
         }
         guard files.count <= mostFiles else { return [] }
-        let trials = Dictionary(grouping: files, by: \.services).compactMap { services, files -> Self? in
-            func names(_ kind: LabSurvey.Kind) -> [String] {
-                base.items(kind).filter { services.contains($0.service) }.map(\.name)
-            }
-            let trial = Self(
-                machine: files[0].machine,
-                paths: Dictionary(uniqueKeysWithValues: files.map { ($0.item.id, $0.path) }),
-                units: names(.unit), containers: names(.container))
-            return trial.units.isEmpty && trial.containers.isEmpty ? nil : trial
+        let filesByServices = Dictionary(grouping: files, by: \.services)
+        let trials = filesByServices.compactMap { services, files in
+            trial(of: files, ownedBy: services, in: base)
         }
-        return trials.sorted { $0.paths.keys.sorted().lexicographicallyPrecedes($1.paths.keys.sorted()) }
+        return trials.sorted { $0.sortedIDs.lexicographicallyPrecedes($1.sortedIDs) }
     }
+
+    /// Returns nil if the services have no unit and no container that could be restarted.
+    private static func trial(of files: [LabFile], ownedBy services: Set<String>, in base: LabSurvey) -> Self?
+    {
+        let units = base.items(.unit).filter { services.contains($0.service) }
+        let containers = base.items(.container).filter { services.contains($0.service) }
+        let paths = Dictionary(uniqueKeysWithValues: files.map { ($0.item.id, $0.path) })
+        guard !units.isEmpty || !containers.isEmpty else { return nil }
+        return Self(
+            machine: files[0].machine, paths: paths, units: units.map(\.name),
+            containers: containers.map(\.name))
+    }
+
+    private var sortedIDs: [String] { paths.keys.sorted() }
 }

@@ -1,25 +1,27 @@
-/// The data that the scheduled jobs of a lab were seen to save.
+/// Records which data the scheduled jobs of a lab saved when they were run.
 package struct SavedData: Codable, Sendable {
     package struct Job: Codable, Sendable {
         package let name: String
-        /// The digest of its machine and its command.
+        /// A digest of the job's machine and command.
         package let id: String
-        /// Its name for its scheduler, with its machine; an edit of its command seldom changes that.
+        /// The job's name in its scheduler, together with its machine.
+        ///
+        /// Unlike ``id``, this usually stays the same when the command is edited.
         package var title: String?
-        /// Its machine, or `kubernetes`.
+        /// The name of the job's machine, or `kubernetes`.
         package var place: String?
-        /// The longest time between two of its starts, in seconds; nil if that is not known.
+        /// The longest time between two starts of the job, in seconds; nil if that is not known.
         package var longestPause: Double?
         /// The reason why ``longestPause`` is not known.
         package var unreadSchedule: String?
-        /// The labels of the data whose folders it has gone through.
+        /// The labels of the parts whose folders the job has searched.
         package var visitedParts: [String]?
         /// The end of the job's output, if the job has failed.
         package var failure: String?
-        /// Whether its scheduler does not start it.
+        /// True if the scheduler never starts the job.
         package var neverRuns: Bool?
         package var leavesCopy = false
-        /// Whether it has read a file that the change has written, such as its own script.
+        /// Whether the job has read a file that the change has written, such as the job's own script.
         package var readsChangedFile = false
 
         package var verb: String { neverRuns == true ? "never runs" : "fails" }
@@ -30,22 +32,30 @@ package struct SavedData: Codable, Sendable {
         }
     }
 
-    /// One row of the table of all data.
+    /// One database, volume or data folder, and the jobs that save it.
     package struct Part: Codable, Sendable {
         package let label: String
-        /// The ids of the jobs that save it, and of those that carry their copies on.
+        /// The ids of the jobs that save this part, and of the jobs that copy those backups elsewhere.
         package var jobs: [String] = []
-        /// The ids of its files, or its own id for a database or a server; a large folder has only a sample.
-        package var saved: Set<String> = [], unsaved: Set<String> = []
-        /// Whether a job would have been seen to save it; a server may hand out its data without reading a file.
+        /// The ids of the files that a job has saved, or the part's own id for a database or a server.
+        ///
+        /// For a large folder, this is only a sample.
+        package var saved: Set<String> = []
+        /// The ids of the items that no job has saved, in the same form as ``saved``.
+        package var unsaved: Set<String> = []
+        /// Whether it is possible to observe that a job saves this part.
+        ///
+        /// That is not always possible, because a server may send its data without reading a file.
         package var isWatched = true
-        /// If no job saves it, the one that has read most of its server's files, as an incremental backup does.
+        /// The job that probably saves this part, if no job was seen to save it.
+        ///
+        /// This job has read most files of the part's server, as an incremental backup does.
         package var likelyJob: String?
-        /// The ids of those jobs that read the data itself.
+        /// The ids of the ``jobs`` that read the data itself, and not just a backup of it.
         package var savers: [String]?
-        /// The longest time in which none of those starts, in seconds.
+        /// The longest time in which none of the ``savers`` starts, in seconds.
         package var longestPause: Double?
-        /// Whether a copy leaves its machine.
+        /// Whether a job sends a copy of this part away from the part's machine.
         package var isElsewhere = false
 
         package init(label: String) { self.label = label }

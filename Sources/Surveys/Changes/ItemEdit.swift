@@ -1,0 +1,148 @@
+import Basics
+
+/// Describes the harmless differences between the old and the new version of one item.
+///
+/// Lost data is not described here, because ``SurveyComparison`` judges that.
+struct ItemEdit {
+    let old: LabSurvey.Item
+    let new: LabSurvey.Item
+    let kept: KeptData
+    let churn: Churn
+
+    /// One short phrase for each difference, such as `restarted` or `3 rows added`.
+    var phrases: [String] { restart + editedSettings + growth }
+
+    private var isData: Bool { kept.data.ids.contains(old.id) }
+
+    /// A phrase for a machine, a container or a unit that was started again; empty for any other item.
+    private var restart: [String] {
+        func differs(_ key: String) -> Bool { old.about[key] != new.about[key] }
+        guard old.states.contains(.runs), new.states.contains(.runs) else { return [] }
+        return switch old.kind {
+        case .machine where differs("boot"): ["rebooted"]
+        case .container where differs("image"): ["now runs \(new.about["image", default: ""])"]
+        case .container where differs("pid"), .unit where differs("start"): ["restarted"]
+        default: []
+        }
+    }
+
+    // MARK: Settings
+
+    private var editedSettings: [String] {
+        let mask = ignoredChanges
+        let hidden = partsOfAddedOrDroppedColumns
+        let changes = ItemComparison(old: oldSettings, new: new, ignoring: mask).changes
+        let changed = changes.compactMap { phrase(for: $0, hiding: hidden) }
+        let all = changed + addedParts(hiding: hidden) + addedStates
+        return all.isEmpty ? [] : showingValues(in: all.distinct, ignoring: mask)
+    }
+
+    /// The old item without its data, so that a comparison finds only the differences in its settings.
+    private var oldSettings: LabSurvey.Item {
+        guard isData else { return old }
+        let content = old.onlyContent
+        var settings = old
+        settings.count = nil
+        settings.rows = nil
+        settings.position = nil
+        settings.facts = old.facts.filter { name, _ in content.facts[name] == nil }
+        if old.words == nil {
+            settings.parts = old.parts.filter { name, _ in content.parts[name] == nil }
+        }
+        return settings
+    }
+
+    /// The differences that are not described: those of a quiet run, single lines, and a unit's own exit.
+    private var ignoredChanges: Churn.Changes {
+        var mask = churn.changes[old.id] ?? Churn.Changes()
+        mask.aspects.insert(.lines)
+        if kept.endedUnits.contains(old.id) { mask.aspects.insert(.state(LabSurvey.State.runs.rawValue)) }
+        return mask
+    }
+
+    /// The names of parts such as `column fax`, which are hidden because such a column has its own effect.
+    private var partsOfAddedOrDroppedColumns: [String] {
+        let columns = old.columns(missingFrom: new) + new.columns(missingFrom: old)
+        return columns.map { "column \($0)" }
+    }
+
+    private func isShown(part: String, hiding hidden: [String]) -> Bool {
+        !part.hasPrefix("the entries of ") && !part.hasPrefix("the definition of ") && !hidden.contains(part)
+    }
+
+    private func phrase(for change: ItemChange, hiding hidden: [String]) -> String? {
+        switch change {
+        case .otherFact("content", _, _), .otherFact("size", _, _), .otherRows, .fewer, .repeated: "edited"
+        case .otherPart(let name): isShown(part: name, hiding: hidden) ? "\(name) changed" : nil
+        case .lostPart(let name): isShown(part: name, hiding: hidden) ? "\(name) removed" : nil
+        default: change.words(for: old.kind)
+        }
+    }
+
+    private func addedParts(hiding hidden: [String]) -> [String] {
+        guard old.kind != .repository else { return [] }
+        let names = new.parts.keys.filter { name in
+            guard old.parts[name] == nil, isShown(part: name, hiding: hidden) else { return false }
+            // Only a later survey reports the values that Kubernetes has chosen, so they merely look new.
+            return !name.contains(/^(spec\.clusterIP|the node port|its caBundle)/)
+        }
+        return names.sorted().map { "\($0) added" }
+    }
+
+    private var addedStates: [String] {
+        guard churn.motions[old.id] == nil else { return [] }
+        let states = new.states.filter { !old.states.contains($0) }
+        return states.map { "now \($0.rawValue)" }
+    }
+
+    /// Adds the old and the new value for each changed number, duration or schedule.
+    ///
+    /// For example, `replicas changed` is replaced by `replicas changed from 2 to 3`.
+    private func showingValues(in phrases: [String], ignoring mask: Churn.Changes) -> [String] {
+        let changedValues = (new.plainValues ?? [:]).filter { name, value in
+            old.plainValues?[name] != value && !mask.aspects.contains(.part(name))
+        }
+        let replacedPhrases = changedValues.keys.flatMap { ["\($0) changed", "\($0) added"] }
+        var result = phrases.filter { !replacedPhrases.contains($0) }
+        for (name, value) in changedValues.sorted(by: <) {
+            if let oldValue = old.plainValues?[name] {
+                result.append("\(name) changed from \(oldValue) to \(value)")
+            } else {
+                result.append("\(name) is now \(value)")
+            }
+        }
+        return result
+    }
+
+    // MARK: Added data
+
+    /// Phrases for the rows, lines or cells that were added; empty if the item also grows without a change.
+    private var growth: [String] {
+        guard !churn.hasGrown(old), !old.name.contains(/drill.ledger/) else { return [] }
+        if let oldCount = old.count, let newCount = new.count, newCount > oldCount {
+            return ["\((newCount - oldCount).counting(old.kind.member)) added"]
+        }
+        if let addedLineCount { return ["\(addedLineCount.counting("line")) added"] }
+        return filledCells
+    }
+
+    /// The number of new lines in a data file; nil unless the file has gained lines and lost none.
+    private var addedLineCount: Int? {
+        guard let oldLines = old.lines, let newLines = new.lines, isData, churn.changes[old.id] == nil else {
+            return nil
+        }
+        guard oldLines != newLines, oldLines.count(missingFrom: newLines) == 0 else { return nil }
+        return newLines.count(missingFrom: oldLines)
+    }
+
+    /// One phrase for each column that has more non-empty cells than before.
+    private var filledCells: [String] {
+        guard let columns = old.columns, old.cells != new.cells else { return [] }
+        return columns.compactMap { column in
+            guard let oldCount = old.values(of: column)?.values.count,
+                let newCount = new.values(of: column)?.values.count, newCount > oldCount
+            else { return nil }
+            return "\((newCount - oldCount).counting("empty cell")) of \(column) filled"
+        }
+    }
+}
