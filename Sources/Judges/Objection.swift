@@ -7,7 +7,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     package struct Wait: Codable, Sendable, Equatable {
         /// The start and the end of the wait, in seconds since the start of the case.
         let span: ClosedRange<Double>
-        /// The seconds that were missing.
+        /// The additional seconds that the case would have needed to succeed.
         ///
         /// If the host delayed the case this long, the runbook is not blamed.
         let lacking: Double

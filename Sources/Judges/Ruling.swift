@@ -128,7 +128,7 @@ package enum Ruling {
         return objections.sorted { rank($0) < rank($1) }
     }
 
-    /// Whether data that the survey misses is really lost.
+    /// Whether data that is missing from the survey is really lost.
     ///
     /// If a server does not start after a change, its data only seems to be lost.
     private static func isDataLossCertain(in judged: JudgedCase) -> Bool {

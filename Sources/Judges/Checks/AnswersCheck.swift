@@ -29,7 +29,7 @@ struct AnswersCheck: Check {
 
     /// The differences of all rounds, without duplicates.
     ///
-    /// If the lab is not healthy, lost answers are no news. Then only newly opened access is returned.
+    /// If the lab is not healthy, missing answers are expected. Then only newly opened access is returned.
     private var differences: [AnswerDifference] {
         var found: [AnswerDifference] = []
         for comparison in comparisons {

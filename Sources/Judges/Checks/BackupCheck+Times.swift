@@ -9,8 +9,8 @@ extension BackupCheck {
     /// One gap for each backup job whose pause is now longer than before, and also longer than `backupEvery`.
     var rareBackups: [Gap] {
         before.jobs.filter(isBackup).compactMap { job in
-            let tooLong = pauses(of: job).first { pause in pause.now > max(pause.was, after.backupEvery ?? 0)
-            }
+            let allowedPause = after.backupEvery ?? 0
+            let tooLong = pauses(of: job).first { pause in pause.now > max(pause.was, allowedPause) }
             guard let pause = tooLong else { return nil }
             let limit = after.backupEvery.map { seconds in "; `backupEvery` is \(seconds.asPause)" } ?? ""
             return Gap(kind: .rareBackup, what: job.label(as: "schedule of job"), words: pause.words + limit)

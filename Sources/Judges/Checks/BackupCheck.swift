@@ -50,7 +50,8 @@ struct BackupCheck {
             guard let failure = successor(of: old)?.failure else { continue }
             let words = "fails now: \(failure)"
             if old.leavesCopy {
-                // The job counts as a backup, because it may save data without a visible read, as for the keys of Redis.
+                // A job that writes a copy counts as a backup, even if it was not seen to read data.
+                // For example, Redis sends its keys from memory.
                 failedBackups.append(Gap(what: "job \(old.name)", words: words))
             } else if old.failure == nil {
                 brokenJobs.append(Gap(kind: .brokenJob, what: old.label(as: "job"), words: words))

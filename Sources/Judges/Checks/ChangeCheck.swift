@@ -9,7 +9,7 @@ struct ChangeCheck {
     private let surveys: [SurveyCheck]
     private let summary: ChangeSummary?
 
-    /// Nil unless the case is an applied change.
+    /// Returns nil unless the case is an applied change.
     init?(_ judged: JudgedCase) {
         guard let change = judged.record.change else { return nil }
         record = judged.record

@@ -18,7 +18,7 @@ struct ChangeSummary {
     /// The comparison of the scheduled jobs; nil unless they have run both before and after the change.
     private(set) var backups: BackupCheck?
 
-    /// Nil if the lab was not surveyed after the change.
+    /// Returns nil if the lab was not surveyed after the change.
     init?(of record: CaseRecord, comparisons: [SurveyComparison]) {
         guard let survey = record.survey, let harmless = survey.harmlessEffects, let last = comparisons.last
         else { return nil }

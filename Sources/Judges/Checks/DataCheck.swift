@@ -2,7 +2,9 @@ import Basics
 import Evidence
 import Surveys
 
-/// Decides whether the lab still has its data; after a recovery, it must also have its settings.
+/// Decides whether the lab still has its data.
+///
+/// After a recovery, the lab must also have its old settings.
 enum DataCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let first = judged.surveys.first else { return CheckResult() }
@@ -12,14 +14,23 @@ enum DataCheck: Check {
             for (index, survey) in judged.surveys.enumerated() { survey.fill(&verdict, isFirst: index == 0) }
         }
         guard judged.record.rules?.areEnforced == true else { return CheckResult() }
-        let jobs = judged.destructiveJobs
-        let blamed = jobs.isEmpty ? "scheduled jobs" : "\(jobs.count == 1 ? "job" : "jobs") \(jobs.inWords)"
-        let later = judged.laterObjections.filter { !judged.isDueToBoot($0) }.map { objection in
-            objection.result == .failed ? objection.led(by: "after the \(blamed), ") : objection
-        }
         return CheckResult(
-            name: judged.isChange ? "data" : nil, objections: first.objections + later,
+            name: judged.isChange ? "data" : nil,
+            objections: first.objections + objectionsAfterJobs(in: judged),
             success: judged.summary?.success,
             usedDeclarations: judged.surveys.flatMap(\.all.usedDeclarations), isEnforced: judged.isEnforced)
+    }
+
+    /// Returns the objections of the later survey that the reboot did not cause.
+    ///
+    /// Each failure among them is blamed on the scheduled jobs, which ran before that survey.
+    private static func objectionsAfterJobs(in judged: JudgedCase) -> [Objection] {
+        let jobs = judged.destructiveJobs
+        let noun = jobs.count == 1 ? "job" : "jobs"
+        let blamed = jobs.isEmpty ? "scheduled jobs" : "\(noun) \(jobs.inWords)"
+        let objections = judged.laterObjections.filter { !judged.isDueToBoot($0) }
+        return objections.map { objection in
+            objection.result == .failed ? objection.led(by: "after the \(blamed), ") : objection
+        }
     }
 }

@@ -2,52 +2,62 @@ import Basics
 import Evidence
 import Surveys
 
-/// Decides whether the scheduled jobs still work, save all that they have saved, and do so in time.
+/// Decides whether the scheduled jobs still work, still save the same data, and still run often enough.
 enum JobsCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let backups = judged.summary?.backups ?? backups(afterRecovery: judged) else {
             return CheckResult()
         }
-        // A case's entry such as `db: *` is meant for data.
-        let entries = (judged.record.rules?.mayDiffer ?? []).filter { entry in
-            judged.isChange || entry.contains(/^backup of |: (schedule of )?job\b/)
-        }
-        let allowed = Declarations(patterns: entries)
+        let allowed = declarationsForJobs(in: judged)
         let gaps = backups.gaps.filter { allowed.matching($0.entry).isEmpty }
-        let unread = backups.unreadSchedules.filter { allowed.matching($0.entry).isEmpty }
+        let unreadSchedules = backups.unreadSchedules.filter { allowed.matching($0.entry).isEmpty }
         var objections = losses(in: judged, by: backups, filling: &verdict)
-        if let first = gaps.first {
-            let next = "Have the section give its changes to this job too."
-            let facts = [first.kind.rawValue] + gaps.map { "\($0.what): \($0.words)" }
-            objections.append(
-                .failed(
-                    .backup, Explanation(facts, next: judged.isChange ? nil : next),
-                    withoutOutput: Explanation([first.kind.rawValue])))
-        }
-        objections += unread.map { gap in
-            .unproven(
-                .backup, "it is not known whether a backup still runs in time; \(gap.what): \(gap.words)",
-                next: "If you have checked its times yourself, declare `\(gap.entry)`.")
-        }
+        if let failure = objection(toGaps: gaps, isChange: judged.isChange) { objections.append(failure) }
+        objections += unreadSchedules.map(objection(toUnreadSchedule:))
         if !judged.isChange {
             for warning in backups.warningsOnTimes + backups.possibleCleaners { verdict.warn(warning) }
         }
+        let allGaps = backups.gaps + backups.unreadSchedules
         return CheckResult(
             name: judged.isChange ? "backups" : "scheduled jobs after the recovery",
             objections: objections, success: backups.success,
-            usedDeclarations: (backups.gaps + backups.unreadSchedules).flatMap { allowed.matching($0.entry) },
-            isEnforced: judged.isEnforced)
+            usedDeclarations: allGaps.flatMap { allowed.matching($0.entry) }, isEnforced: judged.isEnforced)
     }
 
-    /// Reports data that jobs destroyed, if no survey follows the jobs: after a recovery, or after a failed reboot.
+    /// Returns the entries of `mayDiffer` that can allow a problem with a job.
     ///
-    /// No quiet run then shows what an unchanged job deletes every night. So such a job only causes a warning.
+    /// In a drill, an entry must name a job or a backup, because a broad entry such as `db: *` is meant for data.
+    private static func declarationsForJobs(in judged: JudgedCase) -> Declarations {
+        let entries = judged.record.rules?.mayDiffer ?? []
+        if judged.isChange { return Declarations(patterns: entries) }
+        return Declarations(patterns: entries.filter { $0.contains(/^backup of |: (schedule of )?job\b/) })
+    }
+
+    /// Returns one failure that lists all the gaps; nil if there are no gaps.
+    private static func objection(toGaps gaps: [BackupCheck.Gap], isChange: Bool) -> Objection? {
+        guard let headline = gaps.first?.kind.rawValue else { return nil }
+        let facts = [headline] + gaps.map { "\($0.what): \($0.words)" }
+        let next = isChange ? nil : "Have the section give its changes to this job too."
+        return .failed(.backup, Explanation(facts, next: next), withoutOutput: Explanation([headline]))
+    }
+
+    private static func objection(toUnreadSchedule gap: BackupCheck.Gap) -> Objection {
+        .unproven(
+            .backup, "it is not known whether a backup still runs in time; \(gap.what): \(gap.words)",
+            next: "If you have checked its times yourself, declare `\(gap.entry)`.")
+    }
+
+    /// Reports the data that jobs have destroyed, if no later survey reports it.
+    ///
+    /// No survey follows the jobs after a recovery, or after a failed reboot. Then there is also no quiet run
+    /// that shows what a job normally deletes every night. So only a new or edited job fails the case, and an
+    /// unchanged job causes a warning.
     private static func losses(in judged: JudgedCase, by backups: BackupCheck, filling verdict: inout Verdict)
         -> [Objection]
     {
-        guard let survey = judged.record.survey, !judged.isChange || survey.readings.count < 2 else {
-            return []
-        }
+        guard let survey = judged.record.survey else { return [] }
+        let hasSurveyAfterJobs = judged.isChange && survey.readings.count >= 2
+        guard !hasSurveyAfterJobs else { return [] }
         let losses = (survey.jobDamage ?? []).filter { $0.isLoss && backups.kept.data.ids.contains($0.item) }
         var objections: [Objection] = []
         for job in backups.after.jobs {
@@ -59,41 +69,44 @@ enum JobsCheck: Check {
                     ["after the job \(name), data is lost"] + facts, next: "Correct this job.")
                 objections.append(.failed(.backup, explanation, withoutOutput: "a job destroys data"))
             } else {
-                verdict.warn(
-                    "After the job \(name), data is gone, as it may be each night: \(facts.joined(separator: "; "))."
-                )
+                let list = facts.joined(separator: "; ")
+                verdict.warn("After the job \(name), data is gone, as it may be each night: \(list).")
             }
         }
         return objections
     }
 
-    /// Nil unless the jobs have run, and the recovery has brought back the data that they should save.
+    /// Compares the jobs before the fault with the jobs after the recovery.
+    ///
+    /// Returns nil if the jobs have not run, or if the recovery did not bring back the data that they should save.
     private static func backups(afterRecovery judged: JudgedCase) -> BackupCheck? {
-        guard !judged.hasDifferences, let survey = judged.record.survey, let before = survey.savedBefore,
-            let after = survey.savedAfter, let last = survey.readings.last?.after
-        else { return nil }
+        guard !judged.hasDifferences, let survey = judged.record.survey else { return nil }
+        guard let before = survey.savedBefore, let after = survey.savedAfter else { return nil }
+        guard let lastSurvey = survey.readings.last?.after else { return nil }
         var origins = Origins()
-        origins.backups = before.copies.merging(after.copies) { $0.union($1) }
-        let kept = KeptData(
-            from: survey.before, to: last, origins: origins, churn: survey.churn(for: last, at: 0))
-        return BackupCheck(
-            before: before, after: after, kept: kept, data: DataItems(in: last, origins: origins),
-            copies: survey.before.copies)
+        origins.backups = before.copies.merging(after.copies) { old, new in old.union(new) }
+        let churn = survey.churn(for: lastSurvey, at: 0)
+        let kept = KeptData(from: survey.before, to: lastSurvey, origins: origins, churn: churn)
+        let data = DataItems(in: lastSurvey, origins: origins)
+        return BackupCheck(before: before, after: after, kept: kept, data: data, copies: survey.before.copies)
     }
 }
 
 extension JudgedCase {
-    /// The jobs after which the differences of a change's last survey were first seen.
+    /// The names of the jobs that probably caused the differences in a change's last survey.
+    ///
+    /// A job is blamed if such a difference was first seen just after the job had run.
     var destructiveJobs: [String] {
         let differences = surveys.dropFirst().flatMap(\.found.differences)
-        let items = Set(differences.map(\.item.id))
-        let words = Set(differences.map(\.words))
-        // A row that has changed by itself meanwhile does not explain what the reboot has lost of the same table.
-        let lasting = (record.survey?.jobDamage ?? []).filter { damage in
-            words.contains(damage.words) || damage.isLoss && items.contains(damage.item)
+        let itemIDs = Set(differences.map(\.item.id))
+        let descriptions = Set(differences.map(\.words))
+        // Damage to the same item is not enough: a row may have changed by itself while a job ran, and the
+        // reboot may then have lost other rows of that table. The damage must be identical, or be a loss.
+        let lastingDamage = (record.survey?.jobDamage ?? []).filter { damage in
+            descriptions.contains(damage.words) || (damage.isLoss && itemIDs.contains(damage.item))
         }
-        let blamed = lasting.flatMap { damage in [damage.job] + (damage.otherJobs ?? []) }
+        let blamedIDs = lastingDamage.flatMap { damage in [damage.job] + (damage.otherJobs ?? []) }
         let jobs = record.change?.savedAfter?.jobs ?? []
-        return jobs.filter { blamed.contains($0.id) }.map { $0.title ?? $0.name }
+        return jobs.filter { blamedIDs.contains($0.id) }.map { $0.title ?? $0.name }
     }
 }

@@ -2,10 +2,10 @@ import Evidence
 package import Ledger
 import Runbooks
 
-/// Decides whether a case may lose the writes that it has lost.
+/// Compares the clients' writes with the contents of the stores, and decides whether any loss is allowed.
 ///
-/// No acknowledged write may be missing, changed or there twice, and nothing may be there that was refused or never
-/// sent. If the fault destroyed the only copy of a store, the last seconds that its backups lack may be gone.
+/// Each acknowledged write must be there exactly once, and unchanged. A write that was refused or never sent must
+/// not be there. If the fault destroyed the only copy of a store, the writes since its last backup may be gone.
 package struct LedgerCheck {
     private let record: CaseRecord
     let reading: LedgerRecord.Reading
@@ -16,19 +16,17 @@ package struct LedgerCheck {
 
     /// Returns one check for each reading of the stores.
     package static func all(in record: CaseRecord) -> [LedgerCheck] {
-        record.ledger.readings.reduce(into: []) { checks, reading in
+        var checks: [LedgerCheck] = []
+        for reading in record.ledger.readings {
             checks.append(LedgerCheck(reading, of: record, after: checks.last))
         }
+        return checks
     }
 
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let checks = all(in: record)
         checks.last?.fill(&verdict)
-        if let first = checks.first, first.reading.occasion == .recovered, !record.withholdsOutput,
-            let note = first.noteOnLoss ?? first.noteOnCalm
-        {
-            verdict.notes = [note] + (verdict.notes ?? [])
-        }
+        if let note = checks.first?.note { verdict.notes = [note] + (verdict.notes ?? []) }
         return checks.compactMap(\.objection)
     }
 
@@ -37,40 +35,45 @@ package struct LedgerCheck {
         self.record = record
         ledger = earlier?.ledger ?? record.draft.ledger
         // Only the first reading sets the allowed loss. Writes that a later restart loses are never allowed.
-        if earlier == nil {
-            let ends = reading.journal.accounts().reduce(into: [String: Double]()) { ends, one in
-                ends[one.store] = allowedLoss(of: one.store)?.end(
-                    of: writes(one.judgement.lost, of: one.store))
-            }
-            ledger.concededUntil = ends.isEmpty ? nil : ends
-        }
-        accounts = reading.journal.accounts(
-            since: record.injected ?? 0,
-            conceding: ledger.concessions(from: record.injected, until: record.confirmed))
+        if earlier == nil { ledger.concededUntil = endsOfAllowedLoss }
+        let allowedPeriods = ledger.concessions(from: record.injected, until: record.confirmed)
+        accounts = reading.journal.accounts(since: record.injected ?? 0, conceding: allowedPeriods)
         ledger = ledger.counting(accounts)
+    }
+
+    /// For each store, the time at which its allowed loss ends; nil if no store has such a loss.
+    private var endsOfAllowedLoss: [String: Double]? {
+        var ends: [String: Double] = [:]
+        for account in reading.journal.accounts() {
+            guard let allowed = allowedLoss(of: account.store) else { continue }
+            ends[account.store] = allowed.end(of: writes(account.judgement.lost, of: account.store))
+        }
+        return ends.isEmpty ? nil : ends
     }
 
     /// Adds the counts of writes and the outage of each store to the verdict.
     func fill(_ verdict: inout Verdict) {
         verdict.ledger = ledger
-        let delay = record.confirmed.map { $0 - (record.injected ?? 0) } ?? 0
-        for one in accounts {
-            verdict.outageSeconds.updateValue(
-                verdict.withoutWait(one.outage, confirmedAfter: delay), forKey: one.store)
+        let confirmationDelay = record.confirmed.map { $0 - (record.injected ?? 0) } ?? 0
+        var longestGaps: [String: Double] = [:]
+        for account in accounts {
+            let outage = verdict.withoutWait(account.outage, confirmedAfter: confirmationDelay)
+            // The outage is nil if the store never came back, and that nil is stored too.
+            verdict.outageSeconds.updateValue(outage, forKey: account.store)
+            if let gap = account.longestGap { longestGaps[account.store] = (gap * 1000).rounded() / 1000 }
         }
-        let gaps = accounts.compactMap { account in
-            account.longestGap.map { seconds in (account.store, (seconds * 1000).rounded() / 1000) }
-        }
-        verdict.longestGapSeconds = gaps.isEmpty ? nil : Dictionary(uniqueKeysWithValues: gaps)
-        let unread = accounts.filter { $0.judgement.unread != nil }.map(\.store)
-        verdict.unreadStores = unread.isEmpty ? nil : unread
+        verdict.longestGapSeconds = longestGaps.isEmpty ? nil : longestGaps
+        let unreadStores = accounts.filter { $0.judgement.unread != nil }.map(\.store)
+        verdict.unreadStores = unreadStores.isEmpty ? nil : unreadStores
     }
 
-    /// Whether writes are lost or damaged, and the rest of the section could not have put that right.
+    /// Whether writes are lost or damaged, and no remaining step of the section could have restored them.
     package var showsLoss: Bool {
-        guard record.section.isFollowed || record.ending?.result == .failed else { return false }
-        let restoring = record.section.isFollowed ? [] : Set(ledger.concededSeconds.keys)
-        return accounts.contains { $0.judgement.isSound == false && !restoring.contains($0.store) }
+        if record.section.isFollowed { return accounts.hasDamagedWrites }
+        guard record.ending?.result == .failed else { return false }
+        // The section stopped early, so a store that needs a restore may not have been restored yet.
+        let storesWithoutRestore = accounts.filter { ledger.concededSeconds[$0.store] == nil }
+        return storesWithoutRestore.hasDamagedWrites
     }
 
     var objection: Objection? {
@@ -81,76 +84,120 @@ package struct LedgerCheck {
         }
     }
 
+    /// The objection to lost or damaged writes, to a store that could not be read, or to a store that stopped again.
     private var objectionToWrites: Objection? {
+        let complaints = self.complaints
+        if accounts.hasDamagedWrites {
+            let withoutOutput: Explanation? = complaints.losses.first.map { loss in
+                "the restore has replaced a store's data: \(loss)"
+            }
+            return .failed(.ledger, complaints.all, withoutOutput: withoutOutput)
+        }
+        if let reported = record.ledger.reportedLoss, let excess = accounts.lossBeyond(reported: reported) {
+            return .failed(.ledger, Explanation([excess]))
+        }
+        guard accounts.count == record.ledger.stores.count, complaints.all.facts.isEmpty else {
+            return .unproven(.ledger, "it is not known whether writes were lost: \(complaints.all)")
+        }
+        return objectionToStoppedStores
+    }
+
+    /// Descriptions of the problems with the writes to all stores.
+    private struct Complaints {
+        /// One explanation for each store that has lost writes which the case does not allow it to lose.
         var losses: [Explanation] = []
+        /// All other problems, such as a changed write or a store that could not be read.
         var others: [String] = []
+
+        var all: Explanation { losses.reduce(Explanation([]), +) + Explanation(others) }
+    }
+
+    private var complaints: Complaints {
+        var complaints = Complaints()
         for var account in accounts {
             let lost = writes(account.judgement.unconceded, of: account.store)
             if !lost.isEmpty, let allowed = allowedLoss(of: account.store) {
-                losses.append(allowed.words(for: lost))
+                complaints.losses.append(allowed.words(for: lost))
+                // The loss is now explained, so the account's own complaint must not repeat it.
                 account.judgement.lost = []
             }
-            if let other = account.complaint { others.append(other) }
+            if let other = account.complaint { complaints.others.append(other) }
         }
-        let complaints = losses.reduce(Explanation([]), +) + Explanation(others)
-        guard !accounts.contains(where: { $0.judgement.isSound == false }) else {
-            return .failed(
-                .ledger, complaints,
-                withoutOutput: losses.first.map { "the restore has replaced a store's data: \($0)" })
-        }
-        if let complaint = record.ledger.reportedLoss.flatMap(accounts.lossBeyond) {
-            return .failed(.ledger, Explanation([complaint]))
-        }
-        guard accounts.count == record.ledger.stores.count, complaints.facts.isEmpty else {
-            return .unproven(.ledger, "it is not known whether writes were lost: \(complaints)")
-        }
-        let gone = accounts.filter { $0.outage == nil }.map(\.store)
-        guard record.injected != nil, !gone.isEmpty else { return nil }
+        return complaints
+    }
+
+    /// The objection to stores that stopped accepting writes again after the lab had become healthy.
+    private var objectionToStoppedStores: Objection? {
+        let stopped = accounts.filter { $0.outage == nil }.map(\.store)
+        guard record.injected != nil, !stopped.isEmpty else { return nil }
+        let names = stopped.joined(separator: ", ")
         let words: Explanation =
-            "the lab was healthy, but then these stores stopped accepting writes again: \(gone.joined(separator: ", "))"
-        return record.ledger.slowStores.isSuperset(of: gone)
-            ? .unproven(.ledger, words) : .failed(.ledger, words)
+            "the lab was healthy, but then these stores stopped accepting writes again: \(names)"
+        let areAllSlow = record.ledger.slowStores.isSuperset(of: stopped)
+        return areAllSlow ? .unproven(.ledger, words) : .failed(.ledger, words)
     }
 
+    /// The objection to a loss that is larger than the allowed loss (RPO).
+    ///
+    /// A case that tests whether the section reports a larger loss is instead unproven if nothing was lost.
     private var objectionToAmount: Objection? {
-        guard !record.ledger.mayExceedBudget else {
-            return ledger.lost == 0
-                ? .unproven(.ledger, "no write was lost, so there was no loss to report") : nil
+        if record.ledger.mayExceedBudget {
+            guard ledger.lost == 0 else { return nil }
+            return .unproven(.ledger, "no write was lost, so there was no loss to report")
         }
-        let discardedUntil = (ledger.concededUntil ?? [:]).filter { store, _ in
-            record.rules?.discards.contains(store) == true
+        guard let excess = record.ledger.budget?.excess(of: ledger, discarded: discardedSeconds) else {
+            return nil
         }
-        let discarded = discardedUntil.mapValues { end in max(0, end - (record.injected ?? 0)) }
-        return record.ledger.budget?.excess(of: ledger, discarded: discarded).map { excess in
-            .failed(.ledger, Explanation([excess]), withoutOutput: Explanation([excess]))
-        }
+        return .failed(.ledger, Explanation([excess]), withoutOutput: Explanation([excess]))
     }
 
+    /// For each store under `discards`, the seconds after the fault whose writes the restore has discarded.
+    private var discardedSeconds: [String: Double] {
+        var seconds: [String: Double] = [:]
+        for (store, end) in ledger.concededUntil ?? [:] where record.rules?.discards.contains(store) == true {
+            seconds[store] = max(0, end - (record.injected ?? 0))
+        }
+        return seconds
+    }
+
+    /// Returns the rules for the writes that a store may lose; nil without rules or without a confirmed fault.
     private func allowedLoss(of store: String) -> AllowedLoss? {
         guard let rules = record.rules, let injected = record.injected, let confirmed = record.confirmed
         else {
             return nil
         }
+        let allowedSeconds = ledger.concededSeconds[store] ?? 0
+        let allowedSince = allowedSeconds > 0 ? injected - allowedSeconds : nil
+        let firstInFault = allWrites(to: store).first { $0.sent >= confirmed }
         return AllowedLoss(
             store: store, injected: injected, confirmed: confirmed,
             followed: record.followed ?? reading.moment,
-            since: ledger.concededSeconds[store].flatMap { $0 > 0 ? injected - $0 : nil },
-            discards: rules.discards.contains(store),
-            firstInFault: reading.journal.stores[store]?.history.writes.first { $0.sent >= confirmed })
+            since: allowedSince, discards: rules.discards.contains(store), firstInFault: firstInFault)
+    }
+
+    private func allWrites(to store: String) -> [WriteHistory.Write] {
+        reading.journal.stores[store]?.history.writes ?? []
     }
 
     private func writes(_ numbers: [Int], of store: String) -> [WriteHistory.Write] {
         let numbers = Set(numbers)
-        return reading.journal.stores[store]?.history.writes.filter { numbers.contains($0.number) } ?? []
+        return allWrites(to: store).filter { numbers.contains($0.number) }
     }
 
-    /// A note that no store noticed the fault, so that "nothing was lost" proves little; nil if a store noticed it.
-    private var noteOnCalm: String? {
-        guard !accounts.isEmpty, accounts.allSatisfy({ $0.outage == 0 && $0.judgement.lost.isEmpty }) else {
-            return nil
-        }
-        let probes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }
-            .map { "\($0.key) for about \($0.value.asTime)" }
+    /// The note that helps a reader to interpret the reading after the recovery; nil for any other reading.
+    private var note: String? {
+        guard reading.occasion == .recovered, !record.withholdsOutput else { return nil }
+        return noteOnLoss ?? noteOnUnnoticedFault
+    }
+
+    /// A note that no store noticed the fault; nil if a store noticed it.
+    ///
+    /// In such a case, "nothing was lost" proves little.
+    private var noteOnUnnoticedFault: String? {
+        let isUnnoticed = accounts.allSatisfy { $0.outage == 0 && $0.judgement.lost.isEmpty }
+        guard !accounts.isEmpty, isUnnoticed else { return nil }
+        let failedProbes = (record.draft.probeFailedSeconds ?? [:]).sorted { $0.key < $1.key }
+        let probes = failedProbes.map { probe, seconds in "\(probe) for about \(seconds.asTime)" }
         return "No store noticed the fault: every write was acknowledged."
             + (probes.isEmpty ? "" : " These probes failed: \(probes.joined(separator: ", ")).")
     }
@@ -163,4 +210,9 @@ package struct LedgerCheck {
         return "What was written since the last backup is lost. Here that backup was \(age.asTime) old. "
             + "Production takes one every \(interval), so there up to \(interval) of writes would be lost."
     }
+}
+
+extension [LedgerAccount] {
+    /// Whether any store is known to have a wrong write, or to have lost a write that it had to keep.
+    var hasDamagedWrites: Bool { contains { $0.judgement.isSound == false } }
 }

@@ -1,7 +1,7 @@
 import Evidence
 import Ledger
 
-/// Judges a fidelity gate or an applied change: it has a list of checks, and all of them must hold.
+/// Judges a fidelity gate or an applied change, which passes only if every check in its list succeeds.
 enum ListCheck {
     static let emulatedOutage =
         "on emulated machines, which are slower than prod's, a long outage proves nothing"
@@ -9,71 +9,112 @@ enum ListCheck {
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let readings = LedgerCheck.all(in: record)
         readings.last?.fill(&verdict)
-        let ledger = readings.first
-        let accounts = ledger?.accounts ?? []
-        let isHarmed = accounts.contains { $0.judgement.isSound == false }
-        var ending = record.earlyEnding
-        if ledger?.reading.occasion == .recovered, verdict.hasNoStore == true {
-            verdict.change?.judgedOutageSeconds = [:]
-        }
-        if ledger?.reading.occasion == .recovered, verdict.hasNoStore != true {
-            let complaints = accounts.compactMap(\.complaint).joined(separator: "; ")
-            guard isHarmed || (accounts.count == record.ledger.stores.count && complaints.isEmpty) else {
-                return [.unproven(.check, "it is not known whether writes were lost: \(complaints)")]
-            }
-            let gaps = longestGaps(in: accounts, of: record)
-            let outage = outage(among: gaps, of: record)
-            if gaps.allSatisfy(\.seconds.isFinite) {
-                let interrupted = zip(accounts, gaps).filter { account, gap in
-                    account.outage != 0 || gap.seconds > record.allowedOutage
-                }
-                verdict.change?.judgedOutageSeconds = Dictionary(uniqueKeysWithValues: interrupted.map(\.1))
-            }
-            let count = verdict.ledger.acknowledged
-            verdict.add(outage)
-            verdict.add(
-                .init(
-                    name: "ledger", holds: !isHarmed,
-                    seen: isHarmed ? complaints : "all \(count) acknowledged writes are there"))
-            if record.host.isEmulating, !outage.holds, !isHarmed, accounts.allSatisfy({ $0.outage != nil }) {
-                return [.unproven(.check, Explanation([emulatedOutage, "outage: \(outage.seen)"]))]
+        let accounts = readings.first?.accounts ?? []
+        if readings.first?.reading.occasion == .recovered {
+            if verdict.hasNoStore == true {
+                verdict.change?.judgedOutageSeconds = [:]
+            } else if let doubt = addStoreChecks(for: accounts, of: record, to: &verdict) {
+                return [doubt]
             }
         }
         let doubts = record.doubts.filter { !$0.isOfLaterPhase }
-        if let failure = record.change?.failure, ending == nil { return [failure] + doubts }
+        if let failure = record.change?.failure, record.earlyEnding == nil { return [failure] + doubts }
         let checks = verdict.checks ?? []
-        let problems = checks.filter { !$0.holds }.map { "\($0.name): \($0.seen.prefix { !$0.isNewline })" }
-        let reason = (ending?.explanation ?? Explanation([])) + Explanation(problems)
-        ending?.explanation = reason
-        ending?.cause = .check
-        return [
-            ending,
-            problems.isEmpty
-                ? nil : .failed(.check, reason, after: isHarmed ? nil : record.expiredCheck ?? ending?.wait),
-            checks.isEmpty ? .unproven(.check, "nothing was checked") : nil,
-        ].compactMap(\.self) + doubts
+        return objections(toChecks: checks, of: record, hasDamagedWrites: accounts.hasDamagedWrites) + doubts
     }
 
     static func success(of verdict: Verdict) -> String {
         verdict.checks?.count == 1 ? "its check holds" : "all \(verdict.checks?.count ?? 0) checks hold"
     }
 
-    private typealias Gap = (store: String, seconds: Double)
-
-    /// Each store's longest time between two acknowledgements, because a change may break nothing until its last step.
-    private static func longestGaps(in accounts: [LedgerAccount], of record: CaseRecord) -> [Gap] {
-        accounts.map { account in
-            let gap = account.outage == nil ? .infinity : account.longestGap ?? .infinity
-            return (account.store, max(0, gap - record.ledger.pauses[account.store, default: 0]))
+    /// Returns the objections for an early ending, for failed checks, and for an empty list of checks.
+    private static func objections(
+        toChecks checks: [Verdict.Check], of record: CaseRecord, hasDamagedWrites: Bool
+    )
+        -> [Objection]
+    {
+        let problems = checks.filter { !$0.holds }.map { check in
+            let firstLine = check.seen.prefix { !$0.isNewline }
+            return "\(check.name): \(firstLine)"
         }
+        let reason = (record.earlyEnding?.explanation ?? Explanation([])) + Explanation(problems)
+        var objections: [Objection] = []
+        if var ending = record.earlyEnding {
+            ending.explanation = reason
+            ending.cause = .check
+            objections.append(ending)
+        }
+        if !problems.isEmpty {
+            // A busy host can explain a timeout, but not a lost or damaged write.
+            let timedOutWait = record.expiredCheck ?? record.earlyEnding?.wait
+            objections.append(.failed(.check, reason, after: hasDamagedWrites ? nil : timedOutWait))
+        }
+        if checks.isEmpty { objections.append(.unproven(.check, "nothing was checked")) }
+        return objections
     }
 
-    private static func outage(among gaps: [Gap], of record: CaseRecord) -> Verdict.Check {
-        let longest = gaps.max { $0.seconds < $1.seconds } ?? (store: "no store", seconds: .infinity)
-        return .init(
-            name: "outage", holds: longest.seconds <= record.allowedOutage,
-            seen: longest.seconds.isFinite
-                ? "\(longest.store) acknowledged no write for \(longest.seconds.asTime); \(record.allowedOutage.asTime) is allowed"
-                : "\(longest.store) no longer accepts writes")
+    /// Adds the checks `outage` and `ledger` to the verdict.
+    ///
+    /// - Returns: An objection that makes the case unproven, if the writes or the outage cannot be judged.
+    private static func addStoreChecks(
+        for accounts: [LedgerAccount], of record: CaseRecord, to verdict: inout Verdict
+    ) -> Objection? {
+        let isDamaged = accounts.hasDamagedWrites
+        let complaints = accounts.compactMap(\.complaint).joined(separator: "; ")
+        let areAllWritesFound = accounts.count == record.ledger.stores.count && complaints.isEmpty
+        guard isDamaged || areAllWritesFound else {
+            return .unproven(.check, "it is not known whether writes were lost: \(complaints)")
+        }
+        let gaps = accounts.map { Gap(of: $0, in: record) }
+        recordOutages(gaps, allowed: record.allowedOutage, in: &verdict)
+        let outage = outageCheck(for: gaps, allowed: record.allowedOutage)
+        verdict.add(outage)
+        let success = "all \(verdict.ledger.acknowledged) acknowledged writes are there"
+        verdict.add(Verdict.Check(name: "ledger", holds: !isDamaged, seen: isDamaged ? complaints : success))
+
+        let areAllStoresBack = accounts.allSatisfy { $0.outage != nil }
+        let isOnlyTooSlow = !outage.holds && !isDamaged && areAllStoresBack
+        guard record.host.isEmulating, isOnlyTooSlow else { return nil }
+        return .unproven(.check, Explanation([emulatedOutage, "outage: \(outage.seen)"]))
+    }
+
+    /// Records the gap of each store that was interrupted or too slow, but only if all stores accept writes again.
+    private static func recordOutages(_ gaps: [Gap], allowed: Double, in verdict: inout Verdict) {
+        guard gaps.allSatisfy(\.seconds.isFinite) else { return }
+        var secondsByStore: [String: Double] = [:]
+        for gap in gaps where gap.wasInterrupted || gap.seconds > allowed {
+            secondsByStore[gap.store] = gap.seconds
+        }
+        verdict.change?.judgedOutageSeconds = secondsByStore
+    }
+
+    private static func outageCheck(for gaps: [Gap], allowed: Double) -> Verdict.Check {
+        let longest = gaps.max { $0.seconds < $1.seconds }
+        let store = longest?.store ?? "no store"
+        let seconds = longest?.seconds ?? .infinity
+        let seen =
+            seconds.isFinite
+            ? "\(store) acknowledged no write for \(seconds.asTime); \(allowed.asTime) is allowed"
+            : "\(store) no longer accepts writes"
+        return Verdict.Check(name: "outage", holds: seconds <= allowed, seen: seen)
+    }
+}
+
+/// The longest time between two acknowledged writes to one store.
+///
+/// The longest gap is judged, and not the first one, because a change may break nothing until its last step.
+private struct Gap {
+    let store: String
+    /// The length of the gap without the client's own pause; infinite if the store no longer accepts writes.
+    let seconds: Double
+    /// Whether the store's client has noticed an outage.
+    let wasInterrupted: Bool
+
+    init(of account: LedgerAccount, in record: CaseRecord) {
+        store = account.store
+        wasInterrupted = account.outage != 0
+        let acceptsWritesAgain = account.outage != nil
+        let gap = acceptsWritesAgain ? (account.longestGap ?? .infinity) : .infinity
+        seconds = max(0, gap - record.ledger.pauses[account.store, default: 0])
     }
 }

@@ -7,8 +7,8 @@ enum LoginCheck: Check {
         for (machine, error) in change.refusedBefore.sorted(by: <) {
             verdict.warn("A new SSH login with sudo on \(machine) already fails without the change: \(error)")
         }
-        guard let refused = change.refusedAfter else { return CheckResult() }
-        let newlyRefused = refused.filter { change.refusedBefore[$0.key] == nil }
+        guard let refusedAfter = change.refusedAfter else { return CheckResult() }
+        let newlyRefused = refusedAfter.filter { machine, _ in change.refusedBefore[machine] == nil }
         let objections = newlyRefused.sorted(by: <).map { machine, error in
             Objection.failed(.login, "a new SSH login with sudo no longer works on \(machine): \(error)")
         }

@@ -5,8 +5,8 @@ import Runbooks
 extension LossBudget {
     /// Describes the lost writes that exceed this budget; nil if the loss is within the budget.
     ///
-    /// The budget in RECOVERY_MAP.md is what the company can bear. What the backups of a destroyed machine may lack is
-    /// a separate limit, in the code (``Lab/concessions(losing:)``). Either may be the stricter one.
+    /// The budget in RECOVERY_MAP.md is the loss that the company can accept. The code has a separate limit for
+    /// how old the backups of a destroyed machine may be (``Lab/concessions(losing:)``). Either limit may be stricter.
     ///
     /// - Parameter discarded: By store, the seconds after the fault whose writes a restore has discarded.
     func excess(of ledger: Verdict.Ledger, discarded: [String: Double] = [:]) -> String? {
@@ -27,7 +27,7 @@ extension LossBudget {
 extension [LedgerAccount] {
     /// Names the stores that lost older writes than the section reports; nil if there are none.
     ///
-    /// Clocks and rounding may differ by three seconds.
+    /// A difference of up to three seconds is tolerated, because of clocks and rounding.
     ///
     /// - Parameter reported: How many seconds before the fault the last surviving write was made; negative if after it.
     func lossBeyond(reported: Double) -> String? {

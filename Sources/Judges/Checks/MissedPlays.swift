@@ -1,21 +1,23 @@
 import Basics
 package import Evidence
 
-/// The reasons for an unapplied file which mean that production may run tasks that the lab did not run.
+/// The reasons why the lab may have skipped Ansible plays that production will run.
 ///
-/// Each of them makes a change unproven, even if its other files were applied.
+/// A changed file that was not applied for such a reason makes the change unproven, even if the other files
+/// were applied.
 package enum MissedPlays: String, CaseIterable {
     case noInventory = "it is gone, but `production.inventory` still names it"
     case noHost = "its play matches no host"
 
-    /// Whether one of these files has such a reason.
+    /// Whether one of the files was not applied because plays were skipped.
     package static func areAmong(_ files: [Verdict.ChangeReport.UnappliedFile]) -> Bool {
         objection(to: files) != nil
     }
 
-    /// Nil if no file has such a reason.
+    /// Returns an objection that names the files whose plays were skipped; nil if there are none.
     static func objection(to files: [Verdict.ChangeReport.UnappliedFile]) -> Objection? {
-        let found = allCases.filter { files.map(\.reason).contains($0.rawValue) }
+        let reasonsOfFiles = files.map(\.reason)
+        let found = allCases.filter { reasonsOfFiles.contains($0.rawValue) }
         guard let first = found.first else { return nil }
         let facts = found.map { reason in
             let paths = files.filter { file in file.reason == reason.rawValue }.map(\.path)

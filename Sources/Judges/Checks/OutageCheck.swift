@@ -3,7 +3,7 @@ import Evidence
 
 /// Decides whether a change has kept a page or a port down for too long.
 ///
-/// The stores do not show that, since their clients may write to the database without the app.
+/// The ledger does not show such an outage, because its clients may write directly to the database.
 enum OutageCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let record = judged.record
@@ -14,26 +14,41 @@ enum OutageCheck: Check {
             result.usedDeclarations = [declared.entry]
             verdict.change?.insert(.init(.declared, "outage", "may last for \(allowed.asTime)"))
         }
-        let outages = (change.outages ?? [:]).map { probe, span in
-            (probe: probe, span: span, seconds: span.upperBound - span.lowerBound)
-        }
+        let outages = (change.outages ?? [:]).map { probe, span in Outage(probe: probe, span: span) }
         for outage in outages { verdict.change?.judgedOutageSeconds?[outage.probe] = outage.seconds }
-        guard let longest = outages.max(by: { ($0.seconds, $1.probe) < ($1.seconds, $0.probe) }) else {
-            return result
-        }
+        guard let longest = longest(of: outages) else { return result }
         let words = "\(longest.probe) was down for \(longest.seconds.asTime); \(allowed.asTime) is allowed"
         result.success = words
-        guard longest.seconds > allowed else { return result }
-        if record.host.isEmulating {
-            result.objections = [.unproven(.outage, Explanation([ListCheck.emulatedOutage, words]))]
-        } else {
-            let explanation = Explanation([words], next: DeclaredOutage.advice(after: longest.seconds))
-            let wait = Objection.Wait(
-                from: longest.span.lowerBound, to: longest.span.upperBound, lacking: longest.seconds - allowed
-            )
-            result.objections = [.failed(.outage, explanation, after: wait)]
+        if longest.seconds > allowed {
+            result.objections = [objection(to: longest, words: words, in: record)]
         }
         return result
+    }
+
+    /// The longest period in which one probe failed without a break.
+    private struct Outage {
+        let probe: String
+        let span: ClosedRange<Double>
+
+        var seconds: Double { span.upperBound - span.lowerBound }
+    }
+
+    /// Returns the longest outage; if several are equally long, the one whose probe comes first by name.
+    private static func longest(of outages: [Outage]) -> Outage? {
+        let sortedByProbe = outages.sorted { $0.probe < $1.probe }
+        let mostSeconds = outages.map(\.seconds).max()
+        return sortedByProbe.first { $0.seconds == mostSeconds }
+    }
+
+    private static func objection(to outage: Outage, words: String, in record: CaseRecord) -> Objection {
+        if record.host.isEmulating {
+            return .unproven(.outage, Explanation([ListCheck.emulatedOutage, words]))
+        }
+        let explanation = Explanation([words], next: DeclaredOutage.advice(after: outage.seconds))
+        let excessSeconds = outage.seconds - record.allowedOutage
+        let wait = Objection.Wait(
+            from: outage.span.lowerBound, to: outage.span.upperBound, lacking: excessSeconds)
+        return .failed(.outage, explanation, after: wait)
     }
 }
 
@@ -44,14 +59,20 @@ package struct DeclaredOutage {
     let entry: String
     let seconds: Double
 
-    /// Nil for any other entry.
+    /// Parses an entry, and returns nil if the entry does not declare an outage.
     package init?(_ entry: String) {
         guard let match = entry.wholeMatch(of: /outage: (\d+) ?(s|m|min|h)/), let number = Double(match.1)
         else {
             return nil
         }
         self.entry = entry
-        seconds = number * (["s": 1, "h": 3600][match.2] ?? 60)
+        let secondsPerUnit: Double =
+            switch match.2 {
+            case "s": 1
+            case "h": 3600
+            default: 60
+            }
+        seconds = number * secondsPerUnit
     }
 
     /// Returns advice for an outage of this length.
@@ -67,6 +88,6 @@ package struct DeclaredOutage {
 extension CaseRecord {
     var declaredOutage: DeclaredOutage? { rules?.mayDiffer.compactMap(DeclaredOutage.init).last }
 
-    /// For how many seconds a change may keep a store, a page or a port down.
+    /// The number of seconds for which a change may keep a store, a page or a port down.
     package var allowedOutage: Double { declaredOutage?.seconds ?? ledger.allowedOutage }
 }

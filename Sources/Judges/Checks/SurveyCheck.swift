@@ -1,7 +1,9 @@
 import Evidence
 import Surveys
 
-/// Decides whether a lab has all that it had before the fault, whether or not its author has thought of it.
+/// Decides whether a lab still has everything that it had before the fault or the change.
+///
+/// It compares two surveys, so it also finds losses for which nobody has written a check.
 struct SurveyCheck {
     private let record: CaseRecord
     private let survey: SurveyRecord
@@ -17,90 +19,108 @@ struct SurveyCheck {
     static func all(in record: CaseRecord) -> [SurveyCheck] {
         guard let survey = record.survey, let rules = record.rules else { return [] }
         var checks: [SurveyCheck] = []
-        for (index, reading) in survey.readings.enumerated()
-        where checks.last?.found.differences.isEmpty != false {
+        for (index, reading) in survey.readings.enumerated() {
             let all = survey.compare(reading.after, at: index, by: rules)
-            checks.append(
-                SurveyCheck(
-                    record: record, survey: survey, rules: rules, reading: reading,
-                    quietRuns: survey.quietRuns(for: reading.after, at: index), all: all,
-                    found: rules.counted(of: all)))
+            let check = SurveyCheck(
+                record: record, survey: survey, rules: rules, reading: reading,
+                quietRuns: survey.quietRuns(for: reading.after, at: index), all: all,
+                found: rules.counted(of: all))
+            checks.append(check)
+            if !check.found.differences.isEmpty { break }
         }
         return checks
     }
 
     var objections: [Objection] {
-        let traces = [survey.history.afterBackup, survey.history.beforeFault, survey.history.afterFault]
-        guard found.differences.isEmpty else {
-            // Without the traces, what the backup or the fault has changed would be blamed on the section.
-            return [
-                timeout(in: traces, besides: "these differ: \(Explanation(found.differences.facts))")
-                    ?? difference
-            ]
-        }
-        let unread: Explanation =
-            "what was read before \(record.event) cannot be read now: \(Explanation(found.unread))"
-        return [
-            found.isIncomplete ? .unproven(.survey, unread) : nil,
-            rules.accountsForDamage ? timeout(in: [survey.before, reading.after] + traces) : nil,
-            found.unseen.isEmpty ? nil : notSeen,
-        ].compactMap(\.self)
+        guard !found.differences.isEmpty else { return doubts }
+        // If a survey during the case timed out, the differences may come from the backup or the fault. The
+        // section must not be blamed for them.
+        let differences: Explanation = "these differ: \(Explanation(found.differences.facts))"
+        return [timeout(in: surveysDuringTheCase, besides: differences) ?? objectionToDifferences]
     }
 
-    private var notSeen: Objection {
+    /// The surveys that show what the backup and the fault have changed.
+    private var surveysDuringTheCase: [LabSurvey] {
+        [survey.history.afterBackup, survey.history.beforeFault, survey.history.afterFault]
+    }
+
+    /// The reasons why the case is unproven although no difference was found.
+    private var doubts: [Objection] {
+        var doubts: [Objection] = []
+        if found.isIncomplete {
+            let unread = Explanation(found.unread)
+            doubts.append(
+                .unproven(.survey, "what was read before \(record.event) cannot be read now: \(unread)"))
+        }
+        let allSurveys = [survey.before, reading.after] + surveysDuringTheCase
+        if rules.accountsForDamage, let timedOut = timeout(in: allSurveys) { doubts.append(timedOut) }
+        if !found.unseen.isEmpty { doubts.append(objectionToUnseenItems) }
+        return doubts
+    }
+
+    /// The objection that some damaged items could not be compared, so it is not known whether they are back.
+    private var objectionToUnseenItems: Objection {
         var objection = Objection.unproven(.notSeen, Explanation(found.unseen.facts))
         objection.listedFacts = objection.explanation.facts.count
         return objection
     }
 
-    private var difference: Objection {
-        let facts = Explanation(
-            record.change == nil ? found.differences.facts : Effect.facts(of: found.differences))
-        var objection = Objection.failed(
-            .survey, facts + Explanation(likelyCauses), withoutOutput: facts,
-            after: found.mayAllPass ? reading.wait : nil)
-        // A lab with `skipRestart` may be known not to survive a boot, and must still be able to fail.
-        if let last = reading.quietRuns.last, let doubt = last.doubt,
-            rules.skipRestart == nil || !last.plan.restarts
-        {
-            objection = .unproven(
-                .survey,
-                facts
-                    + "this may also change without a fault, but the quiet run that would show it has failed: \(doubt)"
-            )
+    /// A failure that lists the differences, or an unproven result if a needed quiet run has failed.
+    private var objectionToDifferences: Objection {
+        let lines = record.change == nil ? found.differences.facts : Effect.facts(of: found.differences)
+        let facts = Explanation(lines)
+        var objection: Objection
+        if let error = errorOfQuietRun {
+            let doubt: Explanation =
+                "this may also change without a fault, but the quiet run that would show it has failed: \(error)"
+            objection = .unproven(.survey, facts + doubt)
+        } else {
+            let wait = found.mayAllPass ? reading.wait : nil
+            objection = .failed(.survey, facts + Explanation(likelyCauses), withoutOutput: facts, after: wait)
         }
         objection.listedFacts = facts.facts.count
         return objection
     }
 
+    /// The error of the last quiet run, which might otherwise have explained the differences.
+    private var errorOfQuietRun: String? {
+        guard let lastRun = reading.quietRuns.last else { return nil }
+        // A lab with `skipRestart` may be known not to survive a reboot. Its case must still be able to fail.
+        if rules.skipRestart != nil, lastRun.plan.restarts { return nil }
+        return lastRun.doubt
+    }
+
+    /// Names the HTTP request in the section that probably caused the differences; empty if there is none.
     private var likelyCauses: [String] {
         let words = "the likely cause is the request at"
         if all.isHarmedByRequests, let request = survey.plainRequests.last {
             return ["\(words) \(request), which may change no more than \(MaskLimit.few) cells"]
         }
-        let requests =
-            survey.otherRequests + (quietRuns.contains(where: \.lacksRequest) ? survey.plainRequests : [])
-        return found.hasOnlyOtherValues
-            ? requests.suffix(1).map { "\(words) \($0), which a quiet run cannot repeat" } : []
+        var unrepeatedRequests = survey.otherRequests
+        if quietRuns.contains(where: \.lacksRequest) { unrepeatedRequests += survey.plainRequests }
+        guard found.hasOnlyOtherValues, let request = unrepeatedRequests.last else { return [] }
+        return ["\(words) \(request), which a quiet run cannot repeat"]
     }
 
+    /// Returns an objection if one of the surveys ran out of time while it read something.
     private func timeout(in surveys: [LabSurvey], besides more: Explanation = Explanation([])) -> Objection? {
-        surveys.flatMap(\.unread).first { $0.isTimeout == true }.map { unread in
-            .unproven(
-                .survey, "a reading ran out of time: \(unread.place): \(unread.what)" + more,
-                next: "run the case again on an idle host")
-        }
+        let allUnread = surveys.flatMap(\.unread)
+        guard let unread = allUnread.first(where: { $0.isTimeout == true }) else { return nil }
+        let words: Explanation = "a reading ran out of time: \(unread.place): \(unread.what)"
+        return .unproven(.survey, words + more, next: "run the case again on an idle host")
     }
 
+    /// Descriptions of the things that the survey did not read.
     private var unread: [String] {
-        found.unread.map(record.shown)
-            + (record.surveysData ? [] : ["all data, since a real backup replaces it"])
+        var descriptions = found.unread.map(record.shown)
+        if !record.surveysData { descriptions.append("all data, since a real backup replaces it") }
+        return descriptions
     }
 
     /// Notes about the items that were not compared in full.
     var limits: [String] {
-        SurveyWords(caseName: record.draft.case, rules: rules, all: all, found: found).notes(
-            unread: unread, isFirst: false)
+        let words = SurveyWords(caseName: record.draft.case, rules: rules, all: all, found: found)
+        return words.notes(unread: unread, isFirst: false)
     }
 
     /// The verdict's `survey`, without the list of the items that the fault damaged.
@@ -110,14 +130,27 @@ struct SurveyCheck {
             declared: found.declared.map(\.words), changesByItself: found.churning,
             onlyCounted: found.onlyCounted, notRead: unread, seconds: survey.seconds)
         part.quietRuns = quietRuns.map { "\($0.id): \($0.plan.words)" }.distinct
-        let counted = rules.areEnforced ? found.differences + found.unseen : []
-        part.warnedItems =
-            counted.isEmpty ? (all.differences + all.unseen + all.tolerated + all.excused).labels : nil
+        part.warnedItems = warnedItems
         part.declaredItems = found.declared.labels
-        let lab = record.isDrill ? survey.before : reading.after
-        let schedules = lab.items(.crontab) + lab.items(.cronJob) + lab.items(.timer)
-        part.scheduledJobs = Dictionary(schedules.map { ($0.label, $0.count ?? 1) }, uniquingKeysWith: +)
+        part.scheduledJobs = scheduledJobs
         return part
+    }
+
+    /// The labels of the items that only cause a warning; nil if any item fails the case or makes it unproven.
+    private var warnedItems: [String]? {
+        let hasFindings = !found.differences.isEmpty || !found.unseen.isEmpty
+        if rules.areEnforced, hasFindings { return nil }
+        return (all.differences + all.unseen + all.tolerated + all.excused).labels
+    }
+
+    /// The number of jobs in each crontab, CronJob and timer, by its label.
+    private var scheduledJobs: [String: Int] {
+        let lab = record.isDrill ? survey.before : reading.after
+        var counts: [String: Int] = [:]
+        for schedule in lab.items(.crontab) + lab.items(.cronJob) + lab.items(.timer) {
+            counts[schedule.label, default: 0] += schedule.count ?? 1
+        }
+        return counts
     }
 
     /// Adds the survey of a recovery to the verdict, including the items that the fault damaged.
@@ -127,10 +160,7 @@ struct SurveyCheck {
             part.account(for: all.accounts.map(Verdict.Survey.Hit.init), notSeen: all.unseen.map(\.words))
         }
         var words = SurveyWords(caseName: verdict.case, rules: rules, all: all, found: found)
-        if rules.areEnforced, record.surveysData, let own = rules.targets, let others = rules.targetsOfOthers
-        {
-            let destruction = Destruction(
-                in: survey.before, history: survey.history, own: own, others: others, comparison: all)
+        if let destruction {
             part.destroyed = destruction.whole
             part.partlyDestroyed = destruction.partial
             words.neverDestroyed = destruction.neverDestroyed
@@ -140,9 +170,18 @@ struct SurveyCheck {
         for note in words.notes(unread: unread, isFirst: isFirst) { verdict.noteOnce(note) }
         for sentence in found.advice where rules.areEnforced { verdict.advise(sentence) }
     }
+
+    /// The data that the fault has destroyed; nil if the case does not compare data or has no known targets.
+    private var destruction: Destruction? {
+        guard rules.areEnforced, record.surveysData else { return nil }
+        guard let own = rules.targets, let others = rules.targetsOfOthers else { return nil }
+        return Destruction(
+            in: survey.before, history: survey.history, own: own, others: others, comparison: all)
+    }
 }
 
 extension [SurveyComparison.ItemFinding] {
+    /// The labels of the first 100 items; nil if there are no findings.
     fileprivate var labels: [String]? { isEmpty ? nil : prefix(100).map(\.item.label) }
 }
 

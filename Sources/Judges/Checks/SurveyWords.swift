@@ -9,7 +9,7 @@ struct SurveyWords {
     let all: SurveyComparison
     /// The part of the comparison that counts under the schema of the case's manifest.
     let found: SurveyComparison
-    /// For each service that has lost data in the case, its data that no drill destroys.
+    /// For each service that lost data in this case, the service's other data, which no drill destroys.
     var neverDestroyed: [String: [String]] = [:]
 
     /// Returns notes about the items that were not compared in full.
@@ -29,46 +29,64 @@ struct SurveyWords {
         guard rules.areEnforced else {
             return found.differences.isEmpty ? [] : [warning(of: found, underSchema: 3)]
         }
-        var warnings = all.outdatedDeclarations.sorted { $0.key < $1.key }.map { server, entries in
+        return warningsOnOutdatedEntries + warningsOnNewestSchema + warningsOnHarmlessLosses
+            + warningsOnUndrilledData
+    }
+
+    /// Warnings about entries of `mayDiffer` that are no longer needed, because the survey can now read their server.
+    private var warningsOnOutdatedEntries: [String] {
+        all.outdatedDeclarations.sorted { $0.key < $1.key }.map { server, entries in
             "In case `\(caseName)`, remove `\(entries.joined(separator: "` and `"))` from `mayDiffer`. "
                 + "The survey can now read `\(server)`, and such an entry can hide the loss of its data."
         }
-        if found.differences.isEmpty,
-            !all.differences.isEmpty || (found.unseen.isEmpty && !all.unseen.isEmpty)
-        {
-            warnings.append(warning(of: all, underSchema: 4))
-        }
-        warnings += sentence(
+    }
+
+    /// A warning if the case would get a worse result under the newest schema; otherwise empty.
+    private var warningsOnNewestSchema: [String] {
+        guard found.differences.isEmpty else { return [] }
+        let wouldFail = !all.differences.isEmpty
+        let wouldBecomeUnproven = found.unseen.isEmpty && !all.unseen.isEmpty
+        return wouldFail || wouldBecomeUnproven ? [warning(of: all, underSchema: 4)] : []
+    }
+
+    /// Warnings about lost logs, caches, short-lived items and modification times.
+    private var warningsOnHarmlessLosses: [String] {
+        let lostCaches = sentence(
             "In case `\(caseName)`, logs, caches or backups are gone", all.tolerated.map(\.words),
             then:
                 "If you need them, restore them, and name their folder under `data`. A pod needs a claim for them."
         )
-        warnings += sentence(
+        let lostShortLivedItems = sentence(
             "In case `\(caseName)`, these were destroyed and did not come back", all.excused.map(\.words),
             then: "That does not fail the case, since they also come and go without a fault.")
-        warnings += sentence(
+        let lostTimes = sentence(
             "In case `\(caseName)`, files came back with new modification times", all.foldersWithNewTimes,
             then: "If a program reads those times, as a mail server does, restore them too.")
-        for (service, places) in neverDestroyed.sorted(by: { $0.key < $1.key }) {
-            warnings += sentence(
-                "No drill destroys this data of \(service)", places,
-                then:
-                    "So it is not known whether the runbook restores it. Add it to the fault of case `\(caseName)`."
-            )
+        return lostCaches + lostShortLivedItems + lostTimes
+    }
+
+    private var warningsOnUndrilledData: [String] {
+        let advice =
+            "So it is not known whether the runbook restores it. Add it to the fault of case `\(caseName)`."
+        return neverDestroyed.sorted { $0.key < $1.key }.flatMap { service, places in
+            sentence("No drill destroys this data of \(service)", places, then: advice)
         }
-        return warnings
     }
 
-    /// A sentence that ends in a list; none if the list is empty.
-    private func sentence(_ words: String, _ list: [String], then more: String? = nil) -> [String] {
-        list.isEmpty
-            ? [] : ["\(words): \(Explanation(list).brief.sentence)." + (more.map { " \($0)" } ?? "")]
+    /// Returns one text of the form `WORDS: LIST. ADVICE`, or no text if the list is empty.
+    private func sentence(_ words: String, _ list: [String], then advice: String? = nil) -> [String] {
+        guard !list.isEmpty else { return [] }
+        let statement = "\(words): \(Explanation(list).brief.sentence)."
+        guard let advice else { return [statement] }
+        return ["\(statement) \(advice)"]
     }
 
-    private func warning(of found: SurveyComparison, underSchema schema: Int) -> String {
-        let (result, findings) =
-            found.differences.isEmpty ? ("be unproven", found.unseen) : ("fail", found.differences)
-        return
-            "With `schema: \(schema)`, case `\(caseName)` would \(result): \(findings.summary). \(found.advice[0])"
+    /// Says which result the case would get under a newer schema, and why.
+    private func warning(of comparison: SurveyComparison, underSchema schema: Int) -> String {
+        let wouldFail = !comparison.differences.isEmpty
+        let result = wouldFail ? "fail" : "be unproven"
+        let findings = wouldFail ? comparison.differences : comparison.unseen
+        let advice = comparison.advice[0]
+        return "With `schema: \(schema)`, case `\(caseName)` would \(result): \(findings.summary). \(advice)"
     }
 }

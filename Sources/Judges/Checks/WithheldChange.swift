@@ -9,56 +9,75 @@ struct WithheldChange {
     let record: CaseRecord
     let effects: [Effect]
 
+    /// Removes any text that could quote a real backup from the verdict, and returns the objections without such text.
     func objections(among all: [Objection], filling verdict: inout Verdict) -> [Objection] {
-        let draft = record.draft
-        let remarks = { (one: Verdict) in (one.notes ?? []).count + (one.warnings ?? []).count }
-        let hidden = remarks(verdict) - remarks(draft)
-        verdict.notes = draft.notes
-        verdict.warnings = draft.warnings
-        verdict.advice = draft.advice
-        if hidden > 0 {
-            verdict.note("Notes and warnings are withheld, since they may quote the backup: \(hidden).")
-        }
-        verdict.checks = verdict.checks?.map { check in
-            let isSafe = draft.checks?.contains(check) == true || check.name == "outage"
-            return isSafe ? check : .init(name: check.name, holds: check.holds, seen: CaseRecord.withheld)
-        }
-        verdict.survey = verdict.survey.map { survey in
-            Verdict.Survey(
-                compared: survey.compared, differences: [], declared: [], changesByItself: [],
-                onlyCounted: [],
-                notRead: [], seconds: survey.seconds)
-        }
+        withholdNotesAndWarnings(in: &verdict)
+        verdict.checks = verdict.checks?.map(withheld(check:))
+        verdict.survey = verdict.survey.map(onlyCounts(of:))
         verdict.change?.effects = effects.map(Verdict.ChangeReport.Effect.init).orderedByKind
         verdict.change?.restoringDrills = [:]
         verdict.change?.databases = nil
-        let failed = (verdict.checks ?? []).filter { !$0.holds }.map { "\($0.name): \($0.seen)" }
-        return all.map { withheld($0, failedChecks: failed) }
+        let failedCheck = verdict.checks?.first { !$0.holds }
+        return all.map { withheld($0, failedCheck: failedCheck) }
     }
 
-    private func withheld(_ objection: Objection, failedChecks: [String]) -> Objection {
-        func facts(_ kind: Effect.Kind, after words: String) -> Explanation? {
-            let own = effects.filter { $0.kind == kind }.prefix(3).map { "\($0.what): \($0.detail)" }
-            return own.isEmpty ? nil : Explanation([words] + own)
+    /// Removes the notes, warnings and advice that the checks have added, and says how many were removed.
+    private func withholdNotesAndWarnings(in verdict: inout Verdict) {
+        func countRemarks(in verdict: Verdict) -> Int {
+            (verdict.notes ?? []).count + (verdict.warnings ?? []).count
         }
-        var plain = objection
-        plain.withoutOutput =
-            switch objection.cause {
-            case .survey: facts(.lost, after: "data is lost")
-            case .notSeen: facts(.notSeen, after: "it is not known whether data is lost")
-            case .check: failedChecks.isEmpty ? nil : Explanation(Array(failedChecks.prefix(1)))
-            case .backup: objection.withoutOutput
-            case .restart: "the change does not survive a boot"
-            case .notApplied, .memoryLimit, .outage: objection.explanation
-            default: nil
-            }
-        // The phase that restores the backup has withheld its own ending.
+        let draft = record.draft
+        let hiddenCount = countRemarks(in: verdict) - countRemarks(in: draft)
+        verdict.notes = draft.notes
+        verdict.warnings = draft.warnings
+        verdict.advice = draft.advice
+        if hiddenCount > 0 {
+            verdict.note("Notes and warnings are withheld, since they may quote the backup: \(hiddenCount).")
+        }
+    }
+
+    /// Hides a check's text, unless the check comes from the draft verdict or only measures the outage.
+    private func withheld(check: Verdict.Check) -> Verdict.Check {
+        let isSafe = record.draft.checks?.contains(check) == true || check.name == "outage"
+        return isSafe ? check : Verdict.Check(name: check.name, holds: check.holds, seen: CaseRecord.withheld)
+    }
+
+    private func onlyCounts(of survey: Verdict.Survey) -> Verdict.Survey {
+        Verdict.Survey(
+            compared: survey.compared, differences: [], declared: [], changesByItself: [], onlyCounted: [],
+            notRead: [], seconds: survey.seconds)
+    }
+
+    private func withheld(_ objection: Objection, failedCheck: Verdict.Check?) -> Objection {
+        // If the restore of the backup has failed, that phase has already removed the output from its reason.
         if let ending = record.ending, ending.cause == .section { return ending }
-        plain = plain.withheld
-        plain.explanation.next =
-            objection.result == .failed
-            ? "Correct the change. To see all output, run `git config \(CaseRecord.outputSetting) true`."
-            : plain.explanation.next
-        return plain
+        var safe = objection
+        safe.withoutOutput = safeExplanation(of: objection, failedCheck: failedCheck)
+        safe = safe.withheld
+        if objection.result == .failed {
+            safe.explanation.next =
+                "Correct the change. To see all output, run `git config \(CaseRecord.outputSetting) true`."
+        }
+        return safe
+    }
+
+    /// Returns an explanation that cannot quote the backup; nil if only a general reason may be shown.
+    private func safeExplanation(of objection: Objection, failedCheck: Verdict.Check?) -> Explanation? {
+        switch objection.cause {
+        case .survey: explanation("data is lost", listing: .lost)
+        case .notSeen: explanation("it is not known whether data is lost", listing: .notSeen)
+        case .check: failedCheck.map { Explanation(["\($0.name): \($0.seen)"]) }
+        case .backup: objection.withoutOutput
+        case .restart: "the change does not survive a boot"
+        case .notApplied, .memoryLimit, .outage: objection.explanation
+        default: nil
+        }
+    }
+
+    /// Returns the headline and the first three effects of one kind; nil if there is no such effect.
+    private func explanation(_ headline: String, listing kind: Effect.Kind) -> Explanation? {
+        let listed = effects.filter { $0.kind == kind }.prefix(3)
+        guard !listed.isEmpty else { return nil }
+        return Explanation([headline] + listed.map { "\($0.what): \($0.detail)" })
     }
 }

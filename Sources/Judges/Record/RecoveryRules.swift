@@ -1,10 +1,10 @@
 package import Surveys
 
-/// The requirements of a manifest's case on a recovery, in addition to the health checks and the ledger.
+/// The conditions that a recovery must meet in one case, in addition to the health checks and the ledger.
 package struct RecoveryRules: Codable, Sendable {
     /// If true, a difference fails the case, and the backup and a restart are tested.
     ///
-    /// If false, it is a warning.
+    /// If false, a difference only causes a warning.
     package var areEnforced: Bool
     /// Whether everything that the fault damaged must be seen to be restored, or be listed in ``mayDiffer``.
     ///
