@@ -1,17 +1,17 @@
 import Evidence
 import Foundation
 
-/// How old the running program is, compared with the sources of the checkout.
+/// Finds out whether the running program is older than the sources in the checkout.
 ///
 /// Evidence names the checkout's commit. If the program was built before an edit, or before another commit was checked
 /// out, that commit is not the code that ran.
 package struct BuildAge {
-    /// What drills are built from, below the checkout.
+    /// The files and folders from which the drills are compiled, relative to the checkout.
     package static let sources = SourceDigest.harness + ["Drills"]
 
     /// The time up to which the program includes edits of its sources; if nil, every source counts as newer.
     ///
-    /// After a build without `make` this is when the program was linked, so an edit during that build goes unnoticed.
+    /// After a build without `make`, this is the time of linking. An edit during such a build is not detected.
     let current: Date?
 
     /// The age of the program that this process runs.
@@ -19,11 +19,12 @@ package struct BuildAge {
 
     init(current: Date?) { self.current = current }
 
-    /// Reads the age of a program from its file and from the marks `begun` and `ended` of `make build` beside it.
+    /// Reads the age of a program from the dates of its file and of two marker files in the same folder.
     ///
-    /// A source may be edited between its compilation and the end of the build, and a build with nothing to link leaves
-    /// the program's date as it was. So the program is as old as the beginning of the build, unless it was linked after
-    /// that build, without `make`.
+    /// `make build` writes the markers `begun` and `ended`. The date of `begun` is used, for two reasons. A
+    /// source may be edited after it was compiled but before the build ends. And a build that has nothing to link
+    /// does not update the program's date. The program's own date is used only if the markers are missing, or if
+    /// it was linked later without `make`.
     init(of program: String?) {
         let linked = program.flatMap(Self.modified)
         let folder = program.map { URL(filePath: $0).deletingLastPathComponent() }
@@ -42,16 +43,17 @@ package struct BuildAge {
         }
     }
 
-    /// The file at a path, or everything below it that is compiled or embedded.
+    /// Returns the path itself for a Swift file, or all compiled and embedded files below a folder.
     private func files(at path: String) -> [String] {
+        if path.hasSuffix(".swift") { return [path] }
         let below = (try? FileManager.default.subpathsOfDirectory(atPath: path)) ?? []
         let compiled = [".swift", ".c", ".h", ".mustache", ".css", ".py", ".sh"]
-        if path.hasSuffix(".swift") { return [path] }
         let names = below.filter { name in compiled.contains { suffix in name.hasSuffix(suffix) } }
         return names.map { "\(path)/\($0)" }
     }
 
     private static func modified(_ path: String) -> Date? {
-        (try? FileManager.default.attributesOfItem(atPath: path))?[.modificationDate] as? Date
+        let attributes = try? FileManager.default.attributesOfItem(atPath: path)
+        return attributes?[.modificationDate] as? Date
     }
 }

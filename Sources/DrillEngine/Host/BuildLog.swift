@@ -5,31 +5,34 @@ import Synchronization
 /// The progress and the error of the last attempt to build a lab on this host.
 package final class BuildLog: Sendable {
     let path: String
-    /// Nil once the attempt is over.
+    /// The lines that this build has logged; nil after the log is closed.
     private let lines = Mutex<[String]?>([])
 
-    /// The log in a cache; the first line that is added replaces the last attempt's.
+    /// Refers to the log in a cache; the log of the previous build stays until the first line is added.
     package init(in cache: Cache) { path = "\(cache.root)/last-build.log" }
 
-    /// What the last attempt has logged; nil if there was none.
+    /// The content of the log file; nil if there is no such file.
     package var text: String? { try? String(contentsOfFile: path, encoding: .utf8) }
 
-    /// Whether this attempt still runs, and has logged nothing.
+    /// Whether the log is still open and has no lines yet.
     var isEmpty: Bool { lines.withLock { $0?.isEmpty == true } }
 
-    /// Adds a line; the log is only an aid, so a failure to write it stops nothing.
+    /// Adds a line; write errors are ignored, because the build does not depend on its log.
     @Sendable func add(_ line: String) {
         lines.withLock { kept in
             guard var lines = kept else { return }
-            // Of the lines that say that a step still runs, the last one is enough.
+            // A slow step repeatedly prints a line such as "… 2 min so far". The next line replaces such a line.
             if lines.last?.hasSuffix(" so far") == true { lines.removeLast() }
-            // The rest of a "so far" line is dropped, because it may end in part of a secret, which cannot be redacted.
-            lines = lines.suffix(2000) + [line.replacing(#/ so far; .*/#, with: " so far")]
+            // The text after "so far" is dropped. It may end in the middle of a secret, which cannot be redacted.
+            let shortened = line.replacing(#/ so far; .*/#, with: " so far")
+            lines = lines.suffix(2000) + [shortened]
             kept = lines
-            try? (lines.joined(separator: "\n") + "\n").write(toFile: path, atomically: true, encoding: .utf8)
+            let content = lines.joined(separator: "\n") + "\n"
+            try? content.write(toFile: path, atomically: true, encoding: .utf8)
         }
     }
 
-    /// Ends the attempt: the builder goes on reporting, but about restores.
+    /// Ignores all further lines, because the builder's later messages are about restores and not about the
+    /// build.
     func close() { lines.withLock { $0 = nil } }
 }

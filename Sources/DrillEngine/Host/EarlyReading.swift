@@ -5,17 +5,18 @@ import Surveys
 struct EarlyReading: Sendable {
     let taken = ContinuousClock.now
     let survey: LabSurvey
+    /// A digest of the profile's settings that decide what a survey reads.
     private let inputs: String
 
-    /// Nil for a lab that is not surveyed.
+    /// Surveys a sandbox; returns nil if its lab does not support surveys.
     init?(of sandbox: Sandbox, profile: any Profile) async throws {
         guard let system = try profile.system(in: sandbox) as? any SurveyedSystem else { return nil }
         inputs = try Self.inputs(of: profile)
         survey = try await system.settledSurvey()
     }
 
-    /// Whether a case would read the same now; the manifest may have been saved since.
-    func holds(for profile: any Profile) -> Bool {
+    /// Whether the survey settings are still the same; the user may have edited the manifest since the survey.
+    func isValid(for profile: any Profile) -> Bool {
         (try? Self.inputs(of: profile)) == inputs
     }
 

@@ -23,9 +23,9 @@ package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendab
         "\(folder)/answers-\(asker.pid).jsonl"
     }
 
-    /// Asks the owner of a lab, and shows each answer to `isLast` until it returns true.
+    /// Sends a question to the process that owns a lab, and returns the first answer that `isLast` accepts.
     ///
-    /// - Throws: `WaitError` if the owner ends instead, or the time is over.
+    /// - Throws: `WaitError` if the owner exits without such an answer, or if the timeout expires.
     package static func send(
         _ question: Question, to lab: SandboxRoll.Entry, within timeout: Duration,
         until isLast: @escaping @Sendable (Answer) -> Bool = { _ in true }
@@ -39,19 +39,26 @@ package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendab
         try save(Stored(asker: asker, question: question), at: file(in: lab.folder))
         let unread = Mutex(Data())
         return try await eventually("\(lab.id) is ready", within: timeout) { () -> Answer? in
-            // Asked before the reading, because the owner may end right after its last answer.
+            // This is checked before the file is read, because the owner may exit right after its last answer.
             let isAlive = lab.record?.owner.isAlive == true
-            let lines = try unread.withLock { unread in
-                unread += try answers.readToEnd() ?? Data()
-                var lines = unread.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-                // What follows the last newline is still being written.
-                unread = lines.removeLast()
-                return lines
+            let lines = try unread.withLock { buffer in
+                try readCompleteLines(from: answers, buffer: &buffer)
             }
-            let last = try lines.map { try JSONDecoder().decode(Answer.self, from: $0) }.first(where: isLast)
+            let newAnswers = try lines.map { line in try JSONDecoder().decode(Answer.self, from: line) }
+            let last = newAnswers.first(where: isLast)
             guard isAlive || last != nil else { throw Hopeless("the command that ran this lab has ended") }
             return last
         }
+    }
+
+    /// Returns the lines that were added to a file since the last call.
+    ///
+    /// The text after the last newline is still being written, so it stays in `buffer` for the next call.
+    private static func readCompleteLines(from file: FileHandle, buffer: inout Data) throws -> [Data] {
+        buffer += try file.readToEnd() ?? Data()
+        var lines = buffer.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        buffer = lines.removeLast()
+        return lines
     }
 
     /// Removes the request that waits in a sandbox's folder, and returns it; nil if there is none.
@@ -65,7 +72,7 @@ package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendab
             answers: FileHandle(fileDescriptor: answers, closeOnDealloc: true))
     }
 
-    /// Sends an answer; it is no error if the asker is gone.
+    /// Sends an answer; errors are ignored, because the process that asked may have exited.
     package func answer(_ answer: Answer) {
         try? answers.write(contentsOf: JSONEncoder().encode(answer) + Data("\n".utf8))
     }

@@ -3,23 +3,27 @@ import Foundation
 import Machines
 
 extension SandboxRoll {
-    /// The purpose that the lease of a `drillctl watch` sandbox names.
+    /// The text that a sandbox of `drillctl watch` has as the purpose in its record.
     package static let watched = "drillctl watch"
 
-    /// The folder of the project in which this process was started; nil outside any.
-    package static let currentProject: String? = (try? Checkout()).map {
-        URL(filePath: $0.path).resolvingSymlinksInPath().path
+    /// The folder of the project in which this process was started; nil if it was started outside a project.
+    package static let currentProject: String? = (try? Checkout()).map { checkout in
+        URL(filePath: checkout.path).resolvingSymlinksInPath().path
     }
 
-    /// This project's sandboxes that stay up until they are ended: those of `drillctl up` and `drillctl watch`, and kept ones.
+    /// The sandboxes of this project that keep running until the user stops them.
+    ///
+    /// They belong to `drillctl up` or `drillctl watch`, or were kept after a failed build.
     package var labs: [Entry] { entries.filter { $0.isLab && $0.isOwned && $0.isOfThisProject } }
 
-    /// The machines that are kept because a bring-up of this profile has failed.
+    /// Returns the sandbox that was kept after a failed build of this profile; nil if there is none.
     package func keptLab(of profile: any Profile) -> Entry? {
         labs.first { $0.keptLab == KeptLab(of: profile) }
     }
 
-    /// As `open(_:)`, for a person who goes in now: a lab that is being built does not become a checkpoint then.
+    /// Finds a sandbox as `open(_:)` does, and records that a person enters it.
+    ///
+    /// If the lab is still being built, it will not be saved as a checkpoint, because the person may change it.
     package func enter(_ id: String?) throws -> (entry: Entry, way: WayIn) {
         let (entry, way) = try open(id)
         guard entry.isBeingBuilt else { return (entry, way) }
@@ -34,14 +38,14 @@ extension SandboxRoll {
 }
 
 extension SandboxRoll.Entry {
-    /// Whether a command that names no sandbox can mean it; a sandbox without a project counts for every project.
+    /// Whether the sandbox belongs to the current project; a sandbox without a project belongs to every project.
     package var isOfThisProject: Bool {
         record?.project == nil || record?.project == SandboxRoll.currentProject
     }
 
-    /// Whether it is the one of `drillctl watch`.
+    /// Whether the sandbox belongs to `drillctl watch`.
     package var isWatched: Bool { record?.purpose == SandboxRoll.watched }
 
-    /// Whether `drillctl down` may end it.
+    /// Whether `drillctl down` may stop this sandbox.
     package var isLab: Bool { isSupervised || isWatched || keptLab != nil }
 }

@@ -9,42 +9,47 @@ public struct SandboxRoll: Sendable {
     public struct Entry: Sendable {
         /// The sandbox's id.
         public let id: String
-        /// Its folder on this host.
+        /// The sandbox's folder on this host.
         public let folder: String
-        /// The record that its owner wrote; nil if there is no readable record.
+        /// The record that the owning process wrote; nil if there is no readable record.
         public let record: LeaseRecord?
-        /// Whether its owner is alive; if not, the next start removes the sandbox.
+        /// Whether the process that owns the sandbox is alive; if not, the next run removes the sandbox.
         public let isOwned: Bool
 
-        /// The names of its machines, sorted.
+        /// The sorted names of the sandbox's machines.
         public var machines: [String] {
             if let machines = record?.machines { return machines.sorted() }
+            // If the record does not list the machines, every folder that contains a VM disk counts as one.
             let shared = RunFolders.shared(in: folder)
             let names = (try? FileManager.default.contentsOfDirectory(atPath: shared)) ?? []
-            return names.filter { (try? SharedPath("\(shared)/\($0)/overlay.qcow2").exists()) == true }
-                .sorted()
+            let namesWithDisk = names.filter { name in
+                let disk = SharedPath("\(shared)/\(name)/overlay.qcow2")
+                return (try? disk.exists()) == true
+            }
+            return namesWithDisk.sorted()
         }
 
-        /// How to get in; nil if its owner is dead or has not opened it to visitors.
+        /// The details needed to enter the sandbox; nil if its owner has exited or does not allow visitors yet.
         public var wayIn: WayIn? { isOwned ? WayIn(folder: folder) : nil }
 
-        /// The file that holds the sandbox; removing it ends the hold.
+        /// The marker file of a kept sandbox; removing this file releases the sandbox.
         public var holdFile: String { "\(folder)/hold" }
 
-        /// Whether it is held: by KEEP=1, because its drill did not pass, or because its bring-up has failed.
+        /// Whether the sandbox is kept for debugging: after a failed build, or with KEEP=1 after a case did not
+        /// pass.
         public var isKept: Bool { FileManager.default.fileExists(atPath: holdFile) }
 
-        /// Whether it is the one of `drillctl up`.
+        /// Whether the sandbox belongs to `drillctl up`.
         public var isSupervised: Bool { record?.purpose == SandboxRoll.supervised }
     }
 
-    /// The purpose that the lease of a `drillctl up` sandbox names.
+    /// The text that a sandbox of `drillctl up` has as the purpose in its record.
     public static let supervised = "drillctl up"
 
-    /// All sandboxes, by id.
+    /// All sandboxes, sorted by id.
     public let entries: [Entry]
 
-    /// Looks into a folder of runs.
+    /// Lists the sandboxes that have a folder in `runs`.
     public init(runs: RunFolders) {
         entries = runs.sandboxes.map { id in
             Entry(
@@ -55,9 +60,9 @@ public struct SandboxRoll: Sendable {
     /// The sandboxes of `drillctl up` whose supervisor is alive.
     public var up: [Entry] { entries.filter { $0.isSupervised && $0.isOwned } }
 
-    /// The sandbox with this id.
+    /// Returns the sandbox with this id.
     ///
-    /// - Throws: ``DrillError`` with the ids that there are.
+    /// - Throws: ``DrillError`` that lists the existing ids, if there is no such sandbox.
     public func entry(_ id: String) throws -> Entry {
         guard let entry = entries.first(where: { $0.id == id }) else {
             let known = entries.isEmpty ? "none exists" : entries.map(\.id).joined(separator: ", ")
@@ -66,31 +71,38 @@ public struct SandboxRoll: Sendable {
         return entry
     }
 
-    /// The sandbox to get into: the one with this id, or without an id the only one of this project that is open.
+    /// Finds a sandbox that a person can enter: the one with this id or, without an id, the only one of this project.
     ///
-    /// - Throws: ``DrillError`` if that one is not open, or if without an id none or several are.
+    /// - Throws: ``DrillError`` if the named sandbox cannot be entered. Without an id, it throws unless exactly one
+    ///   sandbox can be entered.
     public func open(_ id: String?) throws -> (entry: Entry, way: WayIn) {
-        if let id {
-            let entry = try entry(id)
-            guard let way = entry.wayIn else {
-                throw DrillError(
-                    "sandbox \(id) cannot be entered",
-                    lastSeen: entry.isOwned
-                        ? "it is busy: \(entry.record?.purpose ?? "?")" : "the process that owns it has died",
-                    next: entry.isOwned
-                        ? "wait until `drillctl list` shows it as up or held" : "run `drillctl reap`")
-            }
-            return (entry, way)
+        guard let id else { return try onlyOpenSandbox() }
+        let entry = try entry(id)
+        if let way = entry.wayIn { return (entry, way) }
+        let message = "sandbox \(id) cannot be entered"
+        guard entry.isOwned else {
+            throw DrillError(
+                message, lastSeen: "the process that owns it has died", next: "run `drillctl reap`")
         }
-        var open = entries.filter(\.isOfThisProject).compactMap { entry in entry.wayIn.map { (entry, $0) } }
+        throw DrillError(
+            message, lastSeen: "it is busy: \(entry.record?.purpose ?? "?")",
+            next: "wait until `drillctl list` shows it as up or held")
+    }
+
+    private func onlyOpenSandbox() throws -> (entry: Entry, way: WayIn) {
+        var candidates: [(entry: Entry, way: WayIn)] = []
+        for entry in entries where entry.isOfThisProject {
+            if let way = entry.wayIn { candidates.append((entry, way)) }
+        }
         // Prefer a running lab to one that is still being built.
-        if !open.allSatisfy(\.0.isBeingBuilt) { open.removeAll(where: \.0.isBeingBuilt) }
-        guard let only = open.first else {
+        let hasRunningLab = candidates.contains { !$0.entry.isBeingBuilt }
+        if hasRunningLab { candidates.removeAll(where: \.entry.isBeingBuilt) }
+        guard let only = candidates.first else {
             throw DrillError("no lab is up", next: "run `drillctl up`")
         }
-        guard open.count == 1 else {
+        guard candidates.count == 1 else {
             throw DrillError(
-                "several sandboxes are open", lastSeen: open.map(\.0.id).joined(separator: ", "),
+                "several sandboxes are open", lastSeen: candidates.map(\.entry.id).joined(separator: ", "),
                 next: "name one with --sandbox")
         }
         return only

@@ -1,47 +1,81 @@
 import Boundary
 package import Machines
 
-/// A sandbox that is restored before a case needs it, and is discarded if another sandbox waits for room.
+/// Restores a sandbox in advance, so that the next case can start at once.
+///
+/// The spare sandbox is deleted as soon as another sandbox waits for room on this host.
 package actor SpareLab {
-    /// An older one is replaced, since its jobs make it differ more and more from a fresh lab.
+    /// A spare sandbox that a case has taken over.
+    struct Taken {
+        let sandbox: Sandbox
+        /// The latest survey of the sandbox; nil if there is none.
+        let reading: EarlyReading?
+        /// The time since the restore of the sandbox began.
+        let age: Duration
+    }
+
+    /// The age at which a spare is replaced, because its scheduled jobs make it differ from a fresh lab over time.
     private static let lifetime = Duration.seconds(900)
 
+    /// The task that replaces a spare that is too old.
     private var renewing: Task<Void, Never>?
+    /// The task that restores the spare, and has the sandbox as its result.
     private var restoring: Task<Sandbox?, Never>?
-    private var givingWay: Task<Void, Never>?
+    /// The task that checks whether the spare must be deleted or replaced.
+    private var monitoring: Task<Void, Never>?
+    /// The task that surveys the spare again and again.
     private var reading: Task<Void, Never>?
     private var began = ContinuousClock.now
     private var latest: EarlyReading?
-    /// Whether its restore and its first reading are over, so that it takes little of the host.
+    /// Whether the restore and the first survey have ended, so that the spare puts little load on the host.
     package private(set) var isReady = false
 
     package init() {}
 
-    /// Whether one is ready, or is being restored.
+    /// Whether a spare sandbox exists or is being restored.
     package var isThere: Bool { restoring != nil }
 
-    /// Begins to restore one if the host has room, and returns at once.
+    /// Starts to restore a spare sandbox in the background, if the host has room and there is no spare yet.
     package func prepare(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder)
         async
     {
-        guard (try? await builder.obstacle() == nil) == true, restoring == nil else { return }
+        let hostHasRoom = (try? await builder.obstacle() == nil) == true
+        guard hostHasRoom, restoring == nil else { return }
         began = .now
         restoring = Task {
             try? await builder.restore(checkpoint, purpose: "ready for the next saved section")
         }
         reading = Task { await keepReading(profile) }
-        givingWay = Task {
-            while (try? await Task.sleep(for: .seconds(1))) != nil {
-                if (try? await builder.waiting()) != 0, !Task.isCancelled { await discard() }
-                guard .now > began + Self.lifetime, !Task.isCancelled else { continue }
-                // Handing it over cancels this task.
-                renewing = Task {
-                    await handOver()?.value?.close()
-                    if !Task.isCancelled { await prepare(checkpoint, of: profile, by: builder) }
-                }
+        monitoring = Task { await monitor(checkpoint, of: profile, by: builder) }
+    }
+
+    /// Checks the spare every second: deletes it if another sandbox needs the room, and replaces it if it is too old.
+    private func monitor(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder)
+        async
+    {
+        while await sleepUnlessCancelled(for: .seconds(1)) {
+            // If the queue cannot be read, the count is nil, and the spare is deleted too.
+            let waitingSandboxes = try? await builder.waiting()
+            if waitingSandboxes != 0, !Task.isCancelled { await discard() }
+            let isTooOld = ContinuousClock.now > began + Self.lifetime
+            if isTooOld, !Task.isCancelled {
+                // The replacement needs its own task, because `handOver()` cancels the current one.
+                renewing = Task { await renew(checkpoint, of: profile, by: builder) }
                 return
             }
         }
+    }
+
+    private func renew(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder) async
+    {
+        let oldSandbox = await handOver()?.value
+        await oldSandbox?.close()
+        if !Task.isCancelled { await prepare(checkpoint, of: profile, by: builder) }
+    }
+
+    /// Sleeps, and returns false if the task was cancelled.
+    private func sleepUnlessCancelled(for duration: Duration) async -> Bool {
+        (try? await Task.sleep(for: duration)) != nil
     }
 
     /// Repeats the survey, because with an old survey a case would be blamed for changes that the lab made by itself.
@@ -53,7 +87,7 @@ package actor SpareLab {
                 latest = found
                 isReady = true
             }
-        } while (try? await Task.sleep(for: .seconds(30) * sandbox.provider.slowdown)) != nil
+        } while await sleepUnlessCancelled(for: .seconds(30) * sandbox.provider.slowdown)
     }
 
     /// Closes the spare sandbox, or cancels its restore.
@@ -65,9 +99,10 @@ package actor SpareLab {
         await restoring?.value?.close()
     }
 
-    /// The sandbox, which the caller then owns; nil if there is none, or it has stopped.
-    func take() async -> (sandbox: Sandbox, reading: EarlyReading?, age: Duration)? {
-        let found = latest
+    /// Gives the spare sandbox to the caller, who must close it; returns nil if there is none or it has stopped.
+    func take() async -> Taken? {
+        // `handOver()` clears these two properties, so they are copied first.
+        let latestSurvey = latest
         let reading = reading
         guard let restoring = handOver() else { return nil }
         let sandbox = await withTaskCancellationHandler {
@@ -76,13 +111,16 @@ package actor SpareLab {
             restoring.cancel()
         }
         await reading?.value
-        if let sandbox, sandbox.namespace.isOpen { return (sandbox, found, began.duration(to: .now)) }
+        if let sandbox, sandbox.namespace.isOpen {
+            return Taken(sandbox: sandbox, reading: latestSurvey, age: began.duration(to: .now))
+        }
         await sandbox?.close()
         return nil
     }
 
+    /// Stops monitoring and surveying the spare, and returns the task that has its sandbox.
     private func handOver() -> Task<Sandbox?, Never>? {
-        givingWay.take()?.cancel()
+        monitoring.take()?.cancel()
         reading.take()?.cancel()
         latest = nil
         isReady = false

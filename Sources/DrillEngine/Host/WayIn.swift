@@ -2,19 +2,20 @@ import Boundary
 import Foundation
 import Machines
 
-/// How a person gets into a sandbox that another process owns: the operator's side, as noted in its folder.
+/// The details that a person needs to enter a sandbox that another process owns.
 ///
-/// The owner notes it when people may come in. The lab is then being built, healthy (`drillctl up`), held after a
-/// failure, or about to be broken for a person to recover (`drillctl break`).
+/// The owner writes them into the sandbox's folder as soon as people may enter. The lab is then being built,
+/// healthy (`drillctl up`), kept after a failure, or about to be broken for a person to recover (`drillctl
+/// break`).
 public struct WayIn: Sendable, Codable {
     /// The sandbox's machines by name, each with its address.
     public let machines: [String: String]
-    /// The provider that made them.
+    /// The name of the provider that created the machines.
     public let provider: String?
-    /// The host's argument list up to the operator's command: into the namespace, into his private root.
+    /// The start of a command line that runs a program on the operator's side of the sandbox.
     private let door: [String]
 
-    /// Lays out the operator's side of a lab and notes the way to it.
+    /// Sets up the operator's side of a lab, and writes the file that tells other processes how to enter it.
     ///
     /// - Throws: An error of the file system.
     public static func leave(to system: any SystemUnderTest) throws {
@@ -25,7 +26,8 @@ public struct WayIn: Sendable, Codable {
         try JSONEncoder().encode(way).write(to: URL(filePath: file(in: sandbox.folder)), options: .atomic)
     }
 
-    /// The host's argument list for a command of the operator at a terminal of this kind (`TERM`).
+    /// Returns the command line that runs `command` on the operator's side, with `terminal` as the value of
+    /// `TERM`.
     public func command(_ command: [String], terminal: String?) -> [String] {
         door + ["/usr/bin/env", "TERM=\(terminal ?? "dumb")"] + command
     }
@@ -34,7 +36,7 @@ public struct WayIn: Sendable, Codable {
 }
 
 extension WayIn {
-    /// The way into the sandbox of this folder; nil while there is none.
+    /// Reads the details from a sandbox's folder; returns nil if the owner has not written them yet.
     public init?(folder: String) {
         guard let way = saved(WayIn.self, at: Self.file(in: folder)) else { return nil }
         self = way

@@ -6,14 +6,14 @@ import Ledger
 package import Machines
 import Synchronization
 
-/// The clients of one case: a program inside the sandbox's namespace that writes to the stores as their users do.
+/// Controls `ledger-client`, the program that writes to the stores of a sandbox as their real users would.
 ///
-/// It journals each write before it sends it, into `ledger.jsonl` beside the case's own journal and on the same
-/// clock, so that what was acknowledged can be judged again later, without machines.
+/// The program records each write in `ledger.jsonl` before it sends the write. That file is in the same folder as
+/// the case's journal, and uses the same clock. So the writes can be judged again later, without a running lab.
 package final class LedgerClients: Sendable {
-    /// The stores that are written to.
+    /// The names of the stores that the clients write to.
     let stores: [String]
-    /// The journal of the writes.
+    /// The file in which the clients record their writes.
     let journal: URL
     private let namespace: Namespace
     private let process = Mutex<NamespaceProcess?>(nil)
@@ -23,29 +23,31 @@ package final class LedgerClients: Sendable {
     private let plan: LedgerPlan
     private let planName: String
     private let planFile: String
-    /// The numbers of the writes around the first fault of a case that is struck twice.
+    /// The write numbers that are reserved for the first of the two faults in the variant "struck twice".
     private static let firstRound = 800_001..<900_001
 
-    /// Clients of a case; they count time as its own journal does.
+    /// Creates the clients of a case, which measure time from the same start as the case's journal.
     ///
-    /// The writes of a first round are in no evidence, and the second round does not read them back.
+    /// The variant "struck twice" has two rounds. The writes of the first round are not saved as evidence, and
+    /// the second round does not read them back.
     convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: CaseLab.Round)
         throws
     {
+        let isFirstRound = round == .first
+        let journal =
+            isFirstRound
+            ? URL(filePath: sandbox.log("first-writes")) : evidence.folder.appending(path: CaseFiles.ledger)
+        let startOfCase = Monotonic.nanoseconds - UInt64(evidence.journal.elapsed / .nanoseconds(1))
         try self.init(
-            in: sandbox,
-            journal: round == .first
-                ? URL(filePath: sandbox.log("first-writes"))
-                : evidence.folder.appending(path: CaseFiles.ledger),
-            epoch: Monotonic.nanoseconds - UInt64(evidence.journal.elapsed / .nanoseconds(1)), stores: stores,
-            first: round == .first ? Self.firstRound.lowerBound : 1,
+            in: sandbox, journal: journal, epoch: startOfCase, stores: stores,
+            first: isFirstRound ? Self.firstRound.lowerBound : 1,
             earlier: round == .second ? Self.firstRound : nil)
     }
 
     /// Writes the program's plan into the sandbox; nothing is started yet.
     ///
     /// - Parameters:
-    ///   - epoch: The moment from which times are counted, on the clock that the program reads.
+    ///   - epoch: The moment from which the program counts time, in nanoseconds of the monotonic clock.
     ///   - first: The number of the first write.
     ///   - earlier: The numbers of writes that are not read back.
     package init(
@@ -77,18 +79,25 @@ package final class LedgerClients: Sendable {
         guard !stores.isEmpty else { return try Data().write(to: journal) }
         let client = try await client("write")
         process.withLock { $0 = client }
-        try await everyStore(stores, "has acknowledged a write", client) { !$0.acknowledged.isEmpty }
+        try await waitUntilEach(of: stores, "has acknowledged a write", writer: client) { history in
+            !history.acknowledged.isEmpty
+        }
     }
 
-    /// Has each store take writes that are in no case's ledger, so nothing may be read back after them.
+    /// Writes to every store while `work` runs, without recording the writes in the ledger of any case.
     ///
-    /// - Parameter turn: Each call for one lab needs another number, since a store may refuse a write twice.
+    /// No case may read its writes back from this lab afterwards, because its ledger would not know these writes.
+    ///
+    /// - Parameter turn: A number that must differ for each call on the same lab. It selects the numbers of the
+    ///   writes, because a store may refuse the same write twice.
     static func write(
         to system: any SystemUnderTest, turn: Int = 0, during work: () async throws -> Void = {}
     ) async throws {
+        let journal = URL(filePath: system.sandbox.log("further-writes-\(turn)"))
+        let firstNumber = firstRound.upperBound + 4_000 * turn
         let clients = try LedgerClients(
-            in: system.sandbox, journal: URL(filePath: system.sandbox.log("further-writes-\(turn)")),
-            epoch: Monotonic.nanoseconds, stores: system.stores, first: firstRound.upperBound + 4_000 * turn)
+            in: system.sandbox, journal: journal, epoch: Monotonic.nanoseconds, stores: system.stores,
+            first: firstNumber)
         do {
             try await clients.begin()
             try await work()
@@ -104,52 +113,51 @@ package final class LedgerClients: Sendable {
         try SharedPath("\(planFile).prompt").replace(with: Array("\(moment)".utf8))
     }
 
-    /// Waits until each store has taken a write that was sent after the fault was confirmed, or has shown that it cannot.
+    /// Waits until each store has accepted a write after the fault, or has shown that it cannot accept one.
     ///
-    /// Otherwise chance would decide whether there is a write for a restore to discard.
+    /// Without this wait, it would depend on chance whether there is a new write that a restore could lose.
+    ///
+    /// - Parameters:
+    ///   - injected: The time at which the fault was injected, in seconds since the start of the case.
+    ///   - confirmed: The time at which the fault was confirmed. Only a write that was sent later counts.
+    ///   - now: Returns the current time on the same clock.
     func tryEveryStore(
         broken injected: Double, since confirmed: Double, now: @escaping @Sendable () -> Double
     ) async throws {
         do {
-            try await everyStore(stores, "has been tried", process.withLock(\.self)) { history in
-                let acknowledged = history.writes.filter { write in write.outcome == .acknowledged }
-                let slowest = acknowledged.map { write in write.ended - write.sent }.max()
-                // A write that takes far longer than all earlier writes shows that the store hangs.
-                if let open = history.writes.last, open.answered == nil,
-                    now() - open.sent > 2 + 3 * (slowest ?? 0)
-                {
-                    return true
-                }
-                let answered = history.writes.filter { $0.answered != nil && $0.ended >= injected }
-                guard let last = answered.last, last.sent >= confirmed else { return false }
-                // One write may fail only because its connection is from before the fault.
-                return last.outcome == .acknowledged || answered.count { $0.outcome != .acknowledged } > 1
+            let writer = process.withLock(\.self)
+            try await waitUntilEach(of: stores, "has been tried", writer: writer) { history in
+                history.showsHangingWrite(now: now)
+                    || history.showsEffectOfFault(injected: injected, confirmed: confirmed)
             }
         } catch is WaitError {
-            // A store that is written to so seldom must not hold the recovery up.
+            // The timeout is ignored, because a store that gets very few writes must not delay the recovery.
         }
     }
 
     /// Waits until stores acknowledge writes again.
     ///
-    /// Each must have acknowledged a write that was sent after `moment`, and the last write that it answered.
+    /// Each store must have acknowledged a write that was sent after `moment`. Its latest answer must also be an
+    /// acknowledgement.
     ///
     /// - Parameters:
     ///   - moment: Seconds since the start of the case.
     ///   - chosen: The stores to wait for; nil for all.
     func getThrough(since moment: Double, to chosen: Set<String>? = nil) async throws {
         try prompt(since: moment)
-        let asked = chosen.map { chosen in stores.filter(chosen.contains) }
-        try await everyStore(asked ?? stores, "acknowledges again", process.withLock(\.self)) { history in
-            history.writes.contains { $0.sent >= moment && $0.outcome == .acknowledged }
-                && history.writes.last { $0.answered != nil }?.outcome == .acknowledged
+        var awaited = stores
+        if let chosen { awaited = stores.filter(chosen.contains) }
+        let writer = process.withLock(\.self)
+        try await waitUntilEach(of: awaited, "acknowledges again", writer: writer) { history in
+            history.acceptsWrites(since: moment)
         }
     }
 
     /// Ends the writing, and lets the clients finish the writes in progress.
     ///
-    /// A git push may take two times the store's timeout, or four times (120 s) if it clones first. One such push may be
-    /// in progress, and another may begin just before the end of the plan's `lastTries`.
+    /// The clients get 270 s for this, because git is slow. A push may take twice the store's timeout, or four times
+    /// (120 s) if it must clone first. One such push may be in progress. A second one may begin just before the end of
+    /// the plan's `lastTries`, the period in which the clients retry a failed write.
     ///
     /// - Throws: ``DrillEnding`` if the clients had ended before, perhaps in the middle of a write.
     package func end() async throws {
@@ -160,25 +168,28 @@ package final class LedgerClients: Sendable {
         await client.terminate(grace: .seconds(270))
     }
 
-    /// Stops the clients in a lab that may still be broken, and reads back; returns whether any store could be read.
+    /// Stops the clients and reads the writes back from a lab that may still be broken.
+    ///
+    /// - Returns: Whether at least one store could be read.
     func readBackBrokenLab() async -> Bool {
         guard !Task.isCancelled, !OpenSandboxes.areClosing else { return false }
-        // Long enough for a store that works to answer the write in progress.
+        // This short time is enough for a working store to answer the write in progress.
         await process.withLock { $0.take() }?.terminate(grace: timeout / 15)
         do {
             try shortenReadings()
             try await readBack()
-            return try LedgerJournal(contentsOf: journal.path).accounts().contains {
-                $0.judgement.unread == nil
-            }
+            let accounts = try LedgerJournal(contentsOf: journal.path).accounts()
+            return accounts.contains { account in account.judgement.unread == nil }
         } catch {
             return false
         }
     }
 
-    /// Removes the lab's output from the journal after the clients have ended, because it may quote a real backup.
+    /// Removes the lab's output from the journal after the clients have ended, because it may quote a real
+    /// backup.
     ///
-    /// What the clients wrote themselves stays, so that the ledger can be judged again with the same result.
+    /// The data that the clients wrote themselves is kept, so that the ledger can be judged again with the same
+    /// result.
     func withholdOutput() throws {
         guard let data = FileManager.default.contents(atPath: journal.path) else { return }
         var kept = Data()
@@ -187,23 +198,25 @@ package final class LedgerClients: Sendable {
             guard var line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
             prefix = line.prefix ?? prefix
             if line.event != .began, line.detail != nil { line.detail = CaseRecord.withheld }
-            line.content = line.content.map { content in
-                let written = LedgerContent.of(
+            if let content = line.content {
+                let ownContent = LedgerContent.of(
                     store: line.store ?? "", prefix: prefix, number: line.number ?? 0)
-                return content == written ? content : CaseRecord.withheld
+                if content != ownContent { line.content = CaseRecord.withheld }
             }
             kept += try line.encoded()
         }
         try kept.write(to: journal)
     }
 
-    /// Gives a store that takes no writes little time to be read, since it will hardly answer.
+    /// Shortens the read timeout of each store whose last write failed, because such a store will probably not
+    /// answer.
     private func shortenReadings() throws {
         let stores = try LedgerJournal(contentsOf: journal.path).stores
         var plan = plan
         plan.clients = plan.clients?.map { client in
             var client = client
-            if stores[client.name]?.history.writes.last?.outcome != .acknowledged { client.readTimeout /= 5 }
+            let lastWrite = stores[client.name]?.history.writes.last
+            if lastWrite?.outcome != .acknowledged { client.readTimeout /= 5 }
             return client
         }
         try SharedPath(planFile).replace(with: plan.encoded())
@@ -216,26 +229,25 @@ package final class LedgerClients: Sendable {
         await process.withLock { $0.take() }?.kill()
     }
 
-    /// Reads everything back from every store into the journal.
+    /// Reads all writes back from every store, and records the results in the journal.
     func readBack() async throws {
-        let written = try LedgerJournal(contentsOf: journal.path).stores.values
-            .reduce(0) { $0 + $1.history.writes.count }
+        let recordedStores = try LedgerJournal(contentsOf: journal.path).stores.values
+        let writeCount = recordedStores.map(\.history.writes.count).reduce(0, +)
+        // Some stores can only be read one write at a time, which takes 0.1 s each on a slow host.
+        let readTimeout = Duration.seconds(150) + .milliseconds(300 * writeCount)
         let reader = try await client("read")
         do {
-            // Some stores can only be read one write at a time, which takes 0.1 s each on a slow host.
-            try await eventually(
-                "every store is read back", within: .seconds(150) + .milliseconds(300 * written)
-            ) {
-                reader.exit.map { _ in () }
+            try await eventually("every store is read back", within: readTimeout) { () -> Void? in
+                reader.exit == nil ? nil : ()
             }
         } catch {
-            // The evidence chain gets the journal's digest with the verdict: nothing may be written to the file after
-            // that.
+            // The reader must not write any more, because the journal's digest will be recorded with the verdict.
             await reader.kill()
             throw error
         }
     }
 
+    /// Starts `ledger-client` in the sandbox; `verb` is "write" or "read".
     private func client(_ verb: String) async throws -> NamespaceProcess {
         // A cancelled task would still start the client, which might write to the journal after its digest was taken.
         try Task.checkCancellation()
@@ -244,32 +256,74 @@ package final class LedgerClients: Sendable {
             environment: environment, log: journal.path)
     }
 
-    private func everyStore(
-        _ stores: [String], _ what: String, _ client: NamespaceProcess?,
-        _ isSo: @escaping @Sendable (WriteHistory) -> Bool
+    /// Waits until the recorded writes of each store meet a condition.
+    ///
+    /// - Parameters:
+    ///   - goal: The condition in words for the error message, such as "has acknowledged a write".
+    ///   - writer: The process that writes to the stores. If it exits, the case is unproven.
+    private func waitUntilEach(
+        of stores: [String], _ goal: String, writer: NamespaceProcess?,
+        condition: @escaping @Sendable (WriteHistory) -> Bool
     ) async throws {
         let journal = journal
+        let description = "each of \(stores.joined(separator: ", ")) \(goal)"
         do {
-            try await eventually(
-                "each of \(stores.joined(separator: ", ")) \(what)", within: timeout,
-                every: .milliseconds(150)
-            ) {
-                let found: LedgerJournal
-                do {
-                    found = try LedgerJournal(contentsOf: journal.path)
-                } catch let error as LedgerError where error.line != nil {
-                    throw Hopeless("\(error)")
+            try await eventually(description, within: timeout, every: .milliseconds(150)) {
+                let ledger = try Self.read(journal, writtenBy: writer)
+                let waiting = stores.filter { name in
+                    !condition(ledger.stores[name]?.history ?? WriteHistory())
                 }
-                if let exit = client?.exit {
-                    throw Hopeless("ledger-client exited with \(exit): \(found.notes.last ?? "no message")")
+                let reasons = waiting.map { name in
+                    "\(name) (\(ledger.stores[name]?.lastError ?? "no answer yet"))"
                 }
-                let waiting = stores.filter { !isSo(found.stores[$0]?.history ?? WriteHistory()) }
-                let words = waiting.map { "\($0) (\(found.stores[$0]?.lastError ?? "no answer yet"))" }
-                guard waiting.isEmpty else { throw NotYet("not yet: \(words.joined(separator: ", "))") }
+                guard waiting.isEmpty else { throw NotYet("not yet: \(reasons.joined(separator: ", "))") }
             }
-        } catch let error as WaitError where error.hopeless || client?.exit != nil {
-            // The client failed, which says nothing about the lab.
+        } catch let error as WaitError where error.hopeless || writer?.exit != nil {
+            // The case is unproven, because a failure of the client says nothing about the lab.
             throw DrillEnding.unproven("\(error)")
         }
+    }
+
+    /// Reads the journal while the clients write to it.
+    ///
+    /// - Throws: `Hopeless` if a line is invalid or the writer has exited, because more waiting would not help.
+    private static func read(_ journal: URL, writtenBy writer: NamespaceProcess?) throws -> LedgerJournal {
+        let ledger: LedgerJournal
+        do {
+            ledger = try LedgerJournal(contentsOf: journal.path)
+        } catch let error as LedgerError where error.line != nil {
+            throw Hopeless("\(error)")
+        }
+        if let exit = writer?.exit {
+            throw Hopeless("ledger-client exited with \(exit): \(ledger.notes.last ?? "no message")")
+        }
+        return ledger
+    }
+}
+
+extension WriteHistory {
+    /// Whether the last write has waited for an answer much longer than any acknowledged write took.
+    fileprivate func showsHangingWrite(now: () -> Double) -> Bool {
+        guard let last = writes.last, last.answered == nil else { return false }
+        let acknowledgedWrites = writes.filter { $0.outcome == .acknowledged }
+        let slowest = acknowledgedWrites.map { write in write.ended - write.sent }.max() ?? 0
+        return now() - last.sent > 2 + 3 * slowest
+    }
+
+    /// Whether the answers since the fault show clearly that the store accepts writes, or that it does not.
+    fileprivate func showsEffectOfFault(injected: Double, confirmed: Double) -> Bool {
+        let answered = writes.filter { write in write.answered != nil && write.ended >= injected }
+        guard let last = answered.last, last.sent >= confirmed else { return false }
+        if last.outcome == .acknowledged { return true }
+        // One failure is not enough, because that write may have used a connection from before the fault.
+        let failureCount = answered.count { $0.outcome != .acknowledged }
+        return failureCount > 1
+    }
+
+    /// Whether the store has acknowledged a write that was sent after `moment`, and also its last answered write.
+    fileprivate func acceptsWrites(since moment: Double) -> Bool {
+        let hasNewWrite = writes.contains { write in write.sent >= moment && write.outcome == .acknowledged }
+        let lastAnswered = writes.last { $0.answered != nil }
+        return hasNewWrite && lastAnswered?.outcome == .acknowledged
     }
 }

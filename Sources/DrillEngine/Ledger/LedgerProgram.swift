@@ -2,23 +2,24 @@ import Boundary
 import DrillManifest
 import Foundation
 
-/// The program that writes to the stores for the ledger, and reads them back.
+/// Locates `ledger-client`, the program that writes test data to the stores and reads it back.
 ///
-/// It runs inside a sandbox, beside the machines, and is built next to the harness itself.
+/// The program runs inside a sandbox, but not on one of its machines. It is built into the same folder as
+/// `drillctl`.
 package enum LedgerProgram {
     private static let name = "ledger-client"
     private static let file = HostFiles.built(name)
-    /// Its path inside a sandbox's namespace.
+    /// The program's path inside a sandbox.
     static let inside = "/harness/\(name)"
 
-    /// Its path inside, with its file on this host; empty if it has not been built.
+    /// Maps the program's path inside a sandbox to its file on this host; empty if it has not been built.
     package static var built: [String: String] {
         FileManager.default.isExecutableFile(atPath: file) ? [inside: file] : [:]
     }
 
-    /// Checks that it has been built.
+    /// Checks that the program has been built.
     ///
-    /// - Throws: ``DrillError`` if it has not.
+    /// - Throws: ``DrillError`` if the program is missing.
     static func need() throws {
         guard built.isEmpty else { return }
         throw DrillError(

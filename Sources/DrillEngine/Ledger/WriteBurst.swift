@@ -3,7 +3,7 @@ package import Machines
 
 /// A period in which the ledger's clients write as fast as each store answers, so that a write is always in progress.
 package struct WriteBurst {
-    /// The file in the sandbox's shared folder; while it exists, the clients write that fast.
+    /// The name of a marker file in the sandbox's shared folder; the clients write at full speed while it exists.
     static let file = "write-burst"
     private let path: SharedPath
 

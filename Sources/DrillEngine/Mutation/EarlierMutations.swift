@@ -1,38 +1,43 @@
 import Evidence
 import Foundation
 
-/// The verdicts of earlier mutation runs in the same lab, which a run that was stopped goes on from.
+/// The verdicts of earlier mutation runs of the same lab, with which an interrupted run can resume.
 struct EarlierMutations: Sendable {
-    /// The newest run's first.
+    /// The verdicts, with those of the newest run first.
     private var verdicts: [Verdict] = []
 
-    /// None.
+    /// Creates an empty list, so that every mutation is run.
     init() {}
 
-    /// Reads the runs of a store that had the same files, checkpoint and harness.
+    /// Reads the verdicts of all runs in a store that used the same files, checkpoint and program.
     init(in store: EvidenceStore, madeWith digests: Digests) {
-        func lab(_ digests: Digests) -> [String?] {
-            [digests.plays, digests.runbookFiles, digests.checkpoint, digests.harness]
-        }
-        for name in ((try? store.runs()) ?? []).sorted(by: >) {
+        let runNames = (try? store.runs()) ?? []
+        for name in runNames.sorted(by: >) {
             let folder = store.root.appending(path: name)
-            guard let record = try? RunRecord(run: folder), lab(record.digests) == lab(digests) else {
-                continue
-            }
-            verdicts += ((try? VerdictList(run: folder).verdicts) ?? []).filter { !$0.isCutOff }
+            guard let record = try? RunRecord(run: folder), Self.isSameLab(record.digests, digests),
+                let list = try? VerdictList(run: folder)
+            else { continue }
+            verdicts += list.verdicts.filter { !$0.isCutOff }
         }
     }
 
-    /// The verdict that a mutation has got already; nil if it has to be drilled.
+    /// Returns the verdict that an earlier run gave this alteration; nil if it must be run now.
     ///
-    /// - Parameter begun: The verdict with which it would begin, which says what it is made with.
+    /// - Parameter begun: A blank verdict of the planned run. It identifies the case, the mutation and the section.
     func verdict(of alteration: some Alteration, like begun: Verdict) -> Verdict? {
-        func subject(_ verdict: Verdict) -> [String?] {
-            [
-                verdict.drill, verdict.case, verdict.mutation, verdict.section?.sha256, verdict.mapRowSHA256,
-                verdict.drillSHA256,
-            ]
-        }
-        return verdicts.first { subject($0) == subject(begun) && alteration.isAnswered(by: $0) }
+        verdicts.first { earlier in Self.isSameTest(earlier, begun) && alteration.isAnswered(by: earlier) }
+    }
+
+    private static func isSameLab(_ left: Digests, _ right: Digests) -> Bool {
+        left.plays == right.plays && left.runbookFiles == right.runbookFiles
+            && left.checkpoint == right.checkpoint && left.harness == right.harness
+    }
+
+    private static func isSameTest(_ left: Verdict, _ right: Verdict) -> Bool {
+        let hasSameNames =
+            left.drill == right.drill && left.case == right.case && left.mutation == right.mutation
+        let hasSameSection = left.section?.sha256 == right.section?.sha256
+        let hasSameSettings = left.mapRowSHA256 == right.mapRowSHA256 && left.drillSHA256 == right.drillSHA256
+        return hasSameNames && hasSameSection && hasSameSettings
     }
 }

@@ -2,23 +2,41 @@ import Evidence
 import Judges
 import Runbooks
 
-/// A line of a manifest that exempts a case from a check; as an alteration, the exemption is removed.
+/// A setting in a manifest that exempts a case from a check.
+///
+/// To find out whether the setting is needed, the case is run without it. So applying an `Exemption` as an
+/// ``Alteration`` removes the setting.
 enum Exemption: Hashable {
+    /// Two runs whose verdicts are compared to see whether an exemption is needed.
+    struct Trial {
+        /// The case to run without the exemption.
+        let without: DrillCase
+        /// The case that must pass with the manifest unchanged.
+        let asWritten: DrillCase
+    }
+
+    /// The step at this line of the runbook is not repeated when the operator starts over.
     case once(line: Int)
+    /// The recovery may change this item of the survey.
     case mayDiffer(String, ofCase: String)
-    /// If `ofCase` is nil, the exemption applies to the whole drill.
+    /// A bad-night variant is not run; if `ofCase` is nil, this applies to the whole drill.
     case skipBadNight(NightVariant.Kind, ofCase: String?)
+    /// The lab does not have to survive a reboot after the recovery.
     case skipRestart
 
     /// All exemptions that apply to a case.
     static func all(of one: DrillCase, following section: Section) -> Set<Exemption> {
-        var all = Set(section.steps.compactMap(\.once).map { once(line: $0.line) })
+        var all: Set<Exemption> = []
+        for rule in section.steps.compactMap(\.once) { all.insert(.once(line: rule.line)) }
         for entry in one.mayDiffer { all.insert(.mayDiffer(entry, ofCase: one.name)) }
-        for (kind, _) in one.night?.exemptions ?? [:] {
-            all.insert(
-                .skipBadNight(kind, ofCase: one.night?.ownExemptions.contains(kind) == true ? one.name : nil))
+        if let night = one.night {
+            for kind in night.exemptions.keys {
+                let isSetOnCase = night.ownExemptions.contains(kind)
+                all.insert(.skipBadNight(kind, ofCase: isSetOnCase ? one.name : nil))
+            }
         }
-        return one.skipRestart == nil ? all : all.union([.skipRestart])
+        if one.skipRestart != nil { all.insert(.skipRestart) }
+        return all
     }
 
     var name: String {
@@ -30,34 +48,43 @@ enum Exemption: Hashable {
         }
     }
 
-    /// The runs of a case that may need it, each with the run that must pass as written.
-    func trials(of one: DrillCase) -> [(without: DrillCase, asWritten: DrillCase)] {
+    /// Returns the trials that can show whether a case, or one of its variants, needs this exemption.
+    func trials(of one: DrillCase) -> [Trial] {
         let variants = one.variants.filter { $0.variant?.obstacle == nil }
-        return switch self {
-        case .once: variants.filter { $0.variant?.kind == .startedOver }.map { ($0, $0) }
-        case .mayDiffer: ([one] + variants).map { ($0, $0) }
+        switch self {
+        case .once:
+            let startedOver = variants.filter { $0.variant?.kind == .startedOver }
+            return startedOver.map { Trial(without: $0, asWritten: $0) }
+        case .mayDiffer:
+            return ([one] + variants).map { Trial(without: $0, asWritten: $0) }
         case .skipBadNight(let kind, _):
-            one.night?.obstacles[kind] == nil ? [(one.with(NightVariant(kind, of: one.name)), one)] : []
-        case .skipRestart: [(one, one)]
+            guard one.night?.obstacles[kind] == nil else { return [] }
+            let skippedVariant = one.with(NightVariant(kind, of: one.name))
+            return [Trial(without: skippedVariant, asWritten: one)]
+        case .skipRestart:
+            return [Trial(without: one, asWritten: one)]
         }
     }
 
     /// Explains why the run without this exemption is worse than the run with it; nil if it is not worse.
     ///
-    /// Under an older schema, it may only prevent a warning. Other warnings come and go by chance, and do not count.
+    /// Under an older schema, a `mayDiffer` entry may only prevent a warning about its item, so that warning counts
+    /// as worse. Other warnings appear by chance, and do not count.
     func need(in verdict: Verdict, asWritten: Verdict) -> String? {
         guard asWritten.result == .passed, isAnswered(by: verdict) else { return nil }
         guard verdict.result == .passed else { return verdict.reason }
         guard case .mayDiffer = self else { return nil }
         let declared = asWritten.survey?.declaredItems ?? []
-        return verdict.survey?.warnedItems?.first(where: declared.contains).map { item in
-            "the case warns of `\(item)`"
-        }
+        let warned = verdict.survey?.warnedItems ?? []
+        guard let item = warned.first(where: declared.contains) else { return nil }
+        return "the case warns of `\(item)`"
     }
 }
 
 extension Exemption: Alteration {
-    /// An exemption may be all that keeps a case from being unproven.
+    /// Whether a verdict shows if the exemption is needed.
+    ///
+    /// An unproven verdict shows this too, if its cause is one that the exemption would have prevented.
     func isAnswered(by verdict: Verdict) -> Bool {
         let causes: [Verdict.Cause?] =
             switch self {

@@ -3,15 +3,17 @@ public import Runbooks
 
 /// A change to one run of a case: a mutation, or the removal of an exemption.
 protocol Alteration: Sendable {
+    /// Changes the plan of the case, for example by removing a step.
     func apply(to plan: inout DrillPlan)
+    /// Returns the changed scenario of the case, for example without its fault.
     func applied(to scenario: Scenario) -> Scenario
-    /// Whether a verdict answers the question, so that another run would show no more.
+    /// Whether a verdict shows the effect of this change, so that the case need not be run again.
     func isAnswered(by verdict: Verdict) -> Bool
 }
 
 /// One change to a drill, made to see whether the drill notices it.
 public enum Mutation: Sendable, Hashable {
-    /// Nothing is changed. Unless this passes, the others show nothing.
+    /// Nothing is changed; the other mutations are meaningful only if this run passes.
     case none
     /// The section has no steps, so the lab should stay broken.
     case emptySection
@@ -20,7 +22,7 @@ public enum Mutation: Sendable, Hashable {
     /// One step is left out.
     case without(Step)
 
-    /// Its name in verdicts and tables.
+    /// The name of the mutation in verdicts and tables.
     public var name: String {
         switch self {
         case .none: "as written"
@@ -33,9 +35,12 @@ public enum Mutation: Sendable, Hashable {
 
 extension Mutation: Alteration {
     func isAnswered(by verdict: Verdict) -> Bool {
-        verdict.result != .unproven || self == .faultOff && verdict.cause == .notConfirmed
+        if verdict.result != .unproven { return true }
+        // Without its fault, a case is expected to be unproven, because the fault cannot be confirmed.
+        return self == .faultOff && verdict.cause == .notConfirmed
     }
 
+    /// Names the mutation in the plan, and removes the steps that it leaves out.
     func apply(to plan: inout DrillPlan) {
         plan.mutation = name
         switch self {
@@ -48,7 +53,8 @@ extension Mutation: Alteration {
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
         if self == .faultOff { scenario.fault = scenario.fault.switchedOff }
-        // An empty section prints nothing, and would fail for that alone in a lab that has healed by itself.
+        // An empty section cannot print the required notice about lost data. That alone would fail the case, and
+        // hide that the lab has healed by itself.
         if self == .emptySection { scenario.lossNotice = nil }
         return scenario
     }

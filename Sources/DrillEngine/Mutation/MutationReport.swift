@@ -3,7 +3,7 @@ import Runbooks
 
 /// The results of the mutations of one drill.
 public struct MutationReport: Sendable, Encodable {
-    /// A mutation whose verdict is known beforehand, in one case.
+    /// The result of one case with a mutation whose correct verdict is known in advance.
     public struct Control: Sendable, Encodable {
         /// The case.
         public let `case`: String
@@ -11,7 +11,7 @@ public struct MutationReport: Sendable, Encodable {
         public let mutation: String
         /// The verdict.
         public let verdict: String
-        /// Whether a sound drill gives that verdict.
+        /// Whether this is the verdict that a correct drill should give.
         public let asExpected: Bool
         /// The verdict's reason.
         public let reason: String
@@ -35,56 +35,60 @@ public struct MutationReport: Sendable, Encodable {
     public struct StepResult: Sendable, Encodable {
         /// Whether the recovery needs a step.
         public enum Finding: String, Sendable, Encodable {
-            /// A case fails without it.
+            /// At least one case fails without the step.
             case needed
-            /// Every case passes without it, and its commands change nothing.
+            /// Every case passes without the step, and its commands only read.
             case onlyLooks = "only looks"
-            /// Every case passes without it.
+            /// Every case passes without the step.
             case notNeeded = "not needed"
-            /// No case fails without it, but one was unproven.
+            /// No case fails without the step, but at least one is unproven.
             case unproven
         }
 
         /// The step's line in the runbook.
         public let line: Int
-        /// Its text.
+        /// The text of the step.
         public let step: String
         /// Whether the recovery needs this step.
         public let finding: Finding
-        /// The case that failed without it, or was unproven.
+        /// The case that failed or was unproven without the step; nil if all cases passed.
         public let `case`: String?
-        /// That verdict's reason.
+        /// The reason in the verdict of that case.
         public let reason: String?
 
         init(_ step: Step, without verdicts: [Verdict]) {
-            let telling = verdicts.first { $0.result == .failed } ?? verdicts.first { $0.result == .unproven }
+            let failed = verdicts.first { $0.result == .failed }
+            let unproven = verdicts.first { $0.result == .unproven }
+            let decisive = failed ?? unproven
             line = step.position
             self.step = step.item
-            self.case = telling?.case
-            reason = telling?.reason
-            finding =
-                switch telling?.result {
-                case .failed: .needed
-                case .unproven: .unproven
-                default:
-                    step.block.map { ReadOnlyCommands.only(in: $0.script) } == true ? .onlyLooks : .notNeeded
-                }
+            self.case = decisive?.case
+            reason = decisive?.reason
+            if failed != nil {
+                finding = .needed
+            } else if unproven != nil {
+                finding = .unproven
+            } else if let block = step.block, ReadOnlyCommands.only(in: block.script) {
+                finding = .onlyLooks
+            } else {
+                finding = .notNeeded
+            }
         }
     }
 
     /// The result of the drill without one exemption.
     package struct ExemptionResult: Sendable, Encodable {
         package let exemption: String
-        /// The cases that it holds for.
+        /// The names of the cases that the exemption applies to.
         package let cases: [String]
         package var finding = StepResult.Finding.notNeeded
-        /// What happened without it, unless it is not needed.
+        /// The reason why the exemption is needed or unproven; nil if it is not needed.
         package var reason: String?
     }
 
     /// The drill.
     public let drill: String
-    /// The drill as written, with an empty section and without its fault.
+    /// The results of the drill as written, with an empty section, and without its fault.
     public var controls: [Control] = []
     /// The steps, in the runbook's order.
     public var steps: [StepResult] = []
@@ -92,7 +96,9 @@ public struct MutationReport: Sendable, Encodable {
 
     /// Whether every control came out as expected, every step is needed or only looks, and every exemption is needed.
     public var isSound: Bool {
-        controls.allSatisfy(\.asExpected) && steps.allSatisfy { [.needed, .onlyLooks].contains($0.finding) }
-            && exemptions.allSatisfy { $0.finding == .needed }
+        let controlsAreRight = controls.allSatisfy(\.asExpected)
+        let stepsAreUseful = steps.allSatisfy { $0.finding == .needed || $0.finding == .onlyLooks }
+        let exemptionsAreNeeded = exemptions.allSatisfy { $0.finding == .needed }
+        return controlsAreRight && stepsAreUseful && exemptionsAreNeeded
     }
 }

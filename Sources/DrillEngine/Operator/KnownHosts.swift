@@ -1,27 +1,28 @@
 import Boundary
 import Synchronization
 
-/// The host keys in a safe: the file `known_hosts`, with a line for each machine.
+/// The file `known_hosts` in a sandbox's secret store, with one SSH host key for each machine.
 package struct KnownHosts {
     private let path: SharedPath
-    /// Held while the file is changed, because machines that are replaced at the same time each add a line.
+    /// The lock for changes of the file; several machines may be replaced at once, and each adds a line.
     private static let change = Mutex(())
 
-    /// The host keys known in a safe.
+    /// Refers to the file in the secret store at this path.
     package init(in safe: String) { path = SharedPath("\(safe)/known_hosts") }
 
-    /// Writes the lines of all machines, each with its newline; nobody else may read them.
+    /// Replaces the file with these lines, which must end in a newline; only the owner can read the file.
     package func write(_ lines: [String]) throws {
         try path.replace(with: Array(lines.sorted().joined().utf8))
     }
 
-    /// The lines, each with its newline.
+    /// Reads the lines of the file, each with its newline.
     package func lines() throws -> [String] { try path.text().split(separator: "\n").map { "\($0)\n" } }
 
-    /// Writes a machine's line in place of the one that was there.
+    /// Replaces the line of one machine, or adds it if the machine has none.
     package func learn(_ line: String, of machine: String) throws {
         try Self.change.withLock { _ in
-            try write(lines().filter { !$0.hasPrefix("\(machine),") } + [line])
+            let otherLines = try lines().filter { known in !known.hasPrefix("\(machine),") }
+            try write(otherLines + [line])
         }
     }
 }

@@ -4,7 +4,7 @@ package import Machines
 extension Sandbox {
     /// Runs a script that prints the log of each machine, and returns the logs sorted by machine.
     ///
-    /// It takes half a minute at most. If a machine is off or does not answer, the error replaces its log.
+    /// This takes at most half a minute. If a machine is off or does not answer, the error replaces its log.
     package func lastLogs(by script: String) async -> [JournalEntry.Logged] {
         let texts = try? await askEveryMachine { machine in
             do {
@@ -14,6 +14,8 @@ extension Sandbox {
                 return "its log could not be read: \(error)"
             }
         }
-        return (texts ?? [:]).sorted { $0.key < $1.key }.map { .init(machine: $0.key, text: $0.value) }
+        guard let texts else { return [] }
+        let sorted = texts.sorted { left, right in left.key < right.key }
+        return sorted.map { machine, text in JournalEntry.Logged(machine: machine, text: text) }
     }
 }

@@ -1,16 +1,17 @@
 public import Machines
 public import Operator
 
-/// What a person can do at the machines themselves.
+/// Simulates the steps that a person does at the machines, such as switching one on.
 public struct ManualSteps: Sendable {
     private let sandbox: Sandbox
     private let introduce: @Sendable (any Machine) async throws -> Void
-    /// Ends the faults that only a person can end, such as a bad cable, and names them.
+    /// Ends the faults that only a person can fix, such as a bad cable, and returns their descriptions.
     package var repair: @Sendable () async -> [String] = { [] }
 
-    /// How long a machine may take from being switched on until it answers.
+    /// The longest time that a machine may take to answer after it is switched on.
     ///
-    /// An emulated machine on a busy host may take minutes. Whether the recovery was in time is for its budget to judge.
+    /// The limit is generous, because an emulated machine on a busy host may take minutes. The drill's budget,
+    /// and not this limit, decides whether the recovery was fast enough.
     private static let boot = Duration.seconds(300)
 
     /// Prepares the manual steps of a sandbox; `introduce` exchanges SSH keys with a blank machine.
@@ -19,7 +20,7 @@ public struct ManualSteps: Sendable {
         self.introduce = introduce
     }
 
-    /// Does a step and reports what was seen and done; nil for a step that is not done at the machines.
+    /// Does a manual step, and reports what the person saw and did; nil if the step is not done at the machines.
     public func perform(_ step: ManualAction) async throws -> ManualActionReport? {
         switch step {
         case .bringBack: try await bringBack()
@@ -76,22 +77,28 @@ public struct ManualSteps: Sendable {
         try await switchOn(machine)
     }
 
-    /// Checks each machine's light, and runs `act` for those that are off, all at the same time.
+    /// Runs `act` for all machines that are off, at the same time.
+    ///
+    /// - Parameter deed: The words that describe the action in the report, such as "switched on".
     private func forDarkMachines(
         _ deed: String, _ act: @escaping @Sendable (String) async throws -> Void
     ) async throws -> ManualActionReport {
         let dark = try await machines(where: { await !$0.isOn })
-        let lights = sandbox.machines.keys.sorted().map { "\($0) \(dark.contains($0) ? "off" : "on")" }
-        try await sandbox.everyMachine(dark) { try await act($0.name) }
+        let lights = sandbox.machines.keys.sorted().map { name in
+            "\(name) \(dark.contains(name) ? "off" : "on")"
+        }
+        try await sandbox.everyMachine(dark) { machine in try await act(machine.name) }
         return ManualActionReport(
             saw: lights.joined(separator: "; "),
             did: dark.isEmpty ? "nothing" : "\(deed) \(dark.joined(separator: ", "))")
     }
 
-    /// The names of the machines for which `seen` holds, sorted.
-    private func machines(where seen: (any Machine) async throws -> Bool) async throws -> [String] {
+    /// Returns the sorted names of the machines that meet a condition.
+    private func machines(where condition: (any Machine) async throws -> Bool) async throws -> [String] {
         var names: [String] = []
-        for machine in sandbox.machines.values where try await seen(machine) { names.append(machine.name) }
+        for machine in sandbox.machines.values where try await condition(machine) {
+            names.append(machine.name)
+        }
         return names.sorted()
     }
 }

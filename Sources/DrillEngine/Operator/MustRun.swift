@@ -5,7 +5,7 @@ extension Machine {
     /// Runs a command that must succeed, as root through the machine's agent, and returns what it printed.
     ///
     /// - Parameter failing: The error's message if the command fails.
-    /// - Throws: ``DrillError`` with what the command said, if its status is not 0.
+    /// - Throws: ``DrillError`` with the command's error output, if its exit status is not 0.
     @discardableResult
     package func mustRun(
         _ command: [String], input: String? = nil, deadline: Duration = .seconds(20), failing: String
@@ -17,16 +17,19 @@ extension Machine {
 }
 
 extension Sandbox {
-    /// The lines that a command prints on each machine, as `pi1: line`.
+    /// Runs a command on every machine, and returns the printed lines with the machine's name, as in `pi1: line`.
     ///
-    /// - Throws: ``DrillError`` if it fails on one of them.
+    /// - Throws: ``DrillError`` if the command fails on any machine.
     package func lines(
         of command: [String], deadline: Duration = .seconds(20), failing: String
     ) async throws -> Set<String> {
         let outputs = try await askEveryMachine { machine in
             try await machine.mustRun(command, deadline: deadline, failing: failing)
         }
-        return Set(
-            outputs.flatMap { name, text in text.split(separator: "\n").map { line in "\(name): \(line)" } })
+        var lines: Set<String> = []
+        for (name, text) in outputs {
+            for line in text.split(separator: "\n") { lines.insert("\(name): \(line)") }
+        }
+        return lines
     }
 }

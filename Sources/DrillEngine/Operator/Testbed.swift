@@ -4,33 +4,35 @@ public import Machines
 
 /// Runs the commands of probes, faults and provisioners inside a sandbox.
 public struct Testbed: Sendable {
-    /// How a command ended.
+    /// The result of a command.
     public struct Output: Sendable {
-        /// Its exit status.
+        /// The command's exit status.
         public let exit: Int
-        /// Its standard output.
+        /// The command's standard output.
         public let stdout: String
-        /// Its standard error.
+        /// The command's standard error.
         public let stderr: String
 
-        /// Its last line that is not blank, from standard error if it failed; nil if it printed nothing.
+        /// The last line of output that is not blank; nil if the command printed nothing.
         ///
-        /// For a playbook that failed it is the failed task.
+        /// If the command failed, standard error is preferred. If a playbook failed, this describes the failed
+        /// task.
         public var lastLine: String? {
-            (exit == 0 ? nil : FailedTask.of(stdout) ?? LastWords.of(stderr)) ?? LastWords.of(stdout)
+            guard exit != 0 else { return LastWords.of(stdout) }
+            return FailedTask.of(stdout) ?? LastWords.of(stderr) ?? LastWords.of(stdout)
         }
     }
 
-    /// The machines.
+    /// The sandbox with the lab's machines.
     public let sandbox: Sandbox
-    /// The operator's side.
+    /// The file system and environment of the operator's side, which takes the place of the user's laptop.
     public let root: OperatorRoot
     /// The folder on the operator's side in which commands start.
     public let workingFolder: String
-    /// The factor by which timeouts are stretched, because these machines are that much slower.
+    /// The factor by which timeouts are multiplied, because the machines may be that much slower than real ones.
     public let slowdown: Int
 
-    /// Describes where commands run; see the properties.
+    /// Creates a testbed that runs commands in this sandbox.
     public init(sandbox: Sandbox, root: OperatorRoot, workingFolder: String, slowdown: Int) {
         self.sandbox = sandbox
         self.root = root
@@ -38,24 +40,30 @@ public struct Testbed: Sendable {
         self.slowdown = slowdown
     }
 
-    /// The same with other mounts or variables on the operator's side.
+    /// Returns a copy with other mounts or variables on the operator's side.
     package func with(_ change: (inout OperatorRoot) -> Void) -> Testbed {
         var root = root
         change(&root)
         return Testbed(sandbox: sandbox, root: root, workingFolder: workingFolder, slowdown: slowdown)
     }
 
-    /// Runs a program on the operator's side, or as root on a machine; a non-zero exit is a result.
+    /// Runs a program as root on a machine, or on the operator's side if `machine` is nil.
     ///
-    /// - Parameter timeout: Its limit, which is stretched by ``slowdown``.
+    /// A non-zero exit status is returned, and is not thrown as an error.
+    ///
+    /// - Parameter timeout: The time limit, which is multiplied by ``slowdown``.
     public func run(
         _ command: [String], on machine: String? = nil, input: String? = nil, timeout: Duration = .seconds(15)
     ) async throws -> Output {
-        if let machine {
-            let result = try await sandbox.machine(machine)
-                .run(command, input: input, deadline: timeout * slowdown)
-            return Output(exit: Int(result.exit), stdout: result.stdout, stderr: result.stderr)
-        }
+        guard let machine else { return try await runAsOperator(command, input: input, timeout: timeout) }
+        let result = try await sandbox.machine(machine).run(
+            command, input: input, deadline: timeout * slowdown)
+        return Output(exit: Int(result.exit), stdout: result.stdout, stderr: result.stderr)
+    }
+
+    private func runAsOperator(_ command: [String], input: String?, timeout: Duration) async throws -> Output
+    {
+        // This shell makes new files private, changes to the working folder, and then starts the command.
         let start = ["/bin/sh", "-c", #"umask 077; cd "$0" && exec "$@""#, workingFolder]
         do {
             let result = try await HostCommand.run(
@@ -63,7 +71,8 @@ public struct Testbed: Sendable {
                 input: input.map { Array($0.utf8) }, deadline: timeout * slowdown, outputLimit: 16 << 20)
             return Output(exit: Int(result.exit), stdout: result.text, stderr: result.errorText)
         } catch BoundaryError.deadline(_, let after, let partial) {
-            // The error would quote the way into the sandbox, not the command.
+            // The original error is replaced, because it names the wrapper that enters the sandbox, and not the
+            // command.
             var error = DrillError(
                 "\(command[0]) did not end within \(after.inWords)", lastSeen: partial.lastWords)
             error.isTimeout = true
@@ -73,7 +82,7 @@ public struct Testbed: Sendable {
 
     /// Runs a program that must succeed, and returns its standard output.
     ///
-    /// - Throws: ``NotYet`` with its last line, so that a probe can pass it on as what was seen.
+    /// - Throws: ``NotYet`` with the program's last line of output, which a probe can report as its result.
     @discardableResult
     public func output(
         of command: [String], on machine: String? = nil, input: String? = nil,

@@ -1,11 +1,20 @@
 import Evidence
 
-/// The cases of this process: what each one is doing, and what came of those that have ended.
+/// Tracks the cases of this process for the progress display: the running ones, and the results of finished ones.
 struct CaseBoard {
+    /// A running case, as the progress display shows it.
+    struct RunningCase {
+        let title: String
+        /// How long the case has run, such as `42 s`.
+        let time: String
+        /// The case's latest progress message.
+        let phase: String
+    }
+
     private struct Row {
         let id: Int
         let title: String
-        /// The case's last progress message, and the time of its first; nil while the case waits for its turn.
+        /// The case's latest progress message and the time of its first one; nil while the case waits for its turn.
         var phase: (words: String, since: ContinuousClock.Instant)?
     }
 
@@ -15,23 +24,25 @@ struct CaseBoard {
 
     var isEmpty: Bool { rows.isEmpty }
 
-    /// Adds a case that waits for its turn.
+    /// Adds a case that waits for its turn, and returns its id.
     mutating func add(_ title: String) -> Int {
         lastID += 1
         rows.append(Row(id: lastID, title: title))
         return lastID
     }
 
-    /// Takes a line as a case's phase, and returns it with the case's title in front; nil if the case has ended.
+    /// Records a progress message of a case, and returns it with the case's title in front; nil if the case has
+    /// ended.
     mutating func note(_ line: String, of id: Int, at now: ContinuousClock.Instant) -> String? {
         guard let index = rows.firstIndex(where: { $0.id == id }) else { return nil }
         let title = rows[index].title
         let words = String(line.trimmingPrefix("\(title): "))
-        rows[index].phase = (words, rows[index].phase?.since ?? now)
+        let began = rows[index].phase?.since ?? now
+        rows[index].phase = (words: words, since: began)
         return "\(title): \(words)"
     }
 
-    /// Takes a case off the board, and returns its title; nil if it has ended before.
+    /// Removes a case and counts its result; returns its title, or nil if the case was already removed.
     mutating func remove(_ id: Int, counting result: Verdict.Result?) -> String? {
         guard let index = rows.firstIndex(where: { $0.id == id }) else { return nil }
         if let result { results.append(result) }
@@ -40,21 +51,25 @@ struct CaseBoard {
 
     /// The state of the run, as in `11 passed, 1 failed; 28 to go`.
     var tally: String {
-        let counts = Verdict.Result.allCases.filter(results.contains).map { kind in
-            "\(results.count { $0 == kind }) \(kind.rawValue)"
+        var counts: [String] = []
+        for result in Verdict.Result.allCases {
+            let count = results.count { $0 == result }
+            if count > 0 { counts.append("\(count) \(result.rawValue)") }
         }
+        var parts: [String] = []
+        if !counts.isEmpty { parts.append(counts.joined(separator: ", ")) }
         // "0 to go" is not printed, because with `--no-parallel` later cases are not on the board yet.
-        return [counts.joined(separator: ", "), rows.isEmpty ? "" : "\(rows.count) to go"]
-            .filter { !$0.isEmpty }.joined(separator: "; ")
+        if !rows.isEmpty { parts.append("\(rows.count) to go") }
+        return parts.joined(separator: "; ")
     }
 
-    /// The cases that no longer wait, each with its time in whole seconds.
-    func running(at now: ContinuousClock.Instant) -> [(title: String, time: String, phase: String)] {
+    /// Returns the cases that have started and have not ended yet.
+    func running(at now: ContinuousClock.Instant) -> [RunningCase] {
         rows.compactMap { row in
-            row.phase.map { phase in
-                let seconds = Int(phase.since.duration(to: now).seconds)
-                return (row.title, seconds < 60 ? "\(seconds) s" : Double(seconds).asTime, phase.words)
-            }
+            guard let phase = row.phase else { return nil }
+            let seconds = Int(phase.since.duration(to: now).seconds)
+            let time = seconds < 60 ? "\(seconds) s" : Double(seconds).asTime
+            return RunningCase(title: row.title, time: time, phase: phase.words)
         }
     }
 }

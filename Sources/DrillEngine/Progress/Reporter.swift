@@ -3,25 +3,28 @@ import DrillManifest
 package import Evidence
 import Synchronization
 
-/// Tells the operator what this process is doing; answers, such as the table of verdicts, do not go through it.
+/// Prints the progress messages of this process; results, such as the table of verdicts, are printed elsewhere.
 ///
-/// At a terminal each running case has one live line. Elsewhere its lines are printed as they come, and begin with its
-/// name.
+/// At a terminal, each running case has a live line, which is updated in place. Without a terminal, each message
+/// is printed on a new line that begins with the name of its case.
 package final class Reporter: Sendable {
     /// How much the reporter prints.
     package enum Level: Sendable {
-        /// Errors only.
+        /// Prints only errors.
         case quiet
-        /// A case has its live line at a terminal. Elsewhere, it prints a line only every few minutes.
+        /// Shows live lines at a terminal; without a terminal, prints a line only every few minutes.
         case brief
+        /// Shows live lines at a terminal; without a terminal, prints every progress message.
         case normal
-        /// Also what each step of the runbook has printed; at a terminal, every line stays.
+        /// Prints every progress message, even at a terminal, and also the output of each step of the runbook.
         case verbose
     }
 
     package static let shared = Reporter(on: Screen(for: .current))
 
-    /// The longest time without a line during a run; the next tick may be a second later.
+    /// After this time without output, the reporter prints a reminder that the run is still going on.
+    ///
+    /// The reminder may be up to a second late, because the time is checked once a second.
     static let longestSilence = Duration.seconds(65)
 
     /// The pauses between reminders at the level `brief`; the last pause repeats.
@@ -29,7 +32,7 @@ package final class Reporter: Sendable {
     /// Some CI services end a job that is silent for 10 minutes.
     private static let briefSilences: [Duration] = [.seconds(120), .seconds(240), .seconds(480)]
 
-    /// The case that a task works for.
+    /// The id of the case that the current task belongs to; nil outside a case.
     @TaskLocal private static var currentCase: Int?
 
     private struct State {
@@ -41,25 +44,35 @@ package final class Reporter: Sendable {
         /// A description of the run's work before the first case begins.
         var preparation: String?
         var lastLine = ContinuousClock.now
-        /// How often a line has ended a long silence.
+        /// The number of reminders that were printed about running cases.
         var reminders = 0
         var ticker: (any DispatchSourceTimer)?
+
+        var isAtTerminal: Bool { screen.size() != nil }
+
+        /// The time without output after which the next reminder is printed.
+        var allowedSilence: Duration {
+            guard level == .brief else { return Reporter.longestSilence }
+            let pauses = Reporter.briefSilences
+            return pauses[min(reminders, pauses.count - 1)]
+        }
     }
 
     private let state: Mutex<State>
 
     init(on screen: sending Screen) { state = Mutex(State(screen: screen)) }
 
-    /// Sets the name that begins each line which is about no case.
+    /// Sets the program name that is printed before each message that does not belong to a case.
     package func speak(as program: String) { state.withLock { $0.program = program } }
 
-    /// Shows the cases from now on; commands that print their own account of them do not call this.
+    /// Turns on the progress display for cases; commands that print their own progress do not call this.
     package func showCases(_ level: Level = .normal) {
         state.withLock { state in
             state.level = level
             state.showsCases = true
             guard state.ticker == nil else { return }
-            // Not a task, so that the time goes on while the cooperative pool is busy.
+            // A timer is used and not a task, so that the display is updated even while all of Swift's threads
+            // are busy.
             let ticker = DispatchSource.makeTimerSource(queue: .global())
             ticker.schedule(deadline: .now() + 1, repeating: 1)
             ticker.setEventHandler { [weak self] in self?.tick(at: .now) }
@@ -68,15 +81,15 @@ package final class Reporter: Sendable {
         }
     }
 
-    /// The level that was asked for.
+    /// The level of detail that the user has chosen.
     package var level: Level { state.withLock(\.level) }
 
     /// Prints an error or an instruction, at every level.
     package func tell(_ line: String) {
-        state.withLock { Self.show(["\($0.program): \(line.withoutControls)"], in: &$0) }
+        state.withLock { state in Self.show(["\(state.program): \(line.withoutControls)"], in: &state) }
     }
 
-    /// Reports progress; what a case's task says becomes that case's phase.
+    /// Reports a progress message; inside a case, the message becomes the text of that case's live line.
     package func say(_ line: String) {
         let line = line.withoutControls
         state.withLock { state in
@@ -84,19 +97,21 @@ package final class Reporter: Sendable {
             guard let id = Self.currentCase, let titled = state.board.note(line, of: id, at: .now) else {
                 return Self.show(["\(state.program): \(line)"], in: &state)
             }
-            let isKept = state.level == .verbose || state.level == .normal && state.screen.size() == nil
-            Self.show(isKept ? [titled] : [], in: &state)
+            let printsEveryMessage =
+                state.level == .verbose || (state.level == .normal && !state.isAtTerminal)
+            Self.show(printsEveryMessage ? [titled] : [], in: &state)
         }
     }
 
-    /// Prints what a step has printed, if that was asked for; the caller has taken the secrets out.
+    /// Prints the output of a step at the level `verbose`; the caller must remove the secrets first.
     func quote(_ output: @autoclosure () -> String, of title: String) {
         guard state.withLock({ $0.level == .verbose }) else { return }
         let lines = output().split(whereSeparator: \.isNewline).map { "\(title): | \($0)".withoutControls }
         state.withLock { Self.show(lines, in: &$0) }
     }
 
-    /// Runs work that comes before the first case; `words` are said only if it is silent for long.
+    /// Runs work that comes before the first case, and prints `words` as a reminder if nothing is printed for
+    /// long.
     package nonisolated(nonsending) func preparing<Value>(_ words: String, _ body: () async throws -> Value)
         async rethrows -> Value
     {
@@ -105,29 +120,33 @@ package final class Reporter: Sendable {
         return try await body()
     }
 
-    /// Runs work that a case needs; at the level `brief`, it has a live line as a case does.
+    /// Runs work that prepares a case; at the level `brief`, this work gets a live line of its own.
     ///
-    /// - Parameter log: The file with the lines that were not kept; it is named if the work fails.
+    /// - Parameter log: The file with the full output. Its path is printed if the work fails.
     nonisolated(nonsending) func showingPreparation<Value>(
         of title: String, logged log: String? = nil, _ body: () async throws -> Value
     ) async throws -> Value {
         guard level == .brief else { return try await body() }
-        do { return try await showingCase(title, body) } catch  where log != nil && !Task.isCancelled {
-            tell("the lab of \(title) could not be built; the details are in \(log ?? "")")
+        do {
+            return try await showingCase(title, body)
+        } catch {
+            if let log, !Task.isCancelled {
+                tell("the lab of \(title) could not be built; the details are in \(log)")
+            }
             throw error
         }
     }
 
-    /// Runs `body` as a case that is shown, until it ends or calls ``endCase(as:)``.
+    /// Runs `body`, and shows it as a case in the progress display until it returns or calls ``endCase(as:)``.
     nonisolated(nonsending) func showingCase<Value>(_ title: String, _ body: () async throws -> Value)
         async rethrows -> Value
     {
-        let id = state.withLock { $0.showsCases ? $0.board.add(title.withoutControls) : nil }
+        let id = state.withLock { state in state.showsCases ? state.board.add(title.withoutControls) : nil }
         defer { end(id, as: nil) }
         return try await Self.$currentCase.withValue(id) { try await body() }
     }
 
-    /// Reports the result of this task's case, and the tally of the run.
+    /// Prints the result of the current task's case, together with the counts of all results so far.
     package func endCase(as result: Verdict.Result) { end(Self.currentCase, as: result) }
 
     private func end(_ id: Int?, as result: Verdict.Result?) {
@@ -135,10 +154,12 @@ package final class Reporter: Sendable {
             guard let id, let title = state.board.remove(id, counting: result), state.level != .quiet else {
                 return
             }
-            let line = result.map { result in
-                "\(title): \(state.screen.painted(result.rawValue, result.color)) (so far \(state.board.tally))"
+            var lines: [String] = []
+            if let result, state.level != .brief {
+                let coloredResult = state.screen.painted(result.rawValue, result.color)
+                lines.append("\(title): \(coloredResult) (so far \(state.board.tally))")
             }
-            Self.show(state.level == .brief ? [] : [line].compactMap(\.self), in: &state)
+            Self.show(lines, in: &state)
         }
     }
 
@@ -146,47 +167,57 @@ package final class Reporter: Sendable {
     func tick(at now: ContinuousClock.Instant) {
         state.withLock { state in
             guard state.level != .quiet else { return }
-            let briefSilence = Self.briefSilences[min(state.reminders, Self.briefSilences.count - 1)]
-            let silence = state.level == .brief ? briefSilence : Self.longestSilence
-            let isOverdue = state.lastLine.duration(to: now) >= silence
-            guard !state.board.isEmpty else {
-                guard isOverdue, let words = state.preparation else { return }
-                return Self.show(["\(state.program): \(words) …"], in: &state)
+            let needsReminder = state.lastLine.duration(to: now) >= state.allowedSilence
+            if state.board.isEmpty {
+                guard needsReminder, let words = state.preparation else { return }
+                Self.show(["\(state.program): \(words) …"], in: &state)
+            } else if state.isAtTerminal {
+                Self.show([], in: &state)
+            } else if needsReminder {
+                state.reminders += 1
+                Self.show(Self.reminderLines(of: state, at: now), in: &state)
             }
-            guard state.screen.size() == nil else { return Self.show([], in: &state) }
-            guard isOverdue else { return }
-            state.reminders += 1
-            let running = state.board.running(at: now).prefix(state.level == .brief ? 1 : .max)
-            let lines = running.map { row in "\(row.title): \(row.phase) … \(row.time) so far" }
-            Self.show(
-                lines.isEmpty ? ["\(state.program): waiting for a slot; \(state.board.tally)"] : lines,
-                in: &state)
         }
     }
 
+    /// Returns a line for each running case, or only for the first one at the level `brief`.
+    private static func reminderLines(of state: State, at now: ContinuousClock.Instant) -> [String] {
+        let running = state.board.running(at: now)
+        guard !running.isEmpty else { return ["\(state.program): waiting for a slot; \(state.board.tally)"] }
+        let shown = state.level == .brief ? Array(running.prefix(1)) : running
+        return shown.map { one in "\(one.title): \(one.phase) … \(one.time) so far" }
+    }
+
+    /// Prints lines that stay on the screen, and redraws the live lines below them.
     private static func show(_ lines: [String], in state: inout State) {
         if !lines.isEmpty { state.lastLine = .now }
         state.screen.show(lines, live: liveLines(of: state))
     }
 
+    /// Returns one line for each running case, and a last line with the counts of the results.
     private static func liveLines(of state: State) -> [String] {
         guard let columns = state.screen.size()?.columns, state.level != .quiet, !state.board.isEmpty else {
             return []
         }
+        // These are the terminal's codes for two text styles.
+        let cyan = "36"
+        let dim = "2"
         let running = state.board.running(at: .now)
         let screen = state.screen
-        let width = min(running.map(\.title.count).max() ?? 0, columns / 2)
-        let lines = running.map { title, time, phase in
-            let time = String(repeating: " ", count: max(0, 11 - time.count)) + time
-            let phase = phase.clipped(to: columns - width - time.count - 4)
-            return
-                "\(screen.painted(title.clipped(to: width).padded(to: width), "36")) \(screen.painted(time, "2"))  \(phase)"
+        let longestTitle = running.map(\.title.count).max() ?? 0
+        let titleWidth = min(longestTitle, columns / 2)
+        let lines = running.map { one in
+            let title = one.title.clipped(to: titleWidth).padded(to: titleWidth)
+            let time = String(repeating: " ", count: max(0, 11 - one.time.count)) + one.time
+            let phase = one.phase.clipped(to: columns - titleWidth - time.count - 4)
+            return "\(screen.painted(title, cyan)) \(screen.painted(time, dim))  \(phase)"
         }
-        return lines + [screen.painted(state.board.tally, "2")]
+        return lines + [screen.painted(state.board.tally, dim)]
     }
 }
 
 extension String {
+    /// Shortens the text to `width` characters, with `…` as the last one if something was cut off.
     fileprivate func clipped(to width: Int) -> String {
         count > width ? prefix(Swift.max(0, width - 1)) + "…" : self
     }

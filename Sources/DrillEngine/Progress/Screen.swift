@@ -2,45 +2,67 @@ import DrillManifest
 import Evidence
 import Foundation
 
-/// Where progress is written: lines that stay, and at a terminal some live ones below them.
+/// The output for progress messages.
+///
+/// Normal lines stay on the screen. At a terminal, there are also live lines below them, which are redrawn in
+/// place.
 struct Screen {
-    /// The size of the terminal; nil if this is none.
+    /// Returns the size of the terminal; nil if the output is not a terminal.
     var size: () -> (columns: Int, rows: Int)?
     var takesColor: Bool
     var write: (String) -> Void
     /// How many live lines are shown now.
     private(set) var drawn = 0
 
-    /// Adds lines that stay, and replaces the live ones.
+    private static let turnWrappingOff = "\u{1B}[?7l"
+    private static let turnWrappingOn = "\u{1B}[?7h"
+
+    /// Returns the terminal codes that move the cursor up by `count` lines and erase everything below it.
+    private static func erase(lastLines count: Int) -> String { "\r\u{1B}[\(count)A\u{1B}[J" }
+
+    /// Prints lines that stay on the screen, and replaces the live lines.
     mutating func show(_ lines: [String], live: [String]) {
-        var text = (drawn > 0 ? "\r\u{1B}[\(drawn)A\u{1B}[J" : "") + lines.map { $0 + "\n" }.joined()
-        // A line that wraps, or scrolls out at the top, could not be erased.
-        let shown = live.suffix(max(0, (size()?.rows ?? 0) - 1))
-        if !shown.isEmpty { text += "\u{1B}[?7l" + shown.map { $0 + "\n" }.joined() + "\u{1B}[?7h" }
+        var text = drawn > 0 ? Self.erase(lastLines: drawn) : ""
+        for line in lines { text += line + "\n" }
+        // The live lines must fit on the screen and must not wrap. Otherwise they could not be erased later.
+        let rows = size()?.rows ?? 0
+        let shown = live.suffix(max(0, rows - 1))
+        if !shown.isEmpty {
+            text += Self.turnWrappingOff
+            for line in shown { text += line + "\n" }
+            text += Self.turnWrappingOn
+        }
         drawn = shown.count
         if !text.isEmpty { write(text) }
     }
 
-    /// A text in an SGR style, if colours are wanted.
+    /// Returns a text in a terminal style, such as "36" for cyan; if colours are off, the text is unchanged.
     func painted(_ text: String, _ style: String) -> String { takesColor ? text.painted(style) : text }
 }
 
 extension Screen {
-    /// Standard error, or the file that DRILL_PROGRESS names.
+    /// Creates a screen that writes to standard error, or to the file that DRILL_PROGRESS names.
     ///
-    /// If its output is not a terminal, `swift test` holds back what tests print until they end, so `Scripts/drill.sh`
-    /// shows that file.
+    /// The file is needed because, without a terminal, `swift test` holds back the output of tests until they end.
+    /// `Scripts/drill.sh` shows the file while the tests run.
     init(for settings: Settings) {
-        let file = settings.progressFile.map { open($0, O_WRONLY | O_APPEND | O_CLOEXEC) } ?? -1
-        let handle = file < 0 ? FileHandle.standardError : FileHandle(fileDescriptor: file)
+        let handle = Self.openForAppending(settings.progressFile) ?? FileHandle.standardError
         let isTerminal = isatty(handle.fileDescriptor) == 1 && settings.variables["TERM"] != "dumb"
         self.init(
-            size: {
-                var size = winsize()
-                guard isTerminal, ioctl(handle.fileDescriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0
-                else { return nil }
-                return (Int(size.ws_col), Int(size.ws_row))
-            }, takesColor: isTerminal && settings.allowsColor,
-            write: { try? handle.write(contentsOf: Data($0.utf8)) })
+            size: { isTerminal ? Self.size(ofTerminal: handle) : nil },
+            takesColor: isTerminal && settings.allowsColor,
+            write: { text in try? handle.write(contentsOf: Data(text.utf8)) })
+    }
+
+    private static func openForAppending(_ path: String?) -> FileHandle? {
+        guard let path else { return nil }
+        let descriptor = open(path, O_WRONLY | O_APPEND | O_CLOEXEC)
+        return descriptor < 0 ? nil : FileHandle(fileDescriptor: descriptor)
+    }
+
+    private static func size(ofTerminal handle: FileHandle) -> (columns: Int, rows: Int)? {
+        var size = winsize()
+        guard ioctl(handle.fileDescriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
+        return (columns: Int(size.ws_col), rows: Int(size.ws_row))
     }
 }

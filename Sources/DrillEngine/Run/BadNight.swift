@@ -7,10 +7,13 @@ extension DrillCase {
         let unsupported = NightVariant.Kind.allCases.map { kind in
             NightVariant(kind, of: name, obstacle: "the profile's cases are written in Swift")
         }
-        return (night?.variants(of: name) ?? unsupported).map(with)
+        let nightVariants = night?.variants(of: name) ?? unsupported
+        return nightVariants.map { variant in with(variant) }
     }
 
-    /// The variants in which the operator starts over after only one step; they run only if they are named.
+    /// Returns one variant for each step of the section, in which the operator starts over after that step only.
+    ///
+    /// These variants run only if the user selects them by name.
     func singleBreaks(in runbook: Runbook, of row: RecoveryMap.Row) throws -> [DrillCase] {
         guard night != nil else { return [] }
         let section = try runbook.section(titled: row.section, drill: drill, case: name)

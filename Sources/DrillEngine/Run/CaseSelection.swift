@@ -5,46 +5,54 @@ public import Machines
 import Runbooks
 import StrictYAML
 
-/// Chooses among a profile's drills and cases by name; a name that matches nothing is an error, never skipped.
+/// Selects drills and cases of a profile by their names.
+///
+/// A name that matches nothing is an error. It is never skipped.
 public enum CaseSelection {
-    /// The names in a text like `one; another`, as CASES and RECOVERY_MAP.md write them.
+    /// Splits a text such as `one; another` into names; the variable CASES and RECOVERY_MAP.md use this form.
     public static func names(in text: String) -> [String] {
         text.split(separator: ";").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
     }
 
-    /// Returns the cases of the named drills that match any of the texts; an empty list does not restrict the result.
+    /// Returns the cases of the named drills that match any of the texts.
     ///
-    /// A text matches the case of that name or, if there is none, every case whose name contains it.
+    /// An empty list of drills means all drills, and an empty list of texts means all cases. A text matches the
+    /// case of that name. If there is no such case, it matches every case whose name contains the text.
     ///
     /// - Throws: `DrillError` for a drill or a text that matches nothing.
     public static func cases(
         of profile: any Profile, drills names: [String], matching texts: [String]
     ) throws -> [DrillCase] {
-        let named = Set(try names.map { try profile.drill(named: $0).name })
-        let all = profile.drills.filter { named.isEmpty || named.contains($0.name) }.flatMap(\.cases)
-        return try cases(among: all, matching: texts)
+        let wantedNames = Set(try names.map { name in try profile.drill(named: name).name })
+        let drills = profile.drills.filter { wantedNames.isEmpty || wantedNames.contains($0.name) }
+        return try cases(among: drills.flatMap(\.cases), matching: texts)
     }
 
-    /// Returns the cases in `all` that match any of the texts; the name of a plain case also selects its variants.
+    /// Returns the cases in `all` that match any of the texts.
     ///
-    /// A variant with a single break is chosen only by a text that matches nothing else.
+    /// The name of a plain case also selects its bad-night variants. A variant such as "started over after step
+    /// 2" is selected only by a text that matches no other case.
     static func cases(among all: [DrillCase], matching texts: [String]) throws -> [DrillCase] {
         let usual = all.filter { $0.variant?.afterStep == nil }
         guard !texts.isEmpty else { return usual }
-        let chosen = try texts.flatMap { text in
-            let matches = [usual, all].flatMap { cases in
-                let exact = cases.filter { one in one.name == text || one.plain.name == text }
-                let partial = cases.filter { one in one.name.lowercased().contains(text.lowercased()) }
-                return [exact, partial]
-            }
-            guard let found = matches.first(where: { !$0.isEmpty }) else {
+        var chosen: [DrillCase] = []
+        for text in texts {
+            guard let found = matches(of: text, among: usual) ?? matches(of: text, among: all) else {
                 throw DrillError(
                     "no case matches \"\(text)\"",
                     next: "choose one of these: \(usual.map(\.name).joined(separator: "; "))")
             }
-            return found
+            chosen += found
         }
         return all.filter(chosen.contains)
+    }
+
+    /// Returns the cases with exactly this name, or else those whose names contain it; nil if there are none.
+    private static func matches(of text: String, among cases: [DrillCase]) -> [DrillCase]? {
+        let exact = cases.filter { one in one.name == text || one.plain.name == text }
+        if !exact.isEmpty { return exact }
+        let partial = cases.filter { one in one.name.lowercased().contains(text.lowercased()) }
+        return partial.isEmpty ? nil : partial
     }
 
     /// Returns the cases and fidelity gates that the names and texts select; all of them if both lists are empty.
@@ -53,20 +61,21 @@ public enum CaseSelection {
     public static func casesAndGates(
         of profile: any Profile, named names: [String], matching texts: [String]
     ) throws -> (cases: [DrillCase], gates: [FidelityGate]) {
-        func means(_ name: String, _ gate: FidelityGate) -> Bool {
-            name.lowercased() == gate.name.lowercased()
-        }
-        let drills = names.filter { name in !profile.gates.contains { gate in means(name, gate) } }
+        let gateNames = profile.gates.map { $0.name.lowercased() }
+        let drillNames = names.filter { !gateNames.contains($0.lowercased()) }
+        let wantedNames = names.map { $0.lowercased() }
+        let selectsEverything = names.isEmpty && texts.isEmpty
         let gates = profile.gates.filter { gate in
-            names.isEmpty ? texts.isEmpty : names.contains { name in means(name, gate) }
+            selectsEverything || wantedNames.contains(gate.name.lowercased())
         }
-        guard names.isEmpty || !drills.isEmpty else { return ([], gates) }
-        return (try cases(of: profile, drills: drills, matching: texts), gates)
+        let selectsOnlyGates = !names.isEmpty && drillNames.isEmpty
+        if selectsOnlyGates { return ([], gates) }
+        return (try cases(of: profile, drills: drillNames, matching: texts), gates)
     }
 
-    /// The names of the drills that have one of the cases in a text like `one; another`.
+    /// Returns the names of the drills that contain one of the cases listed in a text such as `one; another`.
     ///
-    /// If it names none, these are all drills and all fidelity gates.
+    /// If the text is empty, the result names all drills and all fidelity gates.
     ///
     /// - Throws: `DrillError` for a case that no drill has.
     public static func drills(of profile: any Profile, having text: String) throws -> [String] {
@@ -74,6 +83,7 @@ public enum CaseSelection {
         return chosen.names
     }
 
+    /// Finds a drill by its name in any letter case, or throws an error that suggests a similar name.
     static func drill(named name: String, of profile: some Profile) throws -> DrillDefinition {
         guard let found = profile.drills.first(where: { $0.name.lowercased() == name.lowercased() }) else {
             let names = profile.drills.map(\.name) + profile.gates.map(\.name)
@@ -89,7 +99,9 @@ public enum CaseSelection {
 }
 
 extension DrillEnvironment {
-    /// Returns the entry for a skipped case if the provider cannot run it or its variant does not apply; otherwise nil.
+    /// Returns the evidence entry for a case that must be skipped; nil if the case can run.
+    ///
+    /// A case is skipped if the provider lacks a capability for it, or if it is a variant that does not apply.
     public func skipping(_ one: DrillCase) -> SkippedCase? {
         if let variant = one.variant, let obstacle = variant.obstacle {
             var skipped = SkippedCase(drill: one.drill, case: one.name, missingCapabilities: [], command: "")
@@ -99,18 +111,26 @@ extension DrillEnvironment {
         }
         let missing = one.missing(from: provider)
         guard !missing.isEmpty else { return nil }
-        let quoted = one.name.replacing("'", with: #"'\''"#)
         return SkippedCase(
-            drill: one.drill, case: one.name, missingCapabilities: missing,
-            command: checkout.isSourceOfThisProgram
-                ? "make drill PROFILE=\(profile.name) PROVIDER=qemu CASES='\(quoted)'"
-                    + (one.variant == nil ? "" : " BAD_NIGHT=1")
-                : "drillctl run \(one.drill) --profile \(profile.name) --provider qemu --case '\(quoted)'"
-                    + (one.variant == nil ? "" : " --bad-night"))
+            drill: one.drill, case: one.name, missingCapabilities: missing, command: commandToRunInVMs(one))
+    }
+
+    /// Returns the shell command with which the user can run a case with the QEMU provider.
+    private func commandToRunInVMs(_ one: DrillCase) -> String {
+        let quoted = one.name.replacing("'", with: #"'\''"#)
+        let isVariant = one.variant != nil
+        if checkout.isSourceOfThisProgram {
+            let command = "make drill PROFILE=\(profile.name) PROVIDER=qemu CASES='\(quoted)'"
+            return isVariant ? command + " BAD_NIGHT=1" : command
+        }
+        let command = "drillctl run \(one.drill) --profile \(profile.name) --provider qemu --case '\(quoted)'"
+        return isVariant ? command + " --bad-night" : command
     }
 }
 
 extension Provider {
-    /// The factor by which a manifest's timeouts are stretched: VMs may be emulated, and then take minutes to boot.
+    /// The factor by which the timeouts of a manifest are multiplied.
+    ///
+    /// VMs get more time, because an emulated VM takes minutes to boot.
     public var slowdown: Int { capabilities.contains(.ownKernel) ? 10 : 1 }
 }

@@ -5,15 +5,16 @@ package import Foundation
 public import Machines
 import Synchronization
 
-/// One run: a folder of evidence, which is opened at its first case.
+/// The state that all cases of one run share.
 ///
-/// It also holds the proof of the isolation and what was observed in the guests.
+/// The first case creates the run's evidence folder. The run also records the isolation check, and the software
+/// versions that were observed on the lab's machines.
 public actor CurrentRun {
     private static let verdicts = CurrentRun(.verdicts)
     private static let controls = CurrentRun(.controls)
     private static let byHand = CurrentRun(.byHand)
 
-    /// The run of this process whose evidence goes to this shelf.
+    /// Returns this process's run for one kind of evidence: verdicts, controls or recoveries by hand.
     public static func on(_ shelf: EvidenceShelf) -> CurrentRun {
         switch shelf {
         case .verdicts: verdicts
@@ -31,22 +32,24 @@ public actor CurrentRun {
     private nonisolated let places = Mutex<(evidence: URL, secrets: String)?>(nil)
     private let missed = MissedCases()
 
-    /// Another run beside this process's own; without a store, its evidence goes to the shelf's usual folder.
+    /// Creates a separate run, in addition to those that ``on(_:)`` returns.
+    ///
+    /// If `store` is nil, the evidence goes to the usual folder for `shelf`.
     public init(_ shelf: EvidenceShelf, in store: EvidenceStore? = nil) {
         self.shelf = shelf
         self.store = store
     }
 
-    /// The run's evidence, which is opened by the first call.
+    /// Returns the run's evidence; the first call creates its folder.
     public func evidence(of fixture: DrillFixture) async throws -> EvidenceRun {
         let run = try await opened.value { [shelf, store, digests] in
             try await fixture.openRun(on: shelf, in: store, digests: digests.value(fixture.digests))
         }
-        places.withLock { $0 = (run.folder, fixture.checkpoint.safe) }
+        places.withLock { $0 = (evidence: run.folder, secrets: fixture.checkpoint.safe) }
         return run
     }
 
-    /// The folders of the run's evidence and of its checkpoint's secrets; nil until it is opened.
+    /// The run's evidence folder and the checkpoint's folder of secrets; nil until the evidence is opened.
     package nonisolated var folders: (evidence: URL, secrets: String)? { places.withLock(\.self) }
 
     /// Records the run's first isolation check, whether or not it succeeded.
@@ -62,7 +65,7 @@ public actor CurrentRun {
             or: "the isolation check failed when this run began, so no fault is injected")
     }
 
-    /// Restores a lab for a case, runs `body` with it and the draft of the case's verdict, and ends the lab.
+    /// Restores a lab for a case, calls `body` with the lab and a draft of the verdict, and then deletes the lab.
     ///
     /// - Throws: The error of `body`, or the error that prevented the lab from starting. Without a lab, the case is
     ///   recorded as unproven, unless the run was interrupted.
@@ -77,44 +80,32 @@ public actor CurrentRun {
         _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
         var hasLab = false
-        // The digests are computed during the restore. If that fails, opening the evidence reports the error.
+        // The digests are computed while the lab is restored. An error is ignored here, because opening the
+        // evidence computes them again and reports it.
         Task { [digests] in _ = try? await digests.value(fixture.digests) }
         do {
             let spare = await fixture.spare?.take()
             let restored =
-                if let spare {
-                    spare.sandbox
-                } else {
-                    try await fixture.builder.restore(
-                        fixture.checkpoint, purpose: "\(label.drill): \(label.name)",
-                        use: fixture.builder.plan.machines.isEmpty ? .visit : .drill)
-                }
+                if let spare { spare.sandbox } else { try await fixture.restoreSandbox(for: label) }
             return try await restored.closing { sandbox in
                 if !sandbox.machines.isEmpty { label.say("\(label.title): checking the restored lab") }
                 var draft = try await draft(of: fixture, proving: sandbox)
-                if spare?.reading?.holds(for: fixture.environment.profile) == true {
-                    draft.earlyReading = spare?.reading
-                }
-                if let age = spare?.age, age > .seconds(60) {
-                    draft.verdict.note(
-                        "The lab had waited for \(age.inWords), and its jobs may have run. `drillctl run` uses a fresh one."
-                    )
-                }
+                if let spare { draft.addDetails(of: spare, profile: fixture.environment.profile) }
                 try await missed.open(draft.run, blank: draft.verdict)
                 hasLab = true
                 return try await body(sandbox, draft)
             }
         } catch let error where !hasLab && !Task.isCancelled && !OpenSandboxes.areClosing {
-            // If the evidence cannot be written either, the first error says more.
+            // If recording the case fails too, that second error is dropped, because the first one is more useful.
             try? await missed.add(label, because: error, redactor: fixture.redactor())
             throw error
         }
     }
 
-    /// Proves a sandbox's isolation, and drafts the verdict of its case.
+    /// Checks the isolation of a sandbox, and prepares a draft of the verdict of its case.
     ///
-    /// What runs in the guests, and the lab's ``Baseline``, are read only once a run, because all its sandboxes come
-    /// from one checkpoint.
+    /// The software versions and the lab's ``Baseline`` are read only once in a run, because all sandboxes of a run
+    /// come from the same checkpoint.
     public func draft(of fixture: DrillFixture, proving sandbox: Sandbox) async throws -> VerdictDraft {
         let run = try await evidence(of: fixture)
         let profile = fixture.environment.profile
@@ -123,18 +114,50 @@ public actor CurrentRun {
         var draft = VerdictDraft(run, of: fixture.subject.checkout) { try profile.secrets(in: $0) }
         draft.quietRuns = fixture.quietRuns
         draft.mayDiffer = fixture.subject.mayDiffer
-        do {
-            try Self.mayGoOn(run.record)
-            try await inspection.proveIsolation { try Self.keep($0, in: run) }
-        } catch {
-            try Task.checkCancellation()
-            // Beginning a case makes the run's record final. If the record still lacks the observations of the guests
-            // and later cases may go on, this case must not begin, so it gets no draft.
-            if run.record.observed.isEmpty, (try? Self.mayGoOn(run.record)) != nil { throw error }
-            draft.refusal = error
+
+        if let refusal = try await checkIsolation(with: inspection, in: run) {
+            draft.refusal = refusal
             return draft
         }
-        let parity = try await observed.value {
+        draft.add(try await parity(of: fixture, with: inspection, in: run))
+        guard !sandbox.machines.isEmpty else { return draft }
+        do {
+            draft.baseline = try await sharedBaseline(readFrom: system)
+        } catch {
+            try Task.checkCancellation()
+            if draft.refusal == nil {
+                draft.refusal = DrillEnding.unproven("the lab was not healthy at the start: \(error)")
+            }
+        }
+        return draft
+    }
+
+    /// Checks the isolation, and returns the reason why no fault may be injected; nil if the check succeeds.
+    private func checkIsolation(with inspection: Inspection, in run: EvidenceRun) async throws -> (any Error)?
+    {
+        do {
+            try Self.mayGoOn(run.record)
+            try await inspection.proveIsolation { checks in try Self.keep(checks, in: run) }
+            return nil
+        } catch {
+            try Task.checkCancellation()
+            // The run's record cannot be changed once a case has begun. If a later case can still add the missing
+            // software versions, this case must not begin. So the error is thrown, and the case gets no draft.
+            let lacksVersions = run.record.observed.isEmpty
+            if lacksVersions, Self.allowsFurtherCases(run.record) { throw error }
+            return error
+        }
+    }
+
+    private static func allowsFurtherCases(_ record: RunRecord) -> Bool {
+        (try? mayGoOn(record)) != nil
+    }
+
+    /// Compares the lab's software with `parity.yml`; only the first call does the work and records the result.
+    private func parity(of fixture: DrillFixture, with inspection: Inspection, in run: EvidenceRun)
+        async throws -> Inspection.Parity
+    {
+        try await observed.value {
             let parity =
                 try await fixture.observesAgain ? inspection.observe() : inspection.observe(onceFor: fixture)
             try run.update { record in
@@ -144,24 +167,44 @@ public actor CurrentRun {
             }
             return parity
         }
-        draft.verdict.sandbox.observed = parity.versions
-        draft.verdict.sandbox.substitutions = parity.substitutions
-        // If the lab is not as declared, a pass would say nothing about prod.
-        draft.refusal = parity.drift.map(DrillEnding.unproven)
-        draft.hasDrift = parity.drift != nil
-        guard !sandbox.machines.isEmpty else { return draft }
-        do {
-            // After a failure the next caller reads its own sandbox, since the first one's lab may be stuck.
-            draft.baseline = try await eventually(
-                "the lab's state is recorded", within: .seconds(240), every: .seconds(1)
-            ) { [baseline] in
-                try await baseline.value { try await system.baseline() }
-            }
-        } catch {
-            try Task.checkCancellation()
-            draft.refusal =
-                draft.refusal ?? DrillEnding.unproven("the lab was not healthy at the start: \(error)")
+    }
+
+    /// Returns the run's baseline, and reads it from `system` if no case has read it yet.
+    ///
+    /// If reading fails, the next caller tries with its own sandbox, because the first sandbox may be stuck.
+    private func sharedBaseline(readFrom system: any SystemUnderTest) async throws -> any Baseline {
+        try await eventually("the lab's state is recorded", within: .seconds(240), every: .seconds(1)) {
+            [baseline] in
+            try await baseline.value { try await system.baseline() }
         }
-        return draft
+    }
+}
+
+extension DrillFixture {
+    fileprivate func restoreSandbox(for label: CaseLabel) async throws -> Sandbox {
+        try await builder.restore(
+            checkpoint, purpose: "\(label.drill): \(label.name)",
+            use: builder.plan.machines.isEmpty ? .visit : .drill)
+    }
+}
+
+extension VerdictDraft {
+    /// Adds the observed software versions, and refuses the case if they differ from `parity.yml`.
+    fileprivate mutating func add(_ parity: Inspection.Parity) {
+        verdict.sandbox.observed = parity.versions
+        verdict.sandbox.substitutions = parity.substitutions
+        // If the lab is not as declared, a pass would say nothing about production.
+        refusal = parity.drift.map(DrillEnding.unproven)
+        hasDrift = parity.drift != nil
+    }
+
+    /// Adds the survey of a spare sandbox if it is still valid, and a note if the sandbox has waited for long.
+    fileprivate mutating func addDetails(of spare: SpareLab.Taken, profile: any Profile) {
+        if let reading = spare.reading, reading.isValid(for: profile) { earlyReading = reading }
+        if spare.age > .seconds(60) {
+            verdict.note(
+                "The lab had waited for \(spare.age.inWords), and its jobs may have run. `drillctl run` uses a fresh one."
+            )
+        }
     }
 }

@@ -11,13 +11,13 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
     package struct Entry: Codable, Sendable, Equatable {
         /// The name or address that was asked for.
         package let host: String
-        /// The port there.
+        /// The port that was asked for.
         package let port: Int
         /// `fetched`, `failed` or `refused`.
         package let outcome: String
-        /// The rule that refused them.
+        /// The rule that refused the requests; nil if they were not refused.
         package let rule: String?
-        /// How many there were; an HTTPS connection counts as one.
+        /// The number of requests; a whole HTTPS connection counts as one request.
         package var requests = 0
         /// The number of bytes that the sandbox received from the host, including headers.
         package var bytes = 0
@@ -28,6 +28,12 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
             self.port = port
             self.outcome = outcome
             self.rule = rule
+        }
+
+        /// Whether two entries differ only in their counts, so that they can be merged.
+        fileprivate func canMerge(with other: Entry) -> Bool {
+            host == other.host && port == other.port && outcome == other.outcome
+                && (rule ?? "") == (other.rule ?? "")
         }
     }
 
@@ -45,19 +51,15 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
     /// The entries are added to the existing record, which comes from the provisioning steps that were saved earlier.
     package func save(in sandbox: Sandbox) throws {
         let file = SharedPath("\(sandbox.safe)/.\(Self.fileName)")
-        var all = (try? JSONDecoder().decode(Self.self, from: file.data()))?.entries ?? []
+        let earlier = try? JSONDecoder().decode(Self.self, from: file.data())
+        var all = earlier?.entries ?? []
         for entry in entries {
-            let same = all.firstIndex { known in
-                (known.host, known.port, known.outcome, known.rule ?? "") == (
-                    entry.host, entry.port, entry.outcome, entry.rule ?? ""
-                )
-            }
-            guard let same else {
+            guard let index = all.firstIndex(where: entry.canMerge) else {
                 all.append(entry)
                 continue
             }
-            all[same].requests += entry.requests
-            all[same].bytes += entry.bytes
+            all[index].requests += entry.requests
+            all[index].bytes += entry.bytes
         }
         try file.replace(with: EvidenceJSON.pretty.encode(Self(entries: all)))
     }
@@ -66,7 +68,8 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
     package static func copy(from checkpoint: Checkpoint, to run: EvidenceRun) throws {
         let saved = SharedPath("\(checkpoint.safe)/.\(fileName)")
         guard try saved.exists() else { return }
-        // Plays can write to the secret store, so only what decodes is passed on.
+        // Playbooks can write to the secret store. So the file is decoded and encoded again, which drops any
+        // other content.
         let record = try JSONDecoder().decode(Self.self, from: saved.data())
         try EvidenceJSON.pretty.encode(record).write(
             to: run.folder.appending(path: fileName), options: .atomic)

@@ -7,21 +7,23 @@ import Runbooks
 public struct DrillEnvironment: Sendable {
     /// The project that the drills run from.
     public let checkout: Checkout
-    /// The lab.
+    /// The profile that describes the lab.
     public let profile: any Profile
     /// The provider that creates the lab's machines.
     public let provider: any Provider
-    /// Where image, provisioned disks and checkpoints are kept.
+    /// The cache of machine images, provisioned disks and checkpoints.
     public let cache: Cache
-    /// Where sandboxes live while they run.
+    /// The folders that contain the files of running sandboxes.
     public let runs: RunFolders
     /// Reports a line of progress.
     public let say: @Sendable (String) -> Void
-    /// The operator's settings.
+    /// The settings that the user has made with environment variables.
     package var settings = Settings.current
-    /// The entries of `--may-differ`, for the gate `Plan`.
+    /// The values of the option `--may-differ`, which the fidelity gate `Plan` uses.
     package var mayDiffer: [String] = []
-    /// Whether a project on a built-in base is deployed once and saved, and not at each restore.
+    /// Whether the deployment of a project onto a built-in lab is saved in a checkpoint.
+    ///
+    /// If false, the project is deployed again after each restore.
     package var savesDeployment = true
     /// Runs the lab's scheduled jobs, and finds out which data they save.
     package var jobs: (any ScheduledJobs)?
@@ -42,12 +44,12 @@ public struct DrillEnvironment: Sendable {
     /// Reports a line of progress on standard error, or in the file that DRILL_PROGRESS names.
     @Sendable public static func announce(_ line: String) { Reporter.shared.say(line) }
 
-    /// How long each step of this lab took last time.
+    /// The time that each step of building this lab took last time.
     package var timings: Timings {
         cache.timings.of(profile: profile.name, provider: provider.name, in: checkout.stateFolder)
     }
 
-    /// Where verdicts go: `evidence/` in the project, or the folder that DRILL_EVIDENCE names.
+    /// The store for verdicts: `evidence/` in the project, or the folder that DRILL_EVIDENCE names.
     public var evidence: EvidenceStore {
         .standard(in: checkout.stateFolder, environment: settings.variables)
     }
@@ -59,18 +61,18 @@ public struct DrillEnvironment: Sendable {
 
     package func builder(reportingTo progress: BringUp) async throws -> CheckpointBuilder {
         var builder = try await profile.builder(on: provider, cache: cache, runs: runs, progress: progress)
-        // Not `checkout`, which may be a temporary copy of another revision.
+        // The path of `checkout` is not used here, because it may be a temporary copy of another revision.
         builder.project = SandboxRoll.currentProject
         return builder
     }
 
-    /// Removes what dead runs left, and finds the profile's checkpoint in the cache or builds it.
+    /// Cleans up after runs that have crashed, and then finds the profile's checkpoint in the cache or builds it.
     public func prepare() async throws -> DrillFixture {
         try await Reporter.shared.preparing("preparing the lab") { try await findOrBuild() }
     }
 
     private func findOrBuild() async throws -> DrillFixture {
-        // Read now, so that a mistake in it shows before minutes of building.
+        // `parity.yml` is checked first, so that a mistake in it is reported before the long build.
         try profile.checkParityManifest()
         if let reaped = try await Reaper(runs: runs).reap().message { say(reaped) }
         let commit = await Commit(of: checkout)
@@ -94,9 +96,9 @@ public struct DrillEnvironment: Sendable {
         }
     }
 
-    /// The plan of one case of a drill, from the runbook, the map and the manual steps.
+    /// Makes the plan of one case from the runbook, the map and the manual steps.
     ///
-    /// - Throws: An error that names the file and line of what is missing.
+    /// - Throws: An error with a file and a line if something is missing there.
     public func plan(drill: String, case name: String) throws -> DrillPlan {
         let row = try RecoveryMap(contentsOf: checkout.recoveryMap).row(profile: profile.name, drill: drill)
         var plan = try profile.plan(for: row, case: name, on: provider)

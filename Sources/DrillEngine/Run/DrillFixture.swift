@@ -7,9 +7,9 @@ public import Machines
 public struct DrillFixture: Sendable {
     /// The outcome of a request to run a case.
     public enum Outcome: Sendable {
-        /// It ran, with this verdict and evidence.
+        /// The case ran, and has this verdict and evidence.
         case ran(Verdict, EvidenceCase)
-        /// The provider cannot represent it.
+        /// The case was skipped, for example because the provider lacks a capability that it needs.
         case notRun(SkippedCase)
     }
 
@@ -22,12 +22,18 @@ public struct DrillFixture: Sendable {
 
     /// The project's commit when the profile's files were read; nil if that is not known.
     var preparedAt: Commit?
-    /// The project that the evidence is about: the lab's own, or the one whose change is applied to it.
+    /// The project that the evidence describes.
+    ///
+    /// This is usually `environment`. When a change is applied, it is the changed project, and `environment` is
+    /// the base.
     var subject: DrillEnvironment
     /// A sandbox that may have been restored before a case asks for one.
     package var spare: SpareLab?
-    /// Whether the guests are asked what runs in them even if an earlier run has seen that, as the gate Parity needs.
+    /// Whether the software versions are read from the machines even if the cache has them.
+    ///
+    /// The fidelity gate `Parity` needs this.
     package var observesAgain = false
+    /// The quiet runs whose results all cases of this fixture share.
     let plainQuietRuns = QuietRuns.Shared()
 
     package init(environment: DrillEnvironment, builder: CheckpointBuilder, checkpoint: Checkpoint) {
@@ -67,61 +73,7 @@ public struct DrillFixture: Sendable {
         try Redactor(environment.profile.secrets(in: checkpoint.safe))
     }
 
-    /// Opens the evidence of one run: host, provider, commit and digests are written at once.
-    ///
-    /// Evidence of controls and of recoveries by hand is kept apart from verdicts of the runbook.
-    func openRun(on shelf: EvidenceShelf, in store: EvidenceStore?, digests: Digests) async throws
-        -> EvidenceRun
-    {
-        var record = RunRecord()
-        record.provider = checkpoint.description.provider
-        let limits = try checkpoint.limits + [LeftOutTasks(of: checkpoint)?.sentence].compactMap(\.self)
-        record.providerLimits = limits.isEmpty ? nil : limits
-        // A change is applied to the lab of its base, so the hosts of both are reachable at some time.
-        let hosts = [environment, subject].flatMap { project in
-            (project.profile as? any DownloadingProfile)?.hostsDuringDrills ?? []
-        }
-        record.reachableHosts = hosts.isEmpty ? nil : Set(hosts).sorted()
-        record.profile = environment.profile.name
-        record.wallLowered = try IsolationPolicy().isLowered
-        record.shelf = shelf
-        record.accelerator = checkpoint.virtualization.map { chosen in
-            .init(name: chosen.accelerator.rawValue, tried: chosen.tried, reason: chosen.reason)
-        }
-        let commit = await Commit(of: subject.checkout)
-        record.commit = commit.id
-        let hasOtherCommit = commit != preparedAt ?? commit
-        record.dirty = try isOutOfDate() || commit.dirty || hasOtherCommit
-        record.gameDay = subject.settings.gameDay
-        record.digests = digests
-        if record.digests.clones?.values.contains(ProfileFiles.Clone.edited) == true { record.dirty = true }
-        let usual = subject.evidence
-        let store =
-            store
-            ?? (shelf == .verdicts ? usual : EvidenceStore(root: usual.root.appending(path: shelf.rawValue)))
-        let run = try store.openRun(record, signedBy: SigningKey.standard())
-        try DownloadRecord.copy(from: checkpoint, to: run)
-        if let note = subject.settings.runNote {
-            try run.record.id.write(toFile: note, atomically: false, encoding: .utf8)
-        }
-        return run
-    }
-
-    /// Checks whether the sources of the program or the lab changed after the build, and reports it if they did.
-    private func isOutOfDate() throws -> Bool {
-        let checkout = subject.checkout
-        let newer = checkout.isSourceOfThisProgram ? BuildAge.own.newerSource(in: checkout.path) : nil
-        let reasons = [
-            newer.map { "this program is older than \($0)" },
-            try builder.isCurrent(checkpoint) ? nil : "image or plays were edited since this lab was built",
-        ].compactMap(\.self)
-        for reason in reasons {
-            environment.say(
-                "\(reason), so its evidence is marked as coming from a dirty tree; next: \(checkout.isSourceOfThisProgram ? "make drill" : "drillctl run")"
-            )
-        }
-        return !reasons.isEmpty
-    }
+    /// Computes the digests of everything that a verdict depends on, such as the lab's files and the runbook.
 
     func digests() throws -> Digests {
         let profile = subject.profile
@@ -129,7 +81,7 @@ public struct DrillFixture: Sendable {
         digests.image = checkpoint.description.digests["image"]
         digests.checkpoint = checkpoint.description.digests["checkpoint"]
         digests.runbook = try FileDigest.sha256(of: profile.runbookPath)
-        // For an applied change, this is the base's lab.
+        // When a change is applied, the lab was built from the base, and not from `subject`.
         let built = try environment.checkout.digests(of: environment.profile)
         digests.builtFrom = Digests.lab(plays: built.plays, clones: built.clones)
         return digests

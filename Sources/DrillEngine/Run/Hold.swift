@@ -2,32 +2,37 @@ import Boundary
 import Foundation
 import Machines
 
-/// `KEEP=1`: a lab whose drill did not pass is held as it is, until somebody releases it.
+/// Implements `KEEP=1`: the lab of a case that did not pass keeps running until the user releases it.
 enum Hold {
-    /// Holds the sandbox, and prints how to get in and how to release it.
+    /// The longest time that a sandbox is kept, which is enough for a working day.
+    private static let longestHold = Duration.seconds(12 * 3600)
+
+    /// Prints how to enter and release the sandbox, and waits until the user releases it.
     static func keep(_ system: any SystemUnderTest, because reason: String) async {
         let sandbox = system.sandbox
-        let mark = "\(sandbox.folder)/hold"
-        guard FileManager.default.createFile(atPath: mark, contents: nil) else { return }
+        // `drillctl release` removes this file.
+        let holdFile = "\(sandbox.folder)/hold"
+        guard FileManager.default.createFile(atPath: holdFile, contents: nil) else { return }
         do {
             try WayIn.leave(to: system)
         } catch {
             Reporter.shared.tell("sandbox \(sandbox.id) cannot be entered: \(error)")
         }
-        // The program's own path is shown, because `swift run` would wait until the tests have ended.
-        let id = sandbox.id
+        printInstructions(forSandbox: sandbox.id, reason: reason)
+        _ = try? await eventually("\(sandbox.id) is released", within: longestHold, every: .milliseconds(500))
+        {
+            FileManager.default.fileExists(atPath: holdFile) ? nil : ()
+        }
+    }
+
+    private static func printInstructions(forSandbox id: String, reason: String) {
+        // The commands name the built program, because `swift run` would wait until the tests have ended.
         let drillctl = HostFiles.built("drillctl")
-        for line in [
+        let lines = [
             "held: \(reason)",
             "  get in:   \(drillctl) shell --sandbox \(id)      (or ssh MACHINE --sandbox \(id))",
             "  release:  \(drillctl) release \(id)      (or Ctrl-C)",
-        ] {
-            Reporter.shared.tell(line)
-        }
-        // Long enough for a person's working day.
-        _ = try? await eventually("\(id) is released", within: .seconds(12 * 3600), every: .milliseconds(500))
-        {
-            FileManager.default.fileExists(atPath: mark) ? nil : ()
-        }
+        ]
+        for line in lines { Reporter.shared.tell(line) }
     }
 }

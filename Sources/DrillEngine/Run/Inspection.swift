@@ -4,33 +4,36 @@ import Evidence
 import Foundation
 import Machines
 
-/// The checks of a restored sandbox before anything is broken: whether its isolation holds, and what really runs in it.
+/// Checks a restored sandbox before a fault is injected: its isolation, and the software versions in it.
 struct Inspection: Sendable {
-    /// The observations of the guests, compared with the parity manifest.
+    /// The software versions on the lab's machines, compared with those that `parity.yml` declares.
     struct Parity: Codable, Sendable {
-        /// Each component with what was expected and what was seen.
+        /// The expected and the observed version of each component.
         let observations: [ParityObservation]
         /// The components that differ from production.
         let substitutions: [Substitution]
         var taken = Timestamp.now
 
+        /// Whether the versions were read within the last 15 minutes.
         var isRecent: Bool { (0...900).contains(Timestamp.now.seconds(since: taken)) }
 
         /// The observed versions by component.
         var versions: [String: String] {
-            Dictionary(
-                observations.compactMap { seen in seen.observed.map { version in (seen.component, version) }
-                },
-                uniquingKeysWith: { first, _ in first })
+            var versions: [String: String] = [:]
+            for observation in observations where versions[observation.component] == nil {
+                versions[observation.component] = observation.observed
+            }
+            return versions
         }
 
         /// Describes the differences from `parity.yml`; nil if there are none.
         var drift: String? {
-            let drifts = observations.filter { $0.comparison == .drift }.map { drift in
+            let differing = observations.filter { $0.comparison == .drift }
+            guard !differing.isEmpty else { return nil }
+            let descriptions = differing.map { drift in
                 "\(drift.component) is declared \(drift.expected ?? "absent"), seen \(drift.observed ?? "nothing")"
             }
-            return drifts.isEmpty
-                ? nil : "the lab is not as parity.yml declares: \(drifts.joined(separator: "; "))"
+            return "the lab is not as parity.yml declares: \(descriptions.joined(separator: "; "))"
         }
     }
 
@@ -38,10 +41,10 @@ struct Inspection: Sendable {
     let system: any SystemUnderTest
     private var sandbox: Sandbox { system.sandbox }
 
-    /// Proves that nothing in the sandbox can reach prod, from its namespace and from the operator's root.
+    /// Checks that production cannot be reached from the sandbox, its machines or the operator's side.
     ///
-    /// - Parameter keep: Records the checks before they are judged, because a failed proof is evidence too.
-    /// - Throws: ``DrillError`` naming each check that did not hold; nothing is injected then.
+    /// - Parameter keep: Records the checks before they are judged, because a failed check is evidence too.
+    /// - Throws: ``DrillError`` that names each failed check. No fault is injected then.
     func proveIsolation(keep: ([BoundaryCheck]) throws -> Void) async throws {
         async let ofMachines = sandbox.proveMachines()
         let proof = try await BoundaryProof.prove(
@@ -53,16 +56,12 @@ struct Inspection: Sendable {
         try IsolationPolicy().admit(checks)
     }
 
-    /// Observes the guests of a checkpoint; a result without drift is cached and reused for 15 minutes.
+    /// Returns the software versions of a checkpoint, from the cache if possible.
+    ///
+    /// A result that agrees with `parity.yml` is cached, and is reused for 15 minutes.
     func observe(onceFor fixture: DrillFixture) async throws -> Parity {
         guard let profile = profile as? any SurveyedProfile else { return try await observe() }
-        var key = CacheKey()
-        try key.add("checkpoint", file: fixture.checkpoint.entry.manifest)
-        try key.add("declared", file: "\(profile.folder)/parity.yml")
-        try profile.addSurveyInputs(to: &key, withBackupOf: nil)
-        key.add("engine", string: PackageVersion.number)
-        // Containers run on the host's kernel.
-        key.add("kernel", string: HostFiles.text("/proc/version") ?? "")
+        let key = try cacheKey(of: fixture.checkpoint, profile: profile)
         let cache = fixture.environment.cache
         if let data = try? await cache.data(kind: "parity", key: key),
             let known = try? JSONDecoder().decode(Parity.self, from: data), known.isRecent
@@ -76,71 +75,102 @@ struct Inspection: Sendable {
         return parity
     }
 
-    /// Asks the guests themselves what runs in them, because the plays only say what should.
+    /// Returns a cache key that covers everything on which the observed versions depend.
+    private func cacheKey(of checkpoint: Checkpoint, profile: any SurveyedProfile) throws -> CacheKey {
+        var key = CacheKey()
+        try key.add("checkpoint", file: checkpoint.entry.manifest)
+        try key.add("declared", file: "\(profile.folder)/parity.yml")
+        try profile.addSurveyInputs(to: &key, withBackupOf: nil)
+        key.add("engine", string: PackageVersion.number)
+        // The host's kernel is part of the key, because containers run on it.
+        key.add("kernel", string: HostFiles.text("/proc/version") ?? "")
+        return key
+    }
+
+    /// Reads the software versions from the machines, because the playbooks only say what should be installed.
     func observe() async throws -> Parity {
         let manifest = try ParityManifest(
             contentsOf: "\(profile.folder)/parity.yml", architecture: sandbox.plan.architecture.kernelName)
-        let present = sandbox.machines.isEmpty ? [] : manifest.components
-        // All commands at once can overload emulated machines, so that a cluster on them loses its heartbeats.
-        let together = sandbox.provider.slowdown > 1 ? [] : present
-        let first = try await withThrowingTaskGroup(of: (Int, ParityObservation).self) { group in
-            for (place, component) in together.enumerated() {
-                group.addTask { (place, try await observe(component)) }
-            }
-            return try await group.reduce(into: [Int: ParityObservation]()) { byPlace, result in
-                let (place, observation) = result
-                byPlace[place] = observation
-            }
-        }
+        let observations = try await observeAll(sandbox.machines.isEmpty ? [] : manifest.components)
+        let builtInStandIns = (profile as? any StandInProfile)?.builtInStandIns ?? []
+        let undeclaredStandIns = builtInStandIns.filter { manifest.component($0.component) == nil }
+        let components = manifest.components + undeclaredStandIns
+        return Parity(observations: observations, substitutions: components.substitutions)
+    }
+
+    /// Observes the components, and returns the results in the same order.
+    private func observeAll(_ components: [ParityManifest.Component]) async throws -> [ParityObservation] {
+        // Many commands at once can overload emulated machines, so that a cluster on them loses its heartbeats.
+        let mayBeEmulated = sandbox.provider.slowdown > 1
+        let concurrentResults = try await observeConcurrently(mayBeEmulated ? [] : components)
         var observations: [ParityObservation] = []
-        // Only a command that has run alone shows drift: beside the others, it may have hit its own timeout.
-        for (place, component) in present.enumerated() {
-            if let seen = first[place], seen.comparison != .drift {
-                observations.append(seen)
+        for (index, component) in components.enumerated() {
+            // A command that ran together with others may have timed out. So if it shows a difference, it is run
+            // again alone.
+            if let result = concurrentResults[index], result.comparison != .drift {
+                observations.append(result)
             } else {
                 observations.append(try await observe(component))
             }
         }
-        let builtIn = ((profile as? any StandInProfile)?.builtInStandIns ?? []).filter { standIn in
-            manifest.component(standIn.component) == nil
-        }
-        return Parity(
-            observations: observations, substitutions: (manifest.components + builtIn).substitutions)
+        return observations
     }
 
-    /// Runs one component's command on each machine that has it; different answers are listed side by side.
+    /// Observes all components at the same time, and returns each result under the index of its component.
+    private func observeConcurrently(_ components: [ParityManifest.Component]) async throws
+        -> [Int: ParityObservation]
+    {
+        try await withThrowingTaskGroup(of: (Int, ParityObservation).self) { group in
+            for (index, component) in components.enumerated() {
+                group.addTask { (index, try await observe(component)) }
+            }
+            var results: [Int: ParityObservation] = [:]
+            for try await (index, observation) in group { results[index] = observation }
+            return results
+        }
+    }
+
+    /// Runs the version command of one component on each machine that has the component.
+    ///
+    /// If the machines give different answers, the result lists all of them, as in `1.2 / 1.3`.
     private func observe(_ component: ParityManifest.Component) async throws -> ParityObservation {
         guard let here = component.here, let command = here.observe else {
             return ParityObservation(
                 component: component.component, prod: component.prod, expected: component.here?.version,
                 observed: component.here == nil ? nil : "")
         }
-        let seen = try await withThrowingTaskGroup(of: String.self) { group in
-            for name in here.on ?? sandbox.plan.machines.map(\.name) {
-                let machine = try sandbox.machine(name)
-                group.addTask {
-                    let answer = try await machine.run(
-                        ["sh", "-c", command], input: nil, deadline: .seconds(60) * sandbox.provider.slowdown)
-                    return answer.exit == 0
-                        ? answer.stdout.trimmingCharacters(in: .whitespacesAndNewlines)
-                        : "\(name): exit \(answer.exit)"
-                }
-            }
-            return try await group.reduce(into: Set()) { answers, answer in answers.insert(answer) }
-        }
+        let seen = try await answers(to: command, on: here.on ?? sandbox.plan.machines.map(\.name))
         return ParityObservation(
             component: component.component, prod: component.prod, expected: here.version,
             observed: seen.sorted().joined(separator: " / "))
     }
+
+    /// Runs a shell command on several machines at the same time, and returns their different answers.
+    private func answers(to command: String, on machineNames: [String]) async throws -> Set<String> {
+        try await withThrowingTaskGroup(of: String.self) { group in
+            for name in machineNames {
+                let machine = try sandbox.machine(name)
+                group.addTask {
+                    let answer = try await machine.run(
+                        ["sh", "-c", command], input: nil, deadline: .seconds(60) * sandbox.provider.slowdown)
+                    guard answer.exit == 0 else { return "\(name): exit \(answer.exit)" }
+                    return answer.stdout.trimmingCharacters(in: .whitespacesAndNewlines)
+                }
+            }
+            var answers: Set<String> = []
+            for try await answer in group { answers.insert(answer) }
+            return answers
+        }
+    }
 }
 
 extension Profile {
-    /// Reads the profile's `parity.yml`, and throws its first mistake.
+    /// Reads the profile's `parity.yml`, and throws an error if the file has a mistake.
     package func checkParityManifest() throws { _ = try ParityManifest(contentsOf: "\(folder)/parity.yml") }
 }
 
 extension [ParityManifest.Component] {
-    /// Everything that is not the same as in prod, as verdicts declare it.
+    /// The components that differ from production, in the form in which a verdict lists them.
     fileprivate var substitutions: [Substitution] {
         filter { $0.kind != .same }.map { declared in
             Substitution(

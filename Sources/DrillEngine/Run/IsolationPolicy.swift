@@ -1,58 +1,56 @@
 import DrillManifest
 import Evidence
 
-/// Whether the isolation was lowered on purpose, and which of its checks may then fail.
+/// Decides whether a drill may start although some isolation checks have failed.
 ///
-/// `DRILL_WALL=lowered` lets drills go on although some of the host's own files, environment or sockets can be seen
-/// from inside. The run's record and each verdict say so, and the gate accepts no such verdict. If there is a way out
-/// of the sandbox's network, nothing is injected even then.
+/// With `DRILL_WALL=lowered`, drills run even if the sandbox can see some files, variables or sockets of the
+/// host. The run's record and each verdict then say so, and the gate refuses these verdicts. If the sandbox can
+/// reach an outside network, no fault is injected even with this setting.
 struct IsolationPolicy: Sendable {
     /// The variable that lowers the isolation.
     static let variable = "DRILL_WALL"
-    /// The checks that may fail if the isolation was lowered; if any other one fails, nothing is injected.
+    /// The checks that may fail if the isolation was lowered; all other checks must always succeed.
     static let lowerable = ["environment", "mounts", "files of the host", "descriptors", "abstract sockets"]
 
     /// Whether the isolation was lowered on purpose.
     let isLowered: Bool
 
-    /// Reads the setting of this process.
+    /// Reads the setting from the environment variables of this process.
     ///
-    /// - Throws: ``DrillError`` if the variable is neither empty nor `lowered`: a typo must not weaken a run, nor seem
-    ///   to.
+    /// - Throws: ``DrillError`` if the variable is neither empty nor `lowered`, so that a typo cannot leave the
+    ///   user unsure whether the isolation is lowered.
     init(environment: [String: String] = Settings.current.variables) throws {
-        let said = environment[Self.variable] ?? ""
-        guard said.isEmpty || said == "lowered" else {
+        let value = environment[Self.variable] ?? ""
+        guard value.isEmpty || value == "lowered" else {
             throw DrillError(
-                "\(Self.variable) is neither empty nor `lowered`", lastSeen: said,
+                "\(Self.variable) is neither empty nor `lowered`", lastSeen: value,
                 next: "unset it; with `lowered`, the gate refuses the verdicts")
         }
-        isLowered = said == "lowered"
+        isLowered = value == "lowered"
     }
 
-    /// The setting with which a run began.
+    /// Reads the setting with which a run began.
     init(of record: RunRecord) { isLowered = record.wallLowered }
 
-    /// Checks that the isolation holds, except for what may fail if it was lowered.
+    /// Throws an error if an isolation check has failed that this policy requires.
     ///
-    /// - Parameter refusal: The error's message if the isolation check failed.
-    /// - Throws: ``DrillError`` naming each check that failed and had to hold; nothing is injected then.
+    /// - Parameter refusal: The message of that error.
+    /// - Throws: ``DrillError`` that names each required check that failed. No fault is injected then.
     func admit(
         _ proof: [BoundaryCheck], or refusal: String = "the isolation check failed, so no fault was injected"
     ) throws {
-        let broken = proof.filter { !$0.ok }
-        let fatal = broken.filter { !isLowered || !Self.isLowerable($0) }
+        let failed = proof.filter { !$0.ok }
+        let fatal = isLowered ? failed.filter { !Self.isLowerable($0) } : failed
         guard !fatal.isEmpty else { return }
-        let loweringWouldHelp = broken.allSatisfy(Self.isLowerable)
-        throw DrillError(
-            refusal,
-            lastSeen: fatal.map { "\($0.check): \($0.seen)" }.joined(separator: "\n"),
-            next: "run `drillctl doctor`"
-                + (loweringWouldHelp
-                    ? "; \(Self.variable)=lowered runs the drill anyway, but the gate refuses its verdicts"
-                    : ""))
+        var advice = "run `drillctl doctor`"
+        if failed.allSatisfy(Self.isLowerable) {
+            advice += "; \(Self.variable)=lowered runs the drill anyway, but the gate refuses its verdicts"
+        }
+        let details = fatal.map { failure in "\(failure.check): \(failure.seen)" }
+        throw DrillError(refusal, lastSeen: details.joined(separator: "\n"), next: advice)
     }
 
     private static func isLowerable(_ check: BoundaryCheck) -> Bool {
-        lowerable.contains { check.check == "sandbox: \($0)" || check.check == "operator: \($0)" }
+        lowerable.contains { name in check.check == "sandbox: \(name)" || check.check == "operator: \(name)" }
     }
 }

@@ -4,14 +4,14 @@ package import Machines
 
 /// The tasks that `ansible.leaveOut` skipped while a lab was provisioned; every verdict of that lab lists them.
 package struct LeftOutTasks: Codable, Sendable {
-    /// The manifest's names of tasks and modules.
+    /// The names of tasks and modules that the manifest lists under `ansible.leaveOut`.
     private let entries: [String]
-    /// The tasks that they matched, in their order.
+    /// The tasks that were skipped because of these entries, in the order of the playbooks.
     package let tasks: [String]
 
     private static let fileName = ".left-out.json"
 
-    /// Describes what was left out; see the properties.
+    /// Creates a record of the manifest's entries and of the tasks that they matched.
     package init(entries: [String], tasks: [String]) {
         self.entries = entries
         self.tasks = tasks
@@ -32,10 +32,12 @@ package struct LeftOutTasks: Codable, Sendable {
         try SharedPath("\(sandbox.safe)/\(Self.fileName)").replace(with: JSONEncoder().encode(self))
     }
 
-    /// The entries are named too, because they also apply to plays that a runbook runs.
+    /// The sentence that lists the skipped tasks in a verdict.
+    ///
+    /// It also names the manifest's entries, because they apply to playbooks that the runbook runs, too.
     package var sentence: String {
-        let named =
-            tasks.isEmpty ? "none while the lab was built" : tasks.map { "\"\($0)\"" }.joined(separator: ", ")
+        let quotedTasks = tasks.map { "\"\($0)\"" }.joined(separator: ", ")
+        let named = tasks.isEmpty ? "none while the lab was built" : quotedTasks
         return "Tasks left out by `ansible.leaveOut` (\(entries.joined(separator: ", "))): \(named)."
     }
 }

@@ -2,10 +2,11 @@ import DrillManifest
 package import Runbooks
 
 extension MapCheck {
-    /// Whether the last verdicts of a profile's drills, or of all drills, hold for the present text of their sections.
+    /// Returns for each drill whether its last verdict is still valid for the current text of its section.
     ///
-    /// - Throws: `DrillError` if a row does not name exactly one section, because its drill would be missing from the
-    ///   result and seem up to date.
+    /// - Parameter profile: The profile whose drills are wanted; nil means all profiles.
+    /// - Throws: `DrillError` if a row of the map does not name exactly one section. Otherwise that row's drill
+    ///   would be missing from the result, and would seem to be up to date.
     package func standings(ofProfile profile: String?) throws -> [DrillStanding] {
         let rows = map.rows.filter { profile == nil || $0.profile == profile }
         if let row = rows.first(where: { !sectionProblems(of: $0).isEmpty }) {

@@ -5,8 +5,8 @@ import Evidence
 /// Each such case is recorded as unproven. Otherwise it would be missing from all tables, and the run would look as if
 /// every case had passed.
 ///
-/// The first case that begins makes `run.json` final, and only a lab can tell what belongs there. So these cases wait
-/// until another one has got its lab. If none does, the run has no verdict at all.
+/// `run.json` cannot be changed once a case has begun, and some of its fields can only be read from a running lab. So
+/// the missed cases are written only after another case has got a lab. If no case gets one, the run has no verdicts.
 actor MissedCases {
     private struct Missed {
         let label: CaseLabel
@@ -16,11 +16,12 @@ actor MissedCases {
     }
 
     private var waiting: [Missed] = []
+    /// The run's evidence and the verdict fields that all cases share; nil until some case has got a lab.
     private var ready: (run: EvidenceRun, blank: Verdict)?
 
-    /// Enters a case, now or once the run is ready for it.
+    /// Records a case that got no lab; its verdict is written as soon as the run's record is complete.
     ///
-    /// - Throws: `EvidenceError` if it cannot be written.
+    /// - Throws: `EvidenceError` if the verdict cannot be written.
     func add(_ label: CaseLabel, because error: any Error, redactor: Redactor) throws {
         waiting.append(
             Missed(
@@ -28,10 +29,10 @@ actor MissedCases {
         try enterWaiting()
     }
 
-    /// Enters the cases that wait, since the run's record is complete.
+    /// Marks the run's record as complete, and writes the verdicts of the cases that have waited for it.
     ///
     /// - Parameter blank: A verdict with the fields that all verdicts of the run share.
-    /// - Throws: `EvidenceError` if one cannot be written.
+    /// - Throws: `EvidenceError` if a verdict cannot be written.
     func open(_ run: EvidenceRun, blank: Verdict) throws {
         ready = (run, blank)
         try enterWaiting()

@@ -1,4 +1,4 @@
-/// A value that is made once and shared by all callers; if that fails, the next caller makes it again.
+/// A value that is computed once and shared by all callers; after a failure, the next caller tries again.
 package actor Once<Value: Sendable> {
     private var making: Task<Value, any Error>?
 
@@ -10,6 +10,7 @@ package actor Once<Value: Sendable> {
         do {
             return try await task.value
         } catch {
+            // Another caller may already have started a new task, which must be kept.
             if making == task { making = nil }
             throw error
         }

@@ -4,61 +4,64 @@ package import Machines
 package import Operator
 package import Runbooks
 
-/// A profile that can say, without a machine, what a runbook may use in its lab.
+/// A profile that can list what a runbook may use in its lab, without starting a machine.
 package protocol CheckableProfile: Profile {
-    /// Its hosts, variables and programs; nothing is built or fetched.
+    /// Returns the lab's hosts, variables and programs, without building or downloading anything.
     func checked(cache: Cache?) -> CheckedProfile
 }
 
 extension Profile {
-    /// All that the check of a runbook can know of its lab.
+    /// Returns everything that the check of a runbook needs to know about this profile's lab.
     package func knowledge(cache: Cache) throws -> CheckedProfile {
-        try ((self as? any CheckableProfile)?.checked(cache: cache) ?? CheckedProfile())
-            .with(manualSteps: manualSteps(), production: production())
+        let known = (self as? any CheckableProfile)?.checked(cache: cache) ?? CheckedProfile()
+        return try known.with(manualSteps: manualSteps(), production: production())
     }
 }
 
 extension CheckedProfile {
-    /// The same with the manual steps that are played, and the addresses that no step may name.
+    /// Returns a copy that also knows the simulated manual steps, and the production addresses that no step may
+    /// use.
     package func with(manualSteps: HumanTable, production: ProdAddresses) -> CheckedProfile {
         var profile = self
         profile.playedItems = Set(manualSteps.entries.map(\.item))
         profile.manualActions = Set(ManualAction.allCases.map(\.rawValue))
         profile.addressCheck = { line in
-            production.finding(in: line).map { found in
-                let what = found.token == found.address ? "" : " (\(found.address))"
-                return
-                    "\(found.token) is an address of prod\(what); use the machine's name instead, or map the address under `hosts`"
-            }
+            guard let found = production.finding(in: line) else { return nil }
+            let resolved = found.token == found.address ? "" : " (\(found.address))"
+            return
+                "\(found.token) is an address of prod\(resolved); use the machine's name instead, or map the address under `hosts`"
         }
         return profile
     }
 }
 
-/// The one judgement of a runbook's sections, which `runbook check`, `validate`, `watch` and every drill share.
+/// The problems that were found in the text of a runbook's sections.
+///
+/// `runbook check`, `validate`, `watch` and every drill use this type, so that they all agree.
 package struct RunbookJudgement: Sendable {
     package let sections: [SectionFinding]
     /// Sentences that name the checks which could not be made.
     package let notChecked: [String]
+    /// A finding of at least this severity prevents a drill from starting.
     private let stoppingWeight: RunbookFinding.Weight
 
-    /// Judges a whole runbook, or only what some cases play.
+    /// Checks a whole runbook, or only the parts that the given cases run.
     ///
     /// - Parameter rows: The profile's rows of the map; nil if there is no map.
     package init(
         of runbook: Runbook, rows: [RecoveryMap.Row]?, profile: CheckedProfile, only cases: [DrillCase]? = nil
     ) async throws {
-        let chosen = cases.map { cases in
-            Dictionary(grouping: cases, by: \.drill).mapValues { ofDrill in ofDrill.map(\.plain.name) }
-        }
-        let (sections, skipped) = try await ShellLint.check(
-            RunbookCheck.findings(runbook: runbook, map: rows, profile: profile, only: chosen),
-            variables: profile.variables)
+        let findings = RunbookCheck.findings(
+            runbook: runbook, map: rows, profile: profile, only: cases.map(Self.caseNamesByDrill))
+        let (sections, skipped) = try await ShellLint.check(findings, variables: profile.variables)
         self.sections = sections
-        notChecked =
-            profile.gaps + (rows == nil ? ["titles were not checked: name a RECOVERY_MAP.md with --map"] : [])
-            + skipped
+        let missingMap = rows == nil ? ["titles were not checked: name a RECOVERY_MAP.md with --map"] : []
+        notChecked = profile.gaps + missingMap + skipped
         stoppingWeight = profile.stoppingWeight
+    }
+
+    private static func caseNamesByDrill(_ cases: [DrillCase]) -> [String: [String]] {
+        Dictionary(grouping: cases, by: \.drill).mapValues { ofDrill in ofDrill.map(\.plain.name) }
     }
 
     /// The problems that prevent a drill of this section from starting.
@@ -69,19 +72,21 @@ package struct RunbookJudgement: Sendable {
     /// The problems that prevent any drill from starting, without duplicates.
     package var obstacles: [RunbookProblem] { ofDrilledSections(obstacles) }
 
-    /// The findings with which a drill still starts under an older schema, each once.
+    /// The problems that do not stop a drill only because the manifest has an older `schema`, without duplicates.
     package var tolerated: [RunbookProblem] {
         ofDrilledSections { section in
             section.problems { finding in !finding.isNote && finding.weight < stoppingWeight }
         }
     }
 
-    /// The tolerated findings, each with the first schema that refuses it.
+    /// A message for each tolerated problem, which names the first `schema` that would stop the drill.
     fileprivate var toleratedWithSchemas: [String] {
         let findings = sections.flatMap(\.findings)
         return tolerated.map { problem in
-            let weight = findings.first { $0.line == problem.line && $0.message == problem.message }?.weight
-            let schema = ProfileManifest.Version.first(refusing: weight ?? .undrillable)
+            let finding = findings.first { finding in
+                finding.line == problem.line && finding.message == problem.message
+            }
+            let schema = ProfileManifest.Version.first(refusing: finding?.weight ?? .undrillable)
             return "\(problem) (`schema: \(schema.rawValue)` would not start the drill)"
         }
     }
@@ -89,26 +94,26 @@ package struct RunbookJudgement: Sendable {
     /// The parts of the runbook that a drill skips although a person might do them, without duplicates.
     package var notPlayed: [RunbookProblem] { ofDrilledSections { $0.problems(where: \.isLeftOut) } }
 
+    /// Collects problems from all sections that have a drill, and removes duplicates.
     private func ofDrilledSections(_ problems: (SectionFinding) -> [RunbookProblem]) -> [RunbookProblem] {
         var seen: Set<RunbookProblem> = []
-        return sections.filter { !$0.drills.isEmpty }.flatMap(problems).filter { seen.insert($0).inserted }
+        let drilledSections = sections.filter { !$0.drills.isEmpty }
+        return drilledSections.flatMap(problems).filter { seen.insert($0).inserted }
     }
 }
 
 extension DrillEnvironment {
-    /// Judges the sections of some cases as `runbook check` does; no lab is needed.
+    /// Checks the runbook sections of some cases as `runbook check` does; no lab is needed.
     ///
-    /// - Returns: The notes for their verdicts.
-    /// - Throws: `RunbookError` with file and line of each finding that keeps one of them from starting.
+    /// - Returns: The notes to add to the verdicts of these cases.
+    /// - Throws: `RunbookError` with the file and line of each problem that prevents a case from starting.
     @discardableResult
     package func judge(_ cases: [DrillCase]) async throws -> [String] {
         guard !cases.isEmpty else { return [] }
         let runbook = try profile.runbook()
         let known = try profile.knowledge(cache: cache)
-        let judgement = try await RunbookJudgement(
-            of: runbook,
-            rows: RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: profile.name),
-            profile: known, only: cases)
+        let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: profile.name)
+        let judgement = try await RunbookJudgement(of: runbook, rows: rows, profile: known, only: cases)
         let obstacles = judgement.obstacles
         let notPlayed = judgement.notPlayed
         guard obstacles.isEmpty else {
@@ -118,7 +123,8 @@ extension DrillEnvironment {
                 obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: next)])
         }
         var notes = judgement.toleratedWithSchemas
-        if !runbook.mustReport, cases.contains(where: { known.mustReport[$0.drill]?[$0.plain.name] != nil }) {
+        let expectsLossReport = cases.contains { one in known.mustReport[one.drill]?[one.plain.name] != nil }
+        if expectsLossReport, !runbook.mustReport {
             notes.append("`mustReport: false`: the section was not asked to report the loss")
         }
         if !notPlayed.isEmpty {
@@ -130,7 +136,7 @@ extension DrillEnvironment {
         return notes
     }
 
-    /// The plan of a case whose section the check accepts, with the check's notes.
+    /// Checks the runbook section of a case, and returns the case's plan with the notes of that check.
     package func judgedPlan(drill: String, case name: String) async throws -> DrillPlan {
         var plan = try plan(drill: drill, case: name)
         plan.notes = try await judge([DrillCase(drill: plan.drill, name: name)])

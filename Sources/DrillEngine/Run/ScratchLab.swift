@@ -5,14 +5,14 @@ import Operator
 package import Runbooks
 package import Surveys
 
-/// A sandbox in which sections are followed only to see what they do; it leaves no evidence.
+/// A temporary sandbox for trying out runbook sections; it produces no verdict and no evidence.
 package struct ScratchLab: Sendable {
     package let system: any SurveyedSystem
     private let profile: any Profile
     private let secrets: [String: String]
     private let journal: Journal
 
-    /// Restores one for some work, and deletes it afterwards.
+    /// Restores a sandbox, calls `work` with it, and deletes it afterwards.
     package static func with<Value>(_ fixture: DrillFixture, _ work: (ScratchLab) async throws -> Value)
         async throws -> Value
     {
@@ -44,7 +44,7 @@ package struct ScratchLab: Sendable {
         try await system.settledSurvey(after: earlier)
     }
 
-    /// Follows a section; returns why it has not reached its end, or nil if it has.
+    /// Runs a section, and returns the reason why it stopped early; nil if it ran to its end.
     package func follow(_ section: Section, stepDeadline: Duration) async throws -> String? {
         let player = SectionPlayer(
             system: system, journal: journal, secrets: secrets,
@@ -54,6 +54,7 @@ package struct ScratchLab: Sendable {
         let (outcome, _) = try await player.follow(section)
         try Task.checkCancellation()
         guard let failure = outcome.message else { return nil }
+        // The last step may have failed only because the sandbox lacks something that production has.
         if let step = outcome.steps.last, let lack = await system.lack(shownBy: step) {
             return redact("\(failure) (\(lack.facts[0]). \(lack.next ?? ""))")
         }
@@ -61,6 +62,6 @@ package struct ScratchLab: Sendable {
         return redact(failure + causes.map { " (\($0))" }.joined())
     }
 
-    /// A text from the lab without its secrets.
+    /// Removes the lab's secrets from a text.
     package func redact(_ text: String) -> String { journal.redact(text) }
 }

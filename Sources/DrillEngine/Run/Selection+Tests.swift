@@ -1,9 +1,10 @@
 package import DrillManifest
 
 extension Selection {
-    /// The selection that FILTER, CASES and STALE make for `make drill`.
+    /// Creates the selection for `make drill` from the variables FILTER, CASES and STALE.
     ///
-    /// - Parameter tests: The names of all tests, since FILTER may also name a suite's test.
+    /// - Parameter tests: The names of all tests. FILTER selects a drill also if it matches one of the drill's
+    ///   tests.
     /// - Throws: `DrillError` if FILTER matches no drill of the profile.
     package init(ofMake settings: Settings, for profile: any Profile, tests: [String]) throws {
         try settings.checkSwitches()
@@ -13,7 +14,8 @@ extension Selection {
         guard let pattern = try? Regex("^Drills\\..*(\(filter))").wordBoundaryKind(.simple) else {
             throw DrillError("FILTER='\(filter)' is not a valid regular expression")
         }
-        let names = profile.drills.map(\.name) + (cases.isEmpty ? profile.gates.map(\.name) : [])
+        let gateNames = cases.isEmpty ? profile.gates.map(\.name) : []
+        let names = profile.drills.map(\.name) + gateNames
         drills = names.filter { name in
             let suite = "Drills.\(name)/"
             let testsOfSuite = tests.filter { test in test.hasPrefix(suite) }
@@ -26,7 +28,9 @@ extension Selection {
         }
     }
 
-    /// The selection for the suites of `swift test`: CASES, limited to the drills that `make drill` chose, if any.
+    /// Creates the selection for `swift test` from the variable CASES.
+    ///
+    /// If `make drill` started the tests, only the drills that it has chosen are selected.
     package init(ofTests settings: Settings) {
         self.init(
             drills: CaseSelection.names(in: settings.chosenByMake ?? ""),
@@ -34,11 +38,11 @@ extension Selection {
         isBadNight = settings.isBadNight
     }
 
-    /// Throws if the filters of `swift test` select a suite without cases, and none that has any.
+    /// Throws an error if the filters of `swift test` select only suites that have no case to run.
     ///
     /// - Parameters:
     ///   - suite: A drill or a fidelity gate that has no case to run.
-    ///   - profiles: All profiles of the project, one of which may have the suite.
+    ///   - profiles: Returns all profiles of the project, so that the error can name one that has the suite.
     package func refuseEmpty(
         _ suite: String, filters: [String], of profile: any Profile, among profiles: () -> [any Profile]
     ) throws {
@@ -48,10 +52,11 @@ extension Selection {
             patterns.contains { pattern in "Drills.\(name)/".contains(pattern) }
         }
         guard !patterns.isEmpty, !selectsAnyCase else { return }
-        func has(_ profile: any Profile) -> Bool {
-            (profile.drills.map(\.name) + profile.gates.map(\.name)).contains(suite)
+        func hasSuite(_ profile: any Profile) -> Bool {
+            let suites = profile.drills.map(\.name) + profile.gates.map(\.name)
+            return suites.contains(suite)
         }
-        guard !has(profile) else {
+        if hasSuite(profile) {
             let own = try profile.drill(named: suite).cases.map(\.name)
             throw DrillError(
                 "CASES names no case of \(suite)", next: "choose one of these: \(own.joined(separator: "; "))"
@@ -59,14 +64,14 @@ extension Selection {
         }
         throw DrillError(
             "profile \(profile.name) has no \(suite), so nothing would be drilled",
-            next: profiles().first(where: has).map { other in
+            next: profiles().first(where: hasSuite).map { other in
                 "profile \(other.name) has it: DRILL_PROFILE=\(other.name) swift test …"
             })
     }
 }
 
 extension Settings {
-    /// Throws if a variable that switches something on has another value than 1 or 0.
+    /// Throws an error if one of these on/off variables has a value other than 1, 0 or the empty text.
     package func checkSwitches(_ names: [String] = ["STALE", "KEEP", "BAD_NIGHT"]) throws {
         for name in names {
             guard let value = variables[name], !["", "0", "1"].contains(value) else { continue }

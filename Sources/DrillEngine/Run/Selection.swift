@@ -2,9 +2,9 @@ package import DrillManifest
 import Foundation
 import Runbooks
 
-/// The drills and cases that a command, a variable or a game day asks for; ``choose(from:in:)`` resolves them.
+/// A request for some drills and cases; ``choose(from:in:)`` finds them in a profile.
 package struct Selection: Sendable {
-    /// The cases and fidelity gates that a selection means, in the profile's order.
+    /// The cases and fidelity gates that were selected, in the profile's order.
     package struct Chosen: Sendable {
         package let cases: [DrillCase]
         package let gates: [FidelityGate]
@@ -14,24 +14,27 @@ package struct Selection: Sendable {
             self.gates = gates
         }
 
-        /// The names of their drills and gates, each once.
+        /// The names of the selected drills and gates, without duplicates.
         package var names: [String] {
             var seen: Set<String> = []
-            return cases.map(\.drill).filter { seen.insert($0).inserted } + gates.map(\.name)
+            let drillNames = cases.map(\.drill).filter { seen.insert($0).inserted }
+            return drillNames + gates.map(\.name)
         }
     }
 
-    /// Drills and fidelity gates by name; none means all.
+    /// The names of the wanted drills and fidelity gates; an empty list selects all.
     package var drills: [String]
-    /// Each means the case of that name or, if there is none, every case whose name contains it; none means all.
+    /// The names of the wanted cases; an empty list selects all.
+    ///
+    /// If no case has exactly such a name, all cases whose names contain the text are selected.
     package var cases: [String]
-    /// Whether only those drills are meant that have not passed with their section's present text.
+    /// Whether to select only the drills that have not passed with the current text of their section.
     package var isStale: Bool
-    /// Whether only the first case of each drill is meant.
+    /// Whether to select only the first case of each drill.
     package var isOneEach: Bool
-    /// Whether the variants of each case are meant too; `cases` may then name single ones.
+    /// Whether to select the bad-night variants of each case too; `cases` may then name a variant.
     package var isBadNight = false
-    /// The cases, if they have been chosen already.
+    /// Cases that the caller has already chosen; if this is set, the other properties are ignored.
     package var given: [DrillCase]?
 
     package init(drills: [String] = [], cases: [String] = [], isStale: Bool = false, isOneEach: Bool = false)
@@ -42,42 +45,67 @@ package struct Selection: Sendable {
         self.isOneEach = isOneEach
     }
 
-    /// Its cases and gates; there are none only if nothing is stale.
+    /// Returns the selected cases and gates; the result is empty only if `isStale` is set and no drill is stale.
     ///
-    /// - Parameter checkout: The project whose map says what is stale; by default the one here.
+    /// - Parameter checkout: The project whose map is read; by default, the project in the current folder.
     /// - Throws: `DrillError` for a name that matches nothing.
     package func choose(from profile: any Profile, in checkout: Checkout? = nil) throws -> Chosen {
         if let given { return Chosen(cases: given) }
-        func map() throws -> RecoveryMap { try RecoveryMap(contentsOf: (checkout ?? Checkout()).recoveryMap) }
         var drills = drills
         if isStale {
-            guard drills.isEmpty, cases.isEmpty else {
-                throw DrillError(
-                    "--stale selects the drills from RECOVERY_MAP.md",
-                    next: "do not also name a drill or a case")
-            }
-            let check = try MapCheck(
-                map: map(), runbooks: [profile.name: profile.runbook()], drills: [:], today: Day(Date()))
-            drills = try check.standings(ofProfile: profile.name).filter(\.isStale).map(\.row.drill)
+            drills = try staleDrills(of: profile, in: checkout)
             guard !drills.isEmpty else { return Chosen() }
         }
-        var (all, gates) = try CaseSelection.casesAndGates(
+        // On a bad night, `cases` may name a variant. So the names are matched after the variants have been added.
+        var (chosen, gates) = try CaseSelection.casesAndGates(
             of: profile, named: drills, matching: isBadNight ? [] : cases)
         if isBadNight {
-            let runbook = try profile.runbook()
-            let map = try map()
-            let night = try all.flatMap { one in
-                try [one] + one.variants
-                    + one.singleBreaks(in: runbook, of: map.row(profile: profile.name, drill: one.drill))
-            }
-            all = try CaseSelection.cases(among: night, matching: cases)
+            let withVariants = try Self.addingVariants(to: chosen, of: profile, in: checkout)
+            chosen = try CaseSelection.cases(among: withVariants, matching: cases)
             if drills.isEmpty, !cases.isEmpty { gates = [] }
         }
-        let chosen = all.filter { one in
-            guard isOneEach else { return true }
-            let firstOfDrill = all.first { other in other.drill == one.drill }
+        if isOneEach { chosen = Self.firstOfEachDrill(in: chosen) }
+        return Chosen(cases: chosen, gates: gates)
+    }
+
+    /// Returns the names of the drills that have not passed with the current text of their section.
+    private func staleDrills(of profile: any Profile, in checkout: Checkout?) throws -> [String] {
+        guard drills.isEmpty, cases.isEmpty else {
+            throw DrillError(
+                "--stale selects the drills from RECOVERY_MAP.md",
+                next: "do not also name a drill or a case")
+        }
+        let check = try MapCheck(
+            map: Self.recoveryMap(of: checkout), runbooks: [profile.name: profile.runbook()], drills: [:],
+            today: Day(Date()))
+        return try check.standings(ofProfile: profile.name).filter(\.isStale).map(\.row.drill)
+    }
+
+    /// Returns the cases, each followed by all its bad-night variants.
+    private static func addingVariants(to cases: [DrillCase], of profile: any Profile, in checkout: Checkout?)
+        throws -> [DrillCase]
+    {
+        let runbook = try profile.runbook()
+        let map = try recoveryMap(of: checkout)
+        var all: [DrillCase] = []
+        for one in cases {
+            let row = try map.row(profile: profile.name, drill: one.drill)
+            all.append(one)
+            all += one.variants
+            all += try one.singleBreaks(in: runbook, of: row)
+        }
+        return all
+    }
+
+    /// Keeps only the first case of each drill, together with the variants of that case.
+    private static func firstOfEachDrill(in cases: [DrillCase]) -> [DrillCase] {
+        cases.filter { one in
+            let firstOfDrill = cases.first { other in other.drill == one.drill }
             return firstOfDrill?.plain == one.plain
         }
-        return Chosen(cases: chosen, gates: gates)
+    }
+
+    private static func recoveryMap(of checkout: Checkout?) throws -> RecoveryMap {
+        try RecoveryMap(contentsOf: (checkout ?? Checkout()).recoveryMap)
     }
 }

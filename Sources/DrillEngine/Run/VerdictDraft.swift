@@ -5,27 +5,30 @@ import Evidence
 public struct VerdictDraft: Sendable {
     /// The verdict, which does not name its drill and case yet.
     var verdict = Verdict(drill: "", case: "")
-    /// Why no fault may be injected; nil if one may.
+    /// The reason why no fault may be injected, which makes the case unproven; nil if the case may run.
     ///
-    /// The isolation does not hold, did not hold when the run began, or could not be checked; the lab is not as `parity.yml`
-    /// declares; or the baseline could not be read. The case is then unproven.
+    /// These are the possible reasons:
+    /// - The isolation check failed, now or when the run began, or it could not be made.
+    /// - The lab differs from `parity.yml`.
+    /// - The baseline could not be read.
     var refusal: (any Error)?
-    /// Whether the refusal is that the lab is not as `parity.yml` declares.
+    /// Whether the case is refused because the lab differs from `parity.yml`.
     var hasDrift = false
-    /// The parts of the lab that must not change, as they were before anything happened; nil if they could not be read.
+    /// The initial state of the parts of the lab that must not change; nil if it could not be read.
     var baseline: (any Baseline)?
     /// Returns the source of a case's quiet runs, which show the parts of the lab that change by themselves.
     var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
-    /// Whether the sandbox must still be there after the verdict; otherwise a quiet run may take its place.
+    /// Whether the sandbox is still needed after the verdict; if not, it may be closed to make room for a quiet
+    /// run.
     package var keepsLab = true
     /// A survey that was taken while the sandbox waited for its case.
     var earlyReading: EarlyReading?
     /// The entries of `--may-differ`.
     var mayDiffer: [String] = []
     private let began = ContinuousClock.now
-    /// The run that it belongs to.
+    /// The run that the case belongs to.
     let run: EvidenceRun
-    /// The checkout that the drills run from; people may edit it meanwhile.
+    /// The checkout that the drills run from; the user may edit it while they run.
     let checkout: Checkout
     /// Reads the secrets in a sandbox's secret store, by name.
     let secrets: @Sendable (_ folder: String) throws -> [String: String]
@@ -43,6 +46,6 @@ public struct VerdictDraft: Sendable {
         verdict.sandbox = Verdict.Sandbox(of: record)
     }
 
-    /// For how many seconds the case has had its sandbox, or since that was read.
+    /// The seconds since the early survey was taken or, without one, since the case got its sandbox.
     var age: Double { (earlyReading?.taken ?? began).duration(to: .now).seconds }
 }

@@ -2,89 +2,135 @@ import Evidence
 import Judges
 import Runbooks
 
-/// Follows step 1, then steps 1 and 2, and so on, and at last the whole section again, each time in a new shell.
+/// Runs a section like an operator who is interrupted after each step and begins again.
 ///
-/// A variant with a single break has only two such passes. Only the last pass is recovery time.
+/// The first pass runs step 1, the second pass runs steps 1 and 2, and so on. Each pass has a new shell, and its end
+/// is called a break. A last pass runs the whole section again, and only that pass counts as recovery time. A variant
+/// with a single break has just two passes.
 struct StartingOver {
     let scenario: Scenario
     let plan: DrillPlan
     let player: SectionPlayer
 
-    /// Returns what each step printed.
+    /// The only step after which the operator starts over, counted from 1; nil if there is a break after every step.
+    private var onlyBreak: Int? { plan.onlyBreak ?? plan.variant?.afterStep }
+
+    /// Runs all passes, and returns the output of each step that ran.
     func follow(in lab: CaseLab, _ record: inout CaseRecord) async throws -> [String] {
-        let steps = plan.section.steps
-        let only = plan.onlyBreak ?? plan.variant?.afterStep
+        let stepCount = plan.section.steps.count
+        let lastBreak = onlyBreak ?? stepCount
         let began = lab.now
-        var outputs = [String]()
-        var done = 0
+        var outputs: [String] = []
+        var finishedSteps = 0
         var section = plan.section
-        while done < only ?? steps.count {
-            // The finished steps that this pass repeats; steps marked `once` were removed from `section`.
-            let repeated = done - (steps.count - section.steps.count)
-            let passBegan = lab.now
-            var breaking = player
-            breaking.goesOn = { count in
-                if let only { return count < only }
-                if count == repeated {
-                    await lab.stepWatch.begin(ifWorth: (lab.now - passBegan) / Double(lab.slowdown))
-                }
-                guard count > repeated else { return true }
-                return await lab.stepWatch.seesNoChange()
-            }
-            let printed = try await breaking.follow(section, filling: &record)
-            outputs += printed
-            done = done + printed.count - repeated
-            // Otherwise a step that undoes itself could be set right by the last pass, and a second restore would lose
-            // new writes only by chance.
-            if done == steps.count {
-                try await Settle(fault: nil, expectation: scenario.expect, plan: plan).awaitService(in: lab)
-            }
-            record.section.breaks.append(done)
-            lab.say("the operator starts over after step \(done), in a new shell")
-            let skipped = steps.prefix(done).filter { step in isSkipped(step, notingIn: &record.draft) }
-            section = skipped.reduce(plan.section) { remaining, step in remaining.removing(step: step) }
+        while finishedSteps < lastBreak {
+            // A finished step that is marked `once` is no longer in `section`, so this pass does not repeat it.
+            let skippedSteps = stepCount - section.steps.count
+            let repeatedSteps = finishedSteps - skippedSteps
+            let passPlayer = playerForPass(repeating: repeatedSteps, in: lab)
+            let passOutputs = try await passPlayer.follow(section, filling: &record)
+            outputs += passOutputs
+            finishedSteps += passOutputs.count - repeatedSteps
+            if finishedSteps == stepCount { try await waitUntilRecovered(lab) }
+
+            record.section.breaks.append(finishedSteps)
+            lab.say("the operator starts over after step \(finishedSteps), in a new shell")
+            section = sectionToRepeat(after: finishedSteps, notingIn: &record.draft)
         }
-        let unbroken = steps.indices.filter { index in !record.section.breaks.contains(index + 1) }
-            .map { index in "\(steps[index].position)" }
-        if only == nil, !unbroken.isEmpty {
-            record.draft.note(
-                "The section is slow, so the operator did not start over after the steps that were seen to change "
-                    + "nothing: line \(unbroken.joined(separator: ", ")). They were repeated all the same.")
-        }
+        if onlyBreak == nil { noteStepsWithoutBreak(in: &record) }
+        // The passes so far do not count as recovery time.
         record.draft.addWait(lab.now - began)
         record.section.humanSeconds = 0
         return try await outputs + player.follow(section, filling: &record)
     }
 
-    /// Whether an operator who has done a step skips it; the verdict says why.
+    /// Returns a player that stops at the next break.
+    ///
+    /// A pass normally repeats the finished steps and runs one new step. If repeating is slow, the pass continues
+    /// for as long as the new steps change nothing in the lab.
+    private func playerForPass(repeating repeatedSteps: Int, in lab: CaseLab) -> SectionPlayer {
+        let passBegan = lab.now
+        var passPlayer = player
+        passPlayer.goesOn = { [onlyBreak] stepsInPass in
+            if let onlyBreak { return stepsInPass < onlyBreak }
+            if stepsInPass < repeatedSteps { return true }
+            if stepsInPass == repeatedSteps {
+                let secondsOfRepeating = (lab.now - passBegan) / Double(lab.slowdown)
+                await lab.stepWatch.begin(ifWorth: secondsOfRepeating)
+                return true
+            }
+            return await lab.stepWatch.seesNoChange()
+        }
+        return passPlayer
+    }
+
+    /// Waits until the lab is healthy and accepts writes, before the last pass begins.
+    ///
+    /// Without this check, the last pass could hide a step that undoes its own work when it is repeated. Also, a
+    /// second restore would lose new writes only by chance.
+    private func waitUntilRecovered(_ lab: CaseLab) async throws {
+        try await Settle(fault: nil, expectation: scenario.expect, plan: plan).awaitService(in: lab)
+    }
+
+    /// Returns the section without the finished steps that must not be repeated.
+    private func sectionToRepeat(after finishedSteps: Int, notingIn verdict: inout Verdict) -> Section {
+        var section = plan.section
+        for step in plan.section.steps.prefix(finishedSteps) {
+            if isSkipped(step, notingIn: &verdict) { section = section.removing(step: step) }
+        }
+        return section
+    }
+
+    /// Adds a note to the verdict that lists the steps after which the operator did not start over.
+    private func noteStepsWithoutBreak(in record: inout CaseRecord) {
+        var lines: [String] = []
+        for (index, step) in plan.section.steps.enumerated() where !record.section.breaks.contains(index + 1)
+        {
+            lines.append("\(step.position)")
+        }
+        guard !lines.isEmpty else { return }
+        record.draft.note(
+            "The section is slow, so the operator did not start over after the steps that were seen to change "
+                + "nothing: line \(lines.joined(separator: ", ")). They were repeated all the same.")
+    }
+
+    /// Decides whether the operator skips a finished step in the next pass, and explains that in the verdict.
+    ///
+    /// A step is skipped if it is marked `once` and its text warns the reader not to repeat it. Before `schema: 4`,
+    /// the mark alone is enough.
     private func isSkipped(_ step: Step, notingIn verdict: inout Verdict) -> Bool {
         guard let once = step.once else { return false }
         let place = "\(plan.section.file):\(step.line)"
-        let holds = once.warning != nil || scenario.declared?.trustsOnce == true
-        if holds {
-            let quote = once.warning.map { " Its text says: \"\($0)\"" } ?? ""
-            verdict.noteOnce("\(place) was not repeated: \(once.reason)\(quote)")
+        if let warning = once.warning {
+            verdict.noteOnce("\(place) was not repeated: \(once.reason) Its text says: \"\(warning)\"")
+            return true
         }
-        if once.warning == nil {
-            verdict.noteOnce(
-                "\(place) \(holds ? "would be repeated with `schema: 4`" : "was repeated"): \(OnceRule.lackOfWarning)"
-            )
+        if scenario.declared?.trustsOnce == true {
+            verdict.noteOnce("\(place) was not repeated: \(once.reason)")
+            verdict.noteOnce("\(place) would be repeated with `schema: 4`: \(OnceRule.lackOfWarning)")
+            return true
         }
-        return holds
+        verdict.noteOnce("\(place) was repeated: \(OnceRule.lackOfWarning)")
+        return false
     }
 }
 
-/// Learns what the clients change, in a case that starts over and may have to choose its breaks.
+/// The phase that finds out which data the clients change, so that ``StepWatch`` does not blame a step for it.
 struct LearnUsualChanges: Phase {
     let cause = Verdict.Cause.start
     let plan: DrillPlan
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async {
-        guard let variant = plan.variant, variant.kind == .startedOver,
-            plan.onlyBreak ?? variant.afterStep == nil,
-            plan.section.steps.count >= StepWatch.fewestSteps, record.surveysData,
+        guard mayLeaveOutBreaks, record.surveysData,
             let system = lab.system as? any SurveyedSystem, let first = record.survey?.before
         else { return }
         await lab.stepWatch.learn(since: first) { try? await system.survey(withData: true, after: first) }
+    }
+
+    /// Whether the operator starts over after every step, in a section that is long enough to leave out some breaks.
+    private var mayLeaveOutBreaks: Bool {
+        guard let variant = plan.variant, variant.kind == .startedOver else { return false }
+        let hasSingleBreak = plan.onlyBreak != nil || variant.afterStep != nil
+        return !hasSingleBreak && plan.section.steps.count >= StepWatch.fewestSteps
     }
 }

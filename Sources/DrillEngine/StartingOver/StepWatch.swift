@@ -1,34 +1,47 @@
 import Surveys
 
-/// Sees whether a step changes the lab; if it does not, a break after it is the same as the break before it.
+/// Uses surveys to find out whether a step of the runbook changes the lab.
+///
+/// If a step changes nothing, starting over after it tests the same as starting over before it. So the variant
+/// "started over" can leave out that repetition, and save time.
 actor StepWatch {
-    /// A shorter section gets all its breaks, however slow it is.
+    /// In a section with fewer steps than this, the operator starts over after every step, even if that is slow.
     static let fewestSteps = 5
-    /// A break that repeats fewer seconds of work is cheaper than the surveys that might save it.
+    /// If repeating the finished steps takes at most this many seconds, it is cheaper than taking surveys.
     private static let slowPass = 20.0
 
-    /// Until it has learned the usual changes, it reads nothing, and so each step may have changed the lab.
+    /// Takes a survey of the lab.
+    ///
+    /// It returns nil until ``learn(since:read:)`` is called. Until then, every step is assumed to change the
+    /// lab.
     private var read: @Sendable () async -> LabSurvey? = { nil }
-    /// What changes while clients write, without any step; they may go on writing to what they have added.
+    /// The names of the changes that the clients cause by themselves, without any step.
     private var usual: Set<String> = []
+    /// The parts of the lab that even the first survey could not read.
     private var unread: [LabSurvey.Unread] = []
+    /// The survey from before the current step; nil if none was taken.
     private var last: LabSurvey?
 
-    /// Reads a healthy lab whose clients have written since its first survey.
+    /// Surveys the healthy lab again, and records the changes since the first survey as caused by the clients.
     func learn(since first: LabSurvey, read: @escaping @Sendable () async -> LabSurvey?) async {
         let second = await read() ?? first
+        // The clients may go on writing to the items that they have added.
         let added = Set(Self.byName(second).keys).subtracting(Self.byName(first).keys)
         usual = Self.changes(from: first, to: second).union(added)
         self.read = read
         unread = first.unread
     }
 
-    /// Surveys the lab before a step, but only if a break after it would repeat enough `seconds` of work to be worth it.
+    /// Surveys the lab before a step, but only if the survey can save time.
+    ///
+    /// - Parameter seconds: The time that it takes to repeat the finished steps.
     func begin(ifWorth seconds: Double) async {
         last = seconds > Self.slowPass ? await read() : nil
     }
 
-    /// Whether the lab is as it was last read; what could not be read may have changed.
+    /// Surveys the lab again, and returns whether only the clients have changed it since the last survey.
+    ///
+    /// The answer is false if a survey failed or could not read the same parts as the first one.
     func seesNoChange() async -> Bool {
         guard let before = last.take(), before.unread == unread, let after = await read() else {
             return false
@@ -41,15 +54,21 @@ actor StepWatch {
         Dictionary(grouping: survey.items) { "\($0.label) in \($0.within)" }
     }
 
-    /// Names the differences; a new item is named by its container, because the clients add other items each time.
+    /// Returns a name for each item that was added, changed or removed between two surveys.
+    ///
+    /// An added item is named after its container, such as its folder, because the clients add different items
+    /// each time.
     private static func changes(from before: LabSurvey, to after: LabSurvey) -> Set<String> {
         let old = byName(before)
         let new = byName(after)
-        let added = new.filter { old[$0.key] == nil }.flatMap(\.value).map { item in
-            "new \(item.kind) in \(item.place): \(item.within)"
+        var changes: Set<String> = []
+        for (name, items) in new where old[name] == nil {
+            for item in items { changes.insert("new \(item.kind) in \(item.place): \(item.within)") }
         }
-        let changed = old.keys.filter { name in old[name] != new[name] }
-        let changedOrRemoved = changed.map { name in new[name] == nil ? "no \(name)" : name }
-        return Set(added + changedOrRemoved)
+        for (name, items) in old where new[name] != items {
+            let wasRemoved = new[name] == nil
+            changes.insert(wasRemoved ? "no \(name)" : name)
+        }
+        return changes
     }
 }

@@ -1,0 +1,88 @@
+import DrillManifest
+import Evidence
+import Foundation
+import Machines
+
+/// Creates the evidence folder of a run, with the record that all its cases share.
+extension DrillFixture {
+    /// Creates the evidence folder of a run, and writes the host, provider, commit and digests into it.
+    ///
+    /// - Parameters:
+    ///   - shelf: The kind of evidence. Controls and recoveries by hand are stored apart from normal verdicts.
+    ///   - store: The store to use in place of the usual one for `shelf`.
+    func openRun(on shelf: EvidenceShelf, in store: EvidenceStore?, digests: Digests) async throws
+        -> EvidenceRun
+    {
+        var record = try describeLab()
+        record.shelf = shelf
+        let commit = await Commit(of: subject.checkout)
+        record.commit = commit.id
+        record.dirty = try isDirty(commit, digests: digests)
+        record.gameDay = subject.settings.gameDay
+        record.digests = digests
+
+        let store = store ?? usualStore(for: shelf)
+        let run = try store.openRun(record, signedBy: SigningKey.standard())
+        try DownloadRecord.copy(from: checkpoint, to: run)
+        if let noteFile = subject.settings.runNote {
+            try run.record.id.write(toFile: noteFile, atomically: false, encoding: .utf8)
+        }
+        return run
+    }
+
+    /// Returns a new run record with the fields that describe the lab and its provider.
+    private func describeLab() throws -> RunRecord {
+        var record = RunRecord()
+        record.provider = checkpoint.description.provider
+        var limits = checkpoint.limits
+        if let leftOut = try LeftOutTasks(of: checkpoint) { limits.append(leftOut.sentence) }
+        record.providerLimits = limits.isEmpty ? nil : limits
+        record.reachableHosts = reachableHosts()
+        record.profile = environment.profile.name
+        record.wallLowered = try IsolationPolicy().isLowered
+        record.accelerator = checkpoint.virtualization.map { chosen in
+            .init(name: chosen.accelerator.rawValue, tried: chosen.tried, reason: chosen.reason)
+        }
+        return record
+    }
+
+    /// Returns the outside hosts that the lab may download from during the run; nil if there are none.
+    private func reachableHosts() -> [String]? {
+        // A change is applied to the lab of its base, so the hosts of both projects are reachable at some time.
+        let hosts = [environment, subject].flatMap { project in
+            (project.profile as? any DownloadingProfile)?.hostsDuringDrills ?? []
+        }
+        return hosts.isEmpty ? nil : Set(hosts).sorted()
+    }
+
+    private func usualStore(for shelf: EvidenceShelf) -> EvidenceStore {
+        let verdictStore = subject.evidence
+        if shelf == .verdicts { return verdictStore }
+        return EvidenceStore(root: verdictStore.root.appending(path: shelf.rawValue))
+    }
+
+    /// Whether the run may test other files than those of `commit`.
+    private func isDirty(_ commit: Commit, digests: Digests) throws -> Bool {
+        let changedSincePreparation = preparedAt != nil && preparedAt != commit
+        let hasEditedClone = digests.clones?.values.contains(ProfileFiles.Clone.edited) == true
+        return try isOutOfDate() || commit.dirty || changedSincePreparation || hasEditedClone
+    }
+
+    /// Checks whether the sources of the program or the lab changed after the build, and tells the user if so.
+    private func isOutOfDate() throws -> Bool {
+        let checkout = subject.checkout
+        var reasons: [String] = []
+        if checkout.isSourceOfThisProgram, let source = BuildAge.own.newerSource(in: checkout.path) {
+            reasons.append("this program is older than \(source)")
+        }
+        if try !builder.isCurrent(checkpoint) {
+            reasons.append("image or plays were edited since this lab was built")
+        }
+        for reason in reasons {
+            let command = checkout.isSourceOfThisProgram ? "make drill" : "drillctl run"
+            environment.say(
+                "\(reason), so its evidence is marked as coming from a dirty tree; next: \(command)")
+        }
+        return !reasons.isEmpty
+    }
+}
