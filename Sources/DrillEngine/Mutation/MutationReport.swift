@@ -34,7 +34,7 @@ public struct MutationReport: Sendable, Encodable {
     /// The result of the drill without one step.
     public struct StepResult: Sendable, Encodable {
         /// Whether the recovery needs a step.
-        public enum Finding: String, Sendable, Encodable {
+        public enum Need: String, Sendable, Encodable {
             /// At least one case fails without the step.
             case needed
             /// Every case passes without the step, and its commands only read.
@@ -50,7 +50,7 @@ public struct MutationReport: Sendable, Encodable {
         /// The text of the step.
         public let step: String
         /// Whether the recovery needs this step.
-        public let finding: Finding
+        public let finding: Need
         /// The case that failed or was unproven without the step; nil if all cases passed.
         public let `case`: String?
         /// The reason in the verdict of that case.
@@ -81,7 +81,7 @@ public struct MutationReport: Sendable, Encodable {
         package let exemption: String
         /// The names of the cases that the exemption applies to.
         package let cases: [String]
-        package var finding = StepResult.Finding.notNeeded
+        package var finding = StepResult.Need.notNeeded
         /// The reason why the exemption is needed or unproven; nil if it is not needed.
         package var reason: String?
     }
