@@ -8,10 +8,12 @@ package enum LastError {
     package static func of(_ output: String) -> String? {
         let all = messages(in: output)
         let recent = all.suffix(40).filter { !onlyPointsElsewhere($0) }
+        // Compose puts a container's name before each line of its log. Only a clear error in such a quote counts.
+        let own = recent.filter { !$0.contains(/^[\w.-]+ +\|\s/) }
         let error =
-            recent.last { $0.contains(/(?i)error|exception|fatal|emerg|panic|denied/) }
-            ?? recent.last { $0.contains(/(?i)\b(cannot|can't|could not|failed|invalid|refused|no such)\b/) }
-        return (error ?? all.last)?.shortened(to: longest)
+            recent.last { $0.contains(/(?i)error|exception|fatal|emerg|panic|denied|problem:/) }
+            ?? own.last { $0.contains(/(?i)\b(cannot|can't|could not|failed|invalid|refused|no such)\b/) }
+        return (error ?? own.last ?? all.last)?.shortened(to: longest)
     }
 
     /// Splits an output into messages. A line that ends with a colon goes on in the indented lines below it.
@@ -21,7 +23,8 @@ package enum LastError {
         var openDepth: Int?
         for line in output.split(whereSeparator: \.isNewline) {
             let text = line.trimmingPrefix { $0.isWhitespace || "│|".contains($0) }
-            guard text.contains(where: \.isLetter), !text.contains(/^(Shared c|C)onnection to \S+ closed/) else {
+            guard text.contains(where: \.isLetter), !text.contains(/^(Shared c|C)onnection to \S+ closed/)
+            else {
                 continue
             }
             let depth = line.count - text.count

@@ -42,6 +42,21 @@ struct ChangeBlameTests {
         #expect(found.wait == nil && objection(to: "no answer").wait != nil)
     }
 
+    @Test func `a failed step is followed by the probes that fail`() {
+        let failure = ChangeFailure(
+            DrillError("no answer"), isOfAStep: true, broken: [], failingProbes: ["web: bad certificate"],
+            wait: nil)
+        #expect(failure.facts == ["no answer", "this probe fails too: web: bad certificate"])
+    }
+
+    @Test func `the last error is not a remark in a quoted log, or the end of a long hint`() {
+        let quoting = "Gitea does not answer:\npostgres  | LOG:  could not receive data from client"
+        #expect(LastError.of(quoting) == "Gitea does not answer:")
+        let ofCurl =
+            "curl: (60) SSL certificate problem: unknown\n\ncurl failed to verify it, and could not\ngo on."
+        #expect(LastError.of(ofCurl) == "curl: (60) SSL certificate problem: unknown")
+    }
+
     @Test func `the last error is neither a hint nor the goodbye of SSH`() {
         let output =
             "Traceback:\n  run()\npsycopg2.errors.SyntaxError: at x\nLINE 1: x\n ^\nShared connection to 10.77.0.1 closed."

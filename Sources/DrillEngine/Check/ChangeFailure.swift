@@ -31,7 +31,11 @@ package struct ChangeFailure: Sendable {
     package let wait: Objection.Wait?
     private let broken: [BrokenService]
 
-    init(_ error: any Error, isOfAStep: Bool, broken: [BrokenService], wait: Objection.Wait?) {
+    /// - Parameter failingProbes: The probes that fail after a failed step, each with its error.
+    init(
+        _ error: any Error, isOfAStep: Bool, broken: [BrokenService], failingProbes: [String] = [],
+        wait: Objection.Wait?
+    ) {
         self.isOfAStep = isOfAStep
         self.broken = broken
         let explanation: Explanation = "\(error)"
@@ -46,7 +50,8 @@ package struct ChangeFailure: Sendable {
             !isOfAStep || service.name.split(separator: " ").dropFirst().first.map(own[0].contains) == true
         }
         let others = named.filter { service in !causes.contains { $0.name == service.name } }
-        facts = causes.map(\.words) + own + others.map(\.words)
+        let probes = failingProbes.prefix(Self.mostServices).map { "this probe fails too: \($0)" }
+        facts = causes.map(\.words) + own + others.map(\.words) + probes
     }
 
     /// The error, and the output of each broken service.
@@ -67,6 +72,18 @@ extension CaseLab {
             service.output = evidence.journal.redact(service.output)
             return service
         }
-        return ChangeFailure(error, isOfAStep: isOfAStep, broken: broken, wait: wait)
+        // A step may fail because an earlier step has broken something that still runs, such as a certificate.
+        let probes = isOfAStep && broken.isEmpty ? await failingProbes() : []
+        return ChangeFailure(error, isOfAStep: isOfAStep, broken: broken, failingProbes: probes, wait: wait)
+    }
+
+    /// Runs each probe once, and returns the name and the error of those that fail.
+    private func failingProbes() async -> [String] {
+        do {
+            _ = try await system.becomesHealthy(within: .zero)
+            return []
+        } catch {
+            return (error as? Unhealthy)?.explanation.facts.map(evidence.journal.redact) ?? []
+        }
     }
 }

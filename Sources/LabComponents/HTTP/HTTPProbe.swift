@@ -1,3 +1,4 @@
+import Basics
 import DrillEngine
 import StrictYAML
 
@@ -48,7 +49,7 @@ extension Testbed {
         let answer = try await run(
             tokenFile.map { ["bash", "-c", withToken, $0] + curl } ?? curl, on: machine)
         guard answer.exit == 0 else {
-            var error = NotYet(answer.lastLine ?? "curl exited with \(answer.exit)")
+            var error = NotYet(LastError.of(answer.stderr) ?? "curl exited with \(answer.exit)")
             error.isTimeout = answer.exit == 28
             throw error
         }
