@@ -14,6 +14,7 @@ struct ReplayTests {
     private struct Expected: Decodable {
         let result: Verdict.Result
         let says: [String]?
+        let begins: [String]?
         let warns: [String]?
     }
 
@@ -70,6 +71,9 @@ struct ReplayTests {
         let (expected, found) = (try #require(Self.cases()[name]), try await replay(name))
         #expect(found.result == expected.result, "\(found.reason)")
         for words in expected.says ?? [] { #expect(found.reason.contains(words)) }
+        let firstLines = Diagnosis(found).map { [$0.headline] + $0.details.prefix(1) }?.joined(
+            separator: "\n")
+        for words in expected.begins ?? [] { #expect(firstLines?.contains(words) == true) }
         let warnings = (found.warnings ?? []).joined(separator: "\n")
         for words in expected.warns ?? [] { #expect(warnings.contains(words)) }
     }
@@ -133,6 +137,24 @@ struct ReplayTests {
     @Test func `a setting is named without its value`() async throws {
         let reason = try await replay("other-07-archiving-left-off") { $0.mayDiffer = [] }.reason
         #expect(reason.contains("archive_command") && !reason.contains("/bin/true"))
+    }
+
+    @Test func `three upgrades fit on one screen, which says that the other tables are unchanged`()
+        async throws
+    {
+        let verdict = try await replay("apps-upgrades")
+        let printed = VerdictList(run: "RUN", with: verdict).table(color: false, length: .brief)
+        #expect(printed.split(separator: "\n", omittingEmptySubsequences: false).count <= 25)
+        #expect(printed.matches(of: /\d+ of \d+ tables are unchanged/).count == 3)
+        #expect(verdict.warnings?.count { $0.contains("is newly linked") } == 1)
+    }
+
+    @Test func `the entries of an upgrade excuse no lost row or file`() async throws {
+        let effects = try await replay("apps-upgrades-with-losses").change?.effects ?? []
+        let lost = effects.filter { $0.kind == .lost }.map(\.what).joined(separator: "\n")
+        for name in ["event_json", "wagtaildocs_document", "party_contact_mechanism", "media/documents"] {
+            #expect(lost.contains(name))
+        }
     }
 
     @Test func `a file is no data only because a restart has made it again`() async throws {

@@ -51,19 +51,17 @@ def shrink(recording):
     return recording
 
 
-def without_libraries(value):
-    """Leaves out the largest libraries of a virtual environment, which are thousands of files."""
+def without_libraries(value, libraries):
+    """Leaves out some libraries of a virtual environment, which are thousands of files."""
 
     def is_left_out(one):
         name = one.get("name") if isinstance(one, dict) else one
-        return isinstance(name, str) and re.search(
-            r"/site-packages/(pip|setuptools|pkg_resources|passlib|pytz|tzdata)\b", name
-        )
+        return isinstance(name, str) and re.search(rf"/site-packages/({libraries})\b", name)
 
     if isinstance(value, list):
-        return [without_libraries(one) for one in value if not is_left_out(one)]
+        return [without_libraries(one, libraries) for one in value if not is_left_out(one)]
     if isinstance(value, dict):
-        return {key: without_libraries(one) for key, one in value.items() if not is_left_out(key)}
+        return {key: without_libraries(one, libraries) for key, one in value.items() if not is_left_out(key)}
     return value
 
 
@@ -117,7 +115,8 @@ def test_record(name, new_project, tmp_path):
         case.said
     )
     (file,) = tmp_path.glob("*.json")
-    recording = without_libraries(json.loads(file.read_text()))
+    libraries = r"\w+" if entry["lab"] == "apps" else "pip|setuptools|pkg_resources|passlib|pytz|tzdata"
+    recording = without_libraries(json.loads(file.read_text()), libraries)
     for run in () if entry.get("learns") else quiet_runs(recording):
         run.pop("surveys", None)
     text = json.dumps(recording if entry.get("learns") else shrink(recording), sort_keys=True)

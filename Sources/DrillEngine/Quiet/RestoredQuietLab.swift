@@ -18,7 +18,8 @@ struct RestoredQuietLab: QuietLab {
     /// For a change, the scheduled jobs, which run instead of a case's backup.
     var jobs: (any ScheduledJobs)?
 
-    var isRecorded: Bool { fixture.subject.settings.recordings != nil }
+    /// Whether a quiet run keeps its surveys for a recording. The runs of a change can be too long for that.
+    var isRecorded: Bool { fixture.subject.settings.recordings != nil && jobs == nil }
 
     func key(of plan: QuietRun.Plan) throws -> CacheKey {
         var key = CacheKey()

@@ -122,13 +122,23 @@ struct AnswersCheck: Check {
 
     /// Adds the warnings, the effects and the notes of this check to the verdict.
     private func fill(_ verdict: inout Verdict) {
+        for warning in warnings { verdict.warn(warning) }
         for difference in differences {
-            if difference.weight == .warning, !isDeclared(difference) {
-                verdict.warn("\(difference.sentence).")
-            }
             if let effect = effect(of: difference) { verdict.change?.insert(effect) }
         }
         if judged.record.holds { noteLimits(in: &verdict) }
+    }
+
+    /// The warnings, in sentences. Many answers with the same difference share one, so that they hide no other.
+    private var warnings: [String] {
+        let doubtful = differences.filter { $0.weight == .warning && !isDeclared($0) }
+        let byDetail = Dictionary(grouping: doubtful, by: \.detail)
+        return doubtful.compactMap { difference in
+            let alike = byDetail[difference.detail, default: []]
+            guard alike.count > Self.listLimit else { return "\(difference.sentence)." }
+            guard difference.answer.label == alike[0].answer.label else { return nil }
+            return "\(difference.sentence). The same is true of \(alike.count - 1) more."
+        }
     }
 
     /// Returns the entry for the change's list of effects; nil if the difference is not listed there.

@@ -1,4 +1,5 @@
 # Everyday commits and upgrades. `base` names a change that is committed first, and `mayDiffer` has entries for `apply`.
+# `begins` has words that must stand in the first two lines of the failure.
 post-new-package:
   {lab: post, change: new-package, result: passed}
 post-misspelt-package:
@@ -16,3 +17,18 @@ post-caddy-site:
   {lab: post, base: caddy, change: caddy-site, result: passed}
 post-caddy-text:
   {lab: post, base: caddy, change: caddy-text, result: passed}
+
+# A run without entries has advised these two. Synapse needs none.
+apps-upgrades:
+  {lab: apps, change: upgrades, result: passed,
+   mayDiffer: &advised ["club: file /var/lib/wagtail/static/staticfiles.json", "club: only values of table ir_*"]}
+apps-upgrades-with-losses:
+  {lab: apps, change: upgrades-with-losses, mayDiffer: *advised, result: failed, says: ["data is lost"]}
+
+# The first two lines of each failure name its cause.
+apps-tryton-broken:
+  {lab: apps, change: tryton-broken, result: failed, begins: ["psycopg2"]}
+cluster-policy-typo:
+  {lab: cluster, change: policy-typo, result: failed, begins: ["kvv2/data/erp/config", "permission denied"]}
+cluster-new-ca:
+  {lab: cluster, change: new-ca, result: failed, begins: ["SSL certificate problem"]}
