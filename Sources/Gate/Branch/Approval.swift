@@ -1,21 +1,21 @@
 import Evidence
 import Foundation
 
-/// The changed files that a person must approve.
+/// A request that a person approve some changed files, or the results of applying those files.
 struct Approval {
-    /// The paths of the files, in the form that the rules match.
+    /// The paths of the files as the rules see them; a file of another repository begins with `clones/NAME/`.
     let files: [String]
     /// The digest of the files' contents, which the person passes to `--approve` or `--decided`.
     let digest: String
-    /// The digest that a key signs, which covers the files' contents, their modes and their history in the base.
+    /// The digest that a key signs; it covers the files' contents and modes, and the base's commits that edit the files.
     ///
-    /// Merging the change extends that history, so the approval cannot be used twice. Commits that change other
-    /// files leave the approval valid.
+    /// Merging the change adds such a commit to the base, so the approval cannot be used twice. Commits that change
+    /// other files leave the approval valid.
     let subject: String
 
     /// Computes the approval for some changed files; nil if `files` is empty.
     ///
-    /// - Parameter outcome: The results of `Apply` that are approved with the files, such as a declared loss.
+    /// - Parameter outcome: The results of `Apply` that are approved with the files, such as "`X` may be lost or changed".
     static func describing(
         _ files: [String], with outcome: [String], in changed: LabRepositories.Member, clone: ChangedClone?
     ) throws -> Approval? {

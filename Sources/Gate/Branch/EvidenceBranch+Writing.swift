@@ -4,11 +4,14 @@ import Foundation
 
 /// Adds commits to the local branch; the user's index and working tree stay as they are.
 extension EvidenceBranch {
-    /// Commits the files that the chains of an evidence folder list, unless the branch already has them.
+    /// Commits an evidence folder to the branch, unless the branch already has that evidence.
+    ///
+    /// A chain is the folder's hash-linked list of its records. Only the files that a chain lists are committed.
     ///
     /// - Parameter screen: Receives the files that are new to the branch, and throws if they must not be committed.
     /// - Returns: Whether a commit was made.
-    /// - Throws: ``GateError`` if the evidence does not verify or may quote a real backup, or if a drill is writing to it.
+    /// - Throws: ``GateError`` if the evidence does not verify, or if a drill is writing to the folder. It also throws
+    ///   if the evidence may contain data from a backup of production.
     func publish(
         _ store: EvidenceStore, signedBy key: SigningKey, trusting keys: Set<PublicKey>,
         screen: ([URL]) throws -> Void
@@ -19,6 +22,7 @@ extension EvidenceBranch {
         let entriesBefore = chains.map(\.store.entryHashes)
         let (paths, heads) = try Self.verify(chains, of: store)
 
+        // `trail` identifies the evidence folder, so these are the earlier commits of this same folder.
         let earlierSeals = seals(by: keys).filter { $0.heads.first?.trail == heads.first?.trail }
         let isPublished = earlierSeals.contains { $0.heads == heads }
         guard !heads.isEmpty, !isPublished else { return false }
@@ -26,8 +30,8 @@ extension EvidenceBranch {
         try screen(newPaths.map { store.root.appending(path: $0) })
 
         let tree = try writeTree(of: paths, in: store.root)
-        // If a chain has grown meanwhile, it lists files that the tree lacks. Such a commit would never verify,
-        // and nobody could remove it from the branch.
+        // A running drill may have added to a chain since it was verified. The chain would then list files that the tree
+        // lacks. Such a commit would never verify, and nobody could remove it from the branch.
         guard chains.map(\.store.entryHashes) == entriesBefore else {
             throw GateError(
                 "a drill is writing to \(store.root.path), so it is not committed; run this again")
@@ -37,7 +41,9 @@ extension EvidenceBranch {
         return true
     }
 
-    /// Commits an approval; the commit keeps the files of the newest commit that a trusted key has sealed.
+    /// Adds a commit that records an approval.
+    ///
+    /// An approval adds no evidence. So the commit has the same files as the newest commit that a trusted key has signed.
     func approve(
         _ digest: String, of files: [String], signedBy key: SigningKey, trusting keys: Set<PublicKey>
     ) throws {
@@ -51,13 +57,14 @@ extension EvidenceBranch {
 
     /// Fast-forwards the local branch to the remote branch, so that git does not reject the next push.
     func catchUp() throws {
+        // With two tips, the branches have diverged, and no fast-forward is possible.
         if tips.count == 1 { try move(to: tips[0]) }
     }
 
-    /// A store that has a chain, with its path inside the evidence folder.
+    /// One chain (list of records) of an evidence folder; `folder` is empty for verdicts, and `mutations/` for controls.
     private typealias Chain = (store: EvidenceStore, folder: String)
 
-    /// Verifies the chains of an evidence folder, and returns their heads and the paths of the files that they list.
+    /// Verifies each chain of an evidence folder; returns the files that the chains list, and each chain's newest state.
     private static func verify(_ chains: [Chain], of store: EvidenceStore) throws
         -> (paths: [String], heads: [ChainHead])
     {
@@ -74,7 +81,7 @@ extension EvidenceBranch {
         return (paths, heads)
     }
 
-    /// Returns the paths that a sealed commit does not contain.
+    /// Returns the paths that are missing from the commit with this seal; all paths if `seal` is nil.
     private func pathsNotCommitted(_ paths: [String], by seal: EvidenceSeal?) throws -> [String] {
         guard let seal else { return paths }
         let committed = Set(try repository.files(at: seal.tree).map(\.path))
@@ -95,7 +102,7 @@ extension EvidenceBranch {
         return try repository.output("write-tree", variables: variables)
     }
 
-    /// Adds a sealed commit to the local branch.
+    /// Adds a commit to the local branch, with a signature (the seal) as the last line of its message.
     private func commit(
         _ subject: String, tree: String, heads: [ChainHead], approval: String?, signedBy key: SigningKey
     ) throws {
@@ -106,6 +113,7 @@ extension EvidenceBranch {
 
     /// Moves the local branch to a commit, and fails if another process has moved the branch since it was read.
     private func move(to commit: String) throws {
+        // For `git update-ref`, an empty old value means that the branch must not exist yet.
         let expectedTip = branches.commits[Self.reference] ?? ""
         _ = try repository.git("update-ref", Self.reference, commit, expectedTip)
     }

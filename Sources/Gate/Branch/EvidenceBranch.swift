@@ -4,11 +4,11 @@ import Foundation
 
 /// The git branch that carries signed evidence and approvals to CI (docs/evidence.md).
 ///
-/// Each commit contains the files of one evidence folder. The last line of its message is an ``EvidenceSeal``. The
-/// gate reads every sealed commit in the history and ignores all other commits. So a new commit cannot remove
-/// evidence, and a merge commit needs no signature.
+/// Each commit contains the files of one evidence folder. The last line of the commit message is a seal
+/// (``EvidenceSeal``): a signature of the commit's files and parents. The gate reads every sealed commit in the history
+/// and ignores all other commits. So a new commit cannot remove evidence, and a merge commit needs no signature.
 struct EvidenceBranch {
-    /// A seal, with the key that signed it.
+    /// The signed description of one commit (its seal), with the key that signed it.
     private typealias SignedSeal = (seal: EvidenceSeal, signer: PublicKey)
 
     static let name = "drill-evidence"
@@ -18,7 +18,7 @@ struct EvidenceBranch {
     let branches: Branches
     /// The newest commits of the local and the remote branch; only one commit if one branch contains the other.
     let tips: [String]
-    /// The valid seals in the history, the newest first.
+    /// The valid commit signatures (seals) in the branch's history, the newest first.
     private let signedSeals: [SignedSeal]
 
     /// Reads the local and the remote branch.
@@ -63,18 +63,20 @@ struct EvidenceBranch {
             return nil
         }
         let treeAndParents = lines[1].split(separator: " ").map(String.init)
+        // A seal could be copied into the message of another commit, so it must name this tree and these parents.
         guard treeAndParents == [seal.tree] + seal.parents else { return nil }
         return (seal, signer)
     }
 
-    /// Returns the seals that any of these keys has signed, the newest first.
+    /// Returns the signed descriptions (seals) of the commits that any of these keys has signed, the newest first.
     func seals(by keys: Set<PublicKey>) -> [EvidenceSeal] {
         signedSeals.filter { keys.contains($0.signer) }.map(\.seal)
     }
 
-    /// Throws unless this clone has the full history and fetches the evidence branch, as CI does.
+    /// Throws unless this git clone has the full history and fetches the evidence branch, as CI does.
     ///
-    /// The history is needed because an approval signs the history of the approved files.
+    /// The signature of an approval covers the list of all earlier commits that edit the approved files. In a shallow
+    /// clone, that list could differ from the list in CI.
     func requireCompleteClone() throws {
         let remote = branches.remote ?? "origin"
         let isShallow = try repository.output("rev-parse", "--is-shallow-repository") == "true"
@@ -109,8 +111,9 @@ struct EvidenceBranch {
         }
     }
 
-    /// Writes the files of a sealed commit into a folder.
+    /// Writes the files of the commit that a seal describes into a folder.
     func unpack(_ seal: EvidenceSeal, into folder: URL) throws {
+        // A misleading path, such as one with `..`, is skipped, because it could lead out of the folder.
         let files = try repository.regularFiles(at: seal.tree).filter { PathProblem.of($0.path) == nil }
         for (file, content) in zip(files, try repository.blobs(files.map(\.id))) {
             let copy = folder.appending(path: file.path)

@@ -1,6 +1,6 @@
 /// The files that a change touches, read from a git diff.
 struct ChangeDiff: Sendable, Equatable {
-    /// The files, in the diff's order; a file is listed twice if its type changes, as from file to link.
+    /// The files, in the diff's order; git lists a path twice if, for example, a regular file becomes a symbolic link.
     private(set) var files: [ChangedFile]
 
     /// Parses the output of `git diff --no-renames`.
@@ -12,7 +12,7 @@ struct ChangeDiff: Sendable, Equatable {
         files = try reader.files()
     }
 
-    /// Returns a copy in which each path begins with a folder.
+    /// Returns a copy with `folder` put before each path; `folder` is empty or ends with a slash, as in `clones/webapp/`.
     func prefixingPaths(with folder: String) -> ChangeDiff {
         var copy = self
         for index in files.indices { copy.files[index].path = folder + files[index].path }

@@ -1,18 +1,20 @@
 import DrillManifest
 import Evidence
 
-/// The repository that contains the change, if that is a clone which the project seeds into its lab.
+/// The repository that contains the change, if that is not the project itself but one of its clones.
+///
+/// A clone is another repository of the user, such as the repository of an app. A profile copies it into the lab.
 struct ChangedClone: Sendable {
-    /// The folder that is put before the clone's paths when rules are matched, with a final slash.
+    /// The folder under which the rules see this repository's files, with a final slash, such as `clones/webapp/`.
     let pathPrefix: String
-    /// The profiles that seed the clone.
+    /// The profiles that copy this repository into their labs.
     let profiles: Set<String>
-    /// The outlines of these profiles with the clone's files included, both before and after the change.
+    /// Two outlines for each of the ``profiles``: with this repository's files before the change, and after it.
     let outlines: [ProfileOutline]
 
-    /// Finds the changed repository among the clones of a project's profiles.
+    /// Finds the changed repository among the repositories that the project's profiles copy into their labs.
     ///
-    /// - Throws: ``GateError`` if no profile seeds the changed repository.
+    /// - Throws: ``GateError`` if no profile uses the changed repository.
     static func find(in lab: LabRepositories, among clones: LabRepositories.ClonesByProfile) throws
         -> ChangedClone
     {
@@ -21,6 +23,7 @@ struct ChangedClone: Sendable {
         let namesByProfile = clones.compactMapValues { clonesOfProfile in
             clonesOfProfile.first { _, clone in clone.repository.path == changed.repository.path }?.key
         }
+        // Profiles may give the repository different names. Taking the smallest makes the choice repeatable.
         guard let name = namesByProfile.values.min() else {
             throw GateError(
                 "no profile in \(project.baseName) of \(project.repository.path) seeds \(changed.repository.path); "
@@ -36,7 +39,9 @@ struct ChangedClone: Sendable {
         return ChangedClone(pathPrefix: pathPrefix, profiles: Set(namesByProfile.keys), outlines: outlines)
     }
 
-    /// Reads a profile as if the clone's files at a commit were in a folder of that profile.
+    /// Reads a profile as if it contained the changed repository in a subfolder, such as `clones/webapp/`.
+    ///
+    /// The profile's own files come from the project's base. The files in the subfolder come from `commit`.
     private static func outline(
         of profile: String, in lab: LabRepositories, cloneAt commit: String, below pathPrefix: String
     ) throws -> ProfileOutline {

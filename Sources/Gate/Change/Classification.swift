@@ -18,7 +18,7 @@ struct Classification: Sendable, Equatable {
     private(set) var problems: [String] = []
     /// The paths that need a person's approval, in the order of the files.
     private(set) var pathsToApprove: [String] = []
-    /// The profiles that each changed file belongs to; none for a shared file.
+    /// The names of the profiles that each changed file belongs to, by path; empty for a file that all profiles share.
     private var owners: [String: Set<String>] = [:]
 
     init(of change: ChangeDiff, by configuration: GateConfiguration) {
@@ -33,17 +33,20 @@ struct Classification: Sendable, Equatable {
     /// The classes that the change touches.
     var classes: Set<ChangeClass> { Set(touches.map(\.changeClass)) }
 
-    /// Returns the profiles in which a changed file touches a class; only their labs can show the file's effect.
+    /// Returns the profiles that own a changed file of this class.
+    ///
+    /// Only the labs of these profiles can show the effect of such a file.
     func profiles(touching changeClass: ChangeClass) -> Set<String> {
         let paths = touches.filter { $0.changeClass == changeClass }.map(\.path)
         return Set(paths.flatMap { owners[$0] ?? [] })
     }
 
-    /// Whether a file that all profiles share touches a class.
+    /// Whether the change has a file of this class that belongs to no single profile, but is shared by all.
     func sharedFileTouches(_ changeClass: ChangeClass) -> Bool {
         touches.contains { $0.changeClass == changeClass && owners[$0.path, default: []].isEmpty }
     }
 
+    /// Records a file's change classes, whether it needs a person's approval, and any reason to refuse it.
     private mutating func classify(
         _ file: ChangedFile, by rules: [CompiledRule], of configuration: GateConfiguration
     ) {
@@ -53,22 +56,25 @@ struct Classification: Sendable, Equatable {
             return
         }
         let rulesForPath = rules.filter { $0.rule.matches(path: path) }
-        let matching = Self.rules(rulesForPath, matchingContentOf: file)
-        for rule in matching { addTouches(of: rule.classes, path: path, why: rule.why) }
-        if Self.declareHarmless(matching), configuration.bindsVerdicts(to: path) {
-            // It is unknown whether the plays or the runbook read the file, so both classes are touched.
+        let matchingRules = Self.rules(rulesForPath, matchingContentOf: file)
+        for rule in matchingRules { addTouches(of: rule.classes, path: path, why: rule.why) }
+        if Self.declareHarmless(matchingRules), configuration.bindsVerdicts(to: path) {
+            // A rule calls the file harmless, but drills may read it. The gate cannot tell whether a playbook
+            // (`ansible`) or the runbook (`recovery`) reads the file, so the file gets both classes.
             addTouches(
                 of: [.ansible, .recovery], path: path, why: "verdicts are bound to it, so it is not harmless")
         }
 
-        let needsApproval = matching.contains(where: \.needsApproval) || configuration.judgesChanges(path)
+        let needsApproval =
+            matchingRules.contains(where: \.needsApproval) || configuration.judgesChanges(path)
         if needsApproval, !pathsToApprove.contains(path) { pathsToApprove.append(path) }
 
         if let problem = file.modeProblem {
             problems.append("\(path) \(problem)")
-        } else if matching.isEmpty {
+        } else if matchingRules.isEmpty {
             problems.append("no rule of \(GateConfiguration.rulesFile) matches \(path)")
         }
+        // A rule cannot search a binary or LFS file for its `content`, so the class of such a file is unknown.
         let hasContentRule = rulesForPath.contains { $0.rule.content != nil }
         if hasContentRule, file.isContentHidden, !file.isDeleted {
             problems.append("the diff does not show the contents of \(path), so it may be of any class")
@@ -84,7 +90,10 @@ struct Classification: Sendable, Equatable {
         return matching.map(\.rule)
     }
 
-    /// Whether some of a file's rules match by path alone, and all such rules say that the file is harmless.
+    /// Whether the rules that match a file declare it harmless.
+    ///
+    /// Rules with a `content` expression are ignored here. At least one other rule must match, and each of those other
+    /// rules must say `harmless: true`.
     private static func declareHarmless(_ rules: [Rules.Rule]) -> Bool {
         let pathRules = rules.filter { $0.content == nil }
         return !pathRules.isEmpty && pathRules.allSatisfy(\.classes.isEmpty)
@@ -108,12 +117,12 @@ extension ChangedFile {
 }
 
 extension RecoveryMap {
-    /// Whether the file is the map, and has changed only in the columns that `drillctl map update` writes.
+    /// Whether the file is `RECOVERY_MAP.md`, and has changed only in the columns that `drillctl map update` writes.
     func isWrittenByDrills(_ file: ChangedFile) -> Bool {
         guard file.path == GateConfiguration.mapFile else { return false }
         let isEditedInPlace = !file.isNew && !file.isDeleted && file.oldMode == file.newMode
         guard isEditedInPlace, !file.isContentHidden, !file.added.isEmpty else { return false }
-        // The line numbers must agree, because a row that is moved out of its table is no longer a row.
+        // Each row must be edited in place. Otherwise a change could remove a row unnoticed, by moving it out of the table.
         guard file.removedAt == file.addedAt else { return false }
         return zip(file.removed, file.added).allSatisfy(differOnlyInWrittenColumns)
     }

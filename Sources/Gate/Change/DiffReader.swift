@@ -66,7 +66,7 @@ struct DiffReader {
         return (oldPath, newPath)
     }
 
-    /// Consumes the current line if it is a header line that can state the file's mode, and returns whether it was.
+    /// Consumes the current line if it is a line such as `new mode 100755` or `index …`; returns false for other lines.
     private mutating func takeModeLine(into file: inout ChangedFile) -> Bool {
         if let mode = take("old mode ") {
             file.oldMode = String(mode)
@@ -116,7 +116,8 @@ struct DiffReader {
         else { throw notUnderstood("a hunk without its lengths") }
         while old.hasLines || new.hasLines {
             guard let line else { throw notUnderstood("it ends in the middle of a hunk") }
-            // Drops a byte and not a Character: Swift joins the leading `+`, `-` or space with a combining mark.
+            // The leading `+`, `-` or space is dropped as one byte. If a combining accent follows, Swift treats both as
+            // one Character, and dropping that Character would lose the accent.
             let text = String(Substring(line.utf8.dropFirst()))
             switch line.utf8.first.map(Unicode.Scalar.init) {
             case "-" where old.hasLines:
@@ -125,6 +126,7 @@ struct DiffReader {
             case "+" where new.hasLines:
                 file.added.append(text)
                 file.addedAt.append(new.advance())
+            // Git can print an unchanged empty line without the leading space. That is the case `nil`.
             case " " where old.hasLines && new.hasLines, nil where old.hasLines && new.hasLines:
                 file.unchanged.append(text)
                 old.advance()
@@ -134,6 +136,7 @@ struct DiffReader {
             }
             next += 1
         }
+        // The note "\ No newline at end of file" can also follow the last line of the hunk.
         while line?.hasPrefix("\\") == true { next += 1 }
     }
 

@@ -30,7 +30,7 @@ enum QuotedPath {
         return String(decoding: path, as: UTF8.self)
     }
 
-    /// The byte that each character after a backslash means.
+    /// The byte for each escape, by the character after the backslash; for example, `n` gives 10, the line feed.
     private static let escapes: [UInt8: UInt8] = [
         UInt8(ascii: "a"): 7, UInt8(ascii: "b"): 8, UInt8(ascii: "t"): 9, UInt8(ascii: "n"): 10,
         UInt8(ascii: "v"): 11, UInt8(ascii: "f"): 12, UInt8(ascii: "r"): 13, UInt8(ascii: "\""): 34,
@@ -48,6 +48,7 @@ enum QuotedPath {
                 index += 1
                 continue
             }
+            // After an invalid escape, the index is not at a closing quote, so the guard below throws.
             guard let escape = escape(at: index, in: bytes) else { break }
             path.append(escape.byte)
             index += escape.length

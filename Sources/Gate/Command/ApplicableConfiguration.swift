@@ -1,9 +1,9 @@
 import Evidence
 
-/// The gate configuration and the keys that apply to a change.
+/// The gate configuration and the trusted keys with which a change is judged.
 ///
-/// They come from the base, so that a change cannot loosen its own rules. They come from the change itself only
-/// after a person has approved the files that need approval.
+/// Normally both come from the base, so that a change cannot loosen its own rules. If the change edits files such as the
+/// rules, and a person has approved those edits, both come from the change.
 struct ApplicableConfiguration {
     let configuration: GateConfiguration
     /// The keys whose evidence counts.

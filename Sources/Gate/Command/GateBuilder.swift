@@ -11,11 +11,11 @@ struct GateBuilder {
 
     private var lab: LabRepositories { change.lab }
     private var project: Repository { lab.project.repository }
-    /// The project's commit with the change.
+    /// The project's commit after the change; it equals the project's base if the change is in another repository.
     private var head: String { lab.project.head }
     private var configuration: GateConfiguration { applicable.configuration }
 
-    /// Whether evidence must be signed; `--run` requires that as soon as the project trusts a key.
+    /// Whether evidence must be signed; with `gate --run`, it must be signed if the project has any trusted key.
     private var requiresSignature: Bool {
         request.requiresSignature || (request.isForRun && !applicable.keys.isEmpty)
     }
@@ -54,7 +54,7 @@ struct GateBuilder {
         return gate
     }
 
-    /// Computes the digests of each profile's materials, with the change included.
+    /// Computes, for each profile, the digests of the inputs of its drills (``Material``) as they are after the change.
     private func materialsByProfile() throws -> [String: [Material: String]] {
         var byProfile: [String: [Material: String]] = [:]
         for profile in try project.profiles(at: head) {
@@ -70,7 +70,7 @@ struct GateBuilder {
         return byProfile
     }
 
-    /// Computes the digests for each profile that has checks in the policy.
+    /// Computes the digests that verdicts of `Apply` and of fidelity gates must match, for each profile under `checks`.
     private func digestsForChecks(from materials: [String: [Material: String]]) throws
         -> [String: ProfileDigests]
     {
@@ -82,7 +82,7 @@ struct GateBuilder {
         return digests
     }
 
-    /// The cases, probes and stores of each profile that has a manifest, with the change included.
+    /// The cases, probes and stores that each profile's manifest defines after the change, by the profile's name.
     private var manifestChecks: [String: ManifestChecks] {
         change.configurationOfHead.profiles.compactMapValues(\.checks)
     }
@@ -100,9 +100,10 @@ struct GateBuilder {
         return try BadNightJudge(of: configuration.map.rows, checks: manifestChecks)
     }
 
-    /// Lists the parts of the changed runbooks that no drill runs, so that no evidence can show that they work.
+    /// Returns a message for each part of a changed runbook that no drill runs.
     ///
-    /// These are steps above the first heading, and sections that have neither a drill nor a waiver.
+    /// No evidence can show that such a part works. It is either a step above the first heading, or a section for which
+    /// the map has neither a drill nor a waiver (a stated exception).
     private func undrilledSections() throws -> [String] {
         guard lab.isProjectChanged else { return [] }
         let runbooks = try changedRunbooks()
@@ -130,7 +131,7 @@ struct GateBuilder {
         return runbooks
     }
 
-    /// Returns a function that lists the files that have changed since a verdict was made.
+    /// Returns a function that takes a verdict, and lists the files that were edited after that verdict's run.
     ///
     /// The list is incomplete if git no longer has the commit that was drilled.
     private func makeChangedFilesLookup() -> @Sendable (ProvenVerdict) -> [String] {

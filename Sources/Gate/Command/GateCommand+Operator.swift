@@ -4,7 +4,9 @@ import Foundation
 
 /// The parts of `drillctl gate --run` and `--approve`, which run on the machine that has the signing key.
 extension GateCommand {
-    /// The given options that conflict with `--run`, which always drills in this repository and prints its progress.
+    /// The options on this command line that cannot be combined with `--run`, such as `--json`.
+    ///
+    /// `--run` always drills in the current repository, and prints its progress as text.
     package var optionsOnlyForDeciding: [String] {
         let isGiven = [
             "--repository": repository != ".", "--evidence": evidence != nil, "--json": json,
@@ -29,6 +31,7 @@ extension GateCommand {
     package func approve(_ digest: String, signedBy key: SigningKey?) throws -> [String] {
         let promotion = try promotion(isForRun: true)
         let approvals = [promotion.fileApproval, promotion.outcomeApproval].compactMap(\.self)
+        // If no approval has this digest, the first one is taken, so that the next error can name its files.
         guard let approval = approvals.first(where: { $0.digest == digest }) ?? approvals.first else {
             throw GateError("no file of this change needs a person's approval")
         }
@@ -52,7 +55,8 @@ extension GateCommand {
         let repository = try Repository(around: repository)
         let decision = isAccepted ? "accepted" : "refused"
         try EvidenceBranch.read(from: repository).catchUp()
-        // In a Mac's VM this repository is a copy, so this leaves a file that asks the Mac to set up the hook.
+        // On a Mac, drillctl runs in a VM that has only a copy of the repository. The hook belongs in the original. So
+        // the VM writes a file that asks the Mac to set up the hook.
         guard Settings.current.variables["DRILL_VM_PROJECT", default: ""].isEmpty else {
             let folder = URL(filePath: "\(repository.path)/.git/mac")
             try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

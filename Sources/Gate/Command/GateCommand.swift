@@ -61,7 +61,7 @@ package struct GateCommand: ParsableCommand {
         let report = decideAndPrintText()
         if json { print(try EvidenceJSON.text(report)) }
         if let junit { try writeJUnit(report, to: junit) }
-        // If the decision could not be printed, the exit status must not report a decision.
+        // The statuses 0 and 1 mean "accepted" and "refused". If the output is lost, the status is 2: "cannot tell".
         if let error = ProgramOutput.flush() {
             Self.printError("the output could not be written: \(String(cString: strerror(error)))")
             throw ExitCode(2)
@@ -73,7 +73,7 @@ package struct GateCommand: ParsableCommand {
         }
     }
 
-    /// Runs the gate with this command's options.
+    /// Decides on the change with this command's options; `isForRun` is true for `--run` and `--approve`.
     func promotion(isForRun: Bool) throws -> Promotion {
         let isInCI = Settings.current.variables["CI"] == "true"
         let request = Promotion.Request(
@@ -109,7 +109,7 @@ package struct GateCommand: ParsableCommand {
         }
     }
 
-    /// Writes a line to standard error; errors are ignored, because its reader may be gone.
+    /// Writes a line to standard error, and ignores write errors, because standard error may be a closed pipe.
     private static func printError(_ line: String) {
         try? FileHandle.standardError.write(contentsOf: Data("gate: \(line.withoutControls)\n".utf8))
     }

@@ -9,10 +9,12 @@ package enum ProgramOutput {
     private static let minimumColumns = 40
     private static let bufferSize = 1 << 20
 
-    /// Gives help at least 40 columns, and buffers standard output unless it is a terminal.
+    /// Gives the help text at least 40 columns, and buffers standard output unless it is a terminal.
     ///
-    /// ArgumentParser 1.x traps when it has fewer than 27 columns. The buffer is large enough for all output, so that ``flush()``
-    /// notices a full disk: `print` ignores write errors.
+    /// ArgumentParser 1.x crashes when it has fewer than 27 columns.
+    ///
+    /// `print` ignores write errors, such as a full disk. So the buffer is large enough for all output. The real write
+    /// then happens in ``flush()``, which reports the error.
     package static func prepare() {
         var size = winsize()
         let hasWidth = ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0

@@ -12,7 +12,7 @@ struct Promotion {
         let base: String?
         /// The evidence folder; nil for the default folders.
         let evidence: String?
-        /// The file with the saved output of `drillctl head`.
+        /// The path of a file with the saved output of `drillctl head`, which reveals later edits of the evidence.
         let trustedHead: String?
         /// Whether evidence counts only if a trusted key signed it.
         let requiresSignature: Bool
@@ -20,7 +20,9 @@ struct Promotion {
         let decided: String?
         /// The extra change classes that `--class` requires.
         let asked: Set<ChangeClass>
-        /// Whether to judge the local evidence as CI will judge it later, on the evidence branch.
+        /// Whether the gate runs for `--run` or `--approve`, which prepare the evidence for CI.
+        ///
+        /// The gate then also reads local evidence that is not yet on the evidence branch, but judges it as CI will.
         var isForRun = false
     }
 
@@ -34,7 +36,7 @@ struct Promotion {
     let verdicts: [ProvenVerdict]
     /// The changed files that need a person's approval; nil if there are none.
     let fileApproval: Approval?
-    /// The results of `Apply` that need a person's approval, such as a declared loss; nil if there are none.
+    /// The results of `Apply` that need a person's approval, such as data lost with `--may-differ`; nil if there are none.
     let outcomeApproval: Approval?
     let decision: Decision
 
@@ -56,7 +58,8 @@ struct Promotion {
         defer { source.close() }
         var gate = try builder.makeGate(reading: source)
 
-        // The first decision shows which results of `Apply` need an approval.
+        // Only a decision shows which results of `Apply` need an approval. If a person has already approved exactly
+        // those results, the gate decides a second time, with that approval.
         var decision = try gate.decide(change.diff)
         let outcomeApproval = try change.approvalOfOutcome(in: decision)
         if change.isApproved(outcomeApproval) {

@@ -41,8 +41,8 @@ struct ProposedChange {
 
     /// Reads the gate configuration before and after the change.
     ///
-    /// The new configuration is read even if the gate does not use it for this decision. If an unreadable
-    /// configuration were merged, the gate could not accept any later change.
+    /// The gate often decides with the old configuration alone, but it always checks that the new one can be read. If an
+    /// unreadable configuration were merged, the gate could not accept any later change.
     private static func readConfigurations(of lab: LabRepositories) throws
         -> (base: GateConfiguration, head: GateConfiguration)
     {
@@ -51,6 +51,7 @@ struct ProposedChange {
         if !lab.isProjectChanged {
             head.clone = try ChangedClone.find(in: lab, among: lab.clones(of: head, at: project.head))
         }
+        // If the change is in another repository, the project has only one commit, and so only one configuration.
         var base = head
         if project.base != project.head {
             base = try project.repository.gateConfiguration(at: project.base)
@@ -69,7 +70,7 @@ struct ProposedChange {
     func approvalOfOutcome(in decision: Decision) throws -> Approval? {
         let outcome = decision.drills.flatMap(\.toApprove)
         guard !outcome.isEmpty else { return nil }
-        // Only files that touch a change class are included, so editing the docs keeps the approval valid.
+        // The approval is tied to the changed files that have a change class. So an edit of the docs keeps it valid.
         return try approval(of: decision.touches.map(\.path), with: outcome)
     }
 

@@ -13,9 +13,9 @@ package struct Shortfall {
         package let profile: String
         /// The name of the drill or the fidelity gate, or `Apply`.
         package let name: String
-        /// The name of the case; empty for a fidelity gate and for the plain case of `Apply`.
+        /// The name of the case; empty for a fidelity gate, and for `Apply` without `--after` and without a bad night.
         package let `case`: String
-        /// For `Apply`, how the change is applied.
+        /// For `Apply`, the drill that `--after` names and the bad-night variant, if there are any.
         package let changeCase: ChangeCase
         /// The duration of the last run that passed or failed, in seconds.
         package let lastSeconds: Double?
@@ -32,10 +32,10 @@ package struct Shortfall {
     package var base: String { promotion.lab.changed.base }
     /// The project's top folder.
     package var project: String { promotion.lab.project.repository.path }
-    /// Whether the base trusts a key, so that evidence can count in CI.
+    /// Whether the project has a trusted key; without one, no evidence can count in CI.
     package var isSigned: Bool { !promotion.applicable.keys.isEmpty }
 
-    /// Lists the missing verdicts of a decision, and the problems that would make it useless to run them.
+    /// Lists the verdicts that the gate still needs, and the problems that new verdicts would not solve.
     ///
     /// - Parameter key: The key that would sign the new evidence.
     static func find(in promotion: Promotion, key: SigningKey?) throws -> Shortfall {
@@ -43,6 +43,7 @@ package struct Shortfall {
             drill.cases.flatMap { drillCase in missingItems(for: drillCase, of: drill, in: promotion) }
         }
         var obstacles = decisionObstacles(in: promotion) + publishingObstacles(in: promotion, key: key)
+        // The working trees matter only if something has to run.
         if !items.isEmpty { obstacles += try workingTreeObstacles(in: promotion) }
         return Shortfall(items: items, obstacles: obstacles, promotion: promotion)
     }
@@ -51,6 +52,7 @@ package struct Shortfall {
     ///
     /// - Parameter screen: Receives the files that are new to the branch, and throws if they must not be committed.
     package func publish(signedBy key: SigningKey?, screen: ([URL]) throws -> Void) throws -> Bool {
+        // The gate ignores commits that no trusted key has signed, so nothing is committed without such a key.
         guard let key, promotion.applicable.keys.contains(key.publicKey) else { return false }
         var hasCommitted = false
         for folder in promotion.folders.reversed() {
@@ -101,7 +103,8 @@ package struct Shortfall {
             promotion.applicable.configuration.missingGrants(in: drill.profile, for: drill.classes)
         }
         if standInProblems.isEmpty {
-            // A granted stand-in may still be unable to represent a kind of fault, and only a verdict shows that.
+            // Even with a grant in the policy, a stand-in may be unable to represent some kinds of fault. Only a verdict
+            // names the kind of its fault, so this problem is taken from the judged cases.
             standInProblems = caseObstacles.filter { $0.remedy == .realComponentOrGrant }.map(\.message)
         }
         var obstacles = decision.reasons
@@ -115,6 +118,7 @@ package struct Shortfall {
     /// Lists the reasons why new evidence could not be signed and committed for CI.
     private static func publishingObstacles(in promotion: Promotion, key: SigningKey?) -> [String] {
         let trustedKeys = promotion.applicable.keys
+        // A project without trusted keys commits no evidence, so nothing can prevent a commit.
         guard !trustedKeys.isEmpty else { return [] }
         var obstacles: [String] = []
         let isKeyTrusted = key.map { trustedKeys.contains($0.publicKey) } ?? false
@@ -127,9 +131,9 @@ package struct Shortfall {
         return obstacles + promotion.folders.compactMap(\.backupOutputProblem)
     }
 
-    /// Lists the working trees that differ from the commits that the gate judges.
+    /// Returns a message for each working tree that differs from the commit that the gate judges.
     ///
-    /// A drill uses the files of the working trees, so its verdict would not count.
+    /// A drill runs with the files in the working trees. If those files differ, the drill's verdict would not count.
     private static func workingTreeObstacles(in promotion: Promotion) throws -> [String] {
         let changed = promotion.lab.changed
         var obstacles: [String] = []
@@ -144,6 +148,7 @@ package struct Shortfall {
                 obstacles.append("\(path) has files that are not committed\(files): commit or stash them")
                 continue
             }
+            // The gate judges every other repository at its base, so that base must be checked out there.
             if path != changed.repository.path, try treeID != member.repository.treeID(at: member.head) {
                 obstacles.append(
                     "\(path) differs from \(member.baseName): git -C \(path) switch --detach \(member.baseName)"
@@ -153,7 +158,7 @@ package struct Shortfall {
         return obstacles
     }
 
-    /// Returns each repository that the required drills use once, sorted by path.
+    /// Returns the repositories that the required drills use, without duplicates and sorted by path.
     private static func repositoriesToDrill(in promotion: Promotion) -> [LabRepositories.Member] {
         let profiles = Set(promotion.decision.drills.map(\.profile))
         let clones = profiles.flatMap { promotion.applicable.clones[$0, default: [:]].values }
@@ -172,7 +177,9 @@ package struct Shortfall {
 }
 
 extension GateConfiguration {
-    /// Returns a message for each stand-in of a profile that needs a grant for one of these classes, and has none.
+    /// Returns a message for each stand-in of a profile that the policy does not allow for one of these classes.
+    ///
+    /// `parity.yml` says for which classes a stand-in matters. For each of them, the policy needs an unexpired grant.
     fileprivate func missingGrants(in profile: String, for classes: [ChangeClass]) -> [String] {
         var messages: [String] = []
         for part in components(of: profile) where part.kind != .same {

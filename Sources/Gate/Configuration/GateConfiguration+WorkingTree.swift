@@ -2,7 +2,7 @@ import Foundation
 import Runbooks
 
 extension GateConfiguration {
-    /// Returns the first error in a project's rules, policy, map or parity manifests; nil if all can be read.
+    /// Returns the first error in a project's rules, policy, map or `parity.yml` files; nil if all can be read.
     package static func problem(in project: String) -> String? {
         do throws(GateError) {
             _ = try GateConfiguration(in: project)

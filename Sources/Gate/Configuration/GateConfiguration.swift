@@ -13,7 +13,7 @@ package struct GateConfiguration: Sendable {
     static let keysFolder = ".gate/keys"
     /// The path of the map.
     static let mapFile = "RECOVERY_MAP.md"
-    /// The files of the gate and of CI systems, whose changes always need a person's approval.
+    /// The paths of the gate's own files and of CI definitions; a person must approve any change to them.
     private static let gateAndCIPaths = [
         ".gate", mapFile, ".github/workflows", ".github/actions", ".gitea/workflows", ".forgejo/workflows",
         ".gitlab-ci.yml", ".woodpecker", ".woodpecker.yml", ".woodpecker.yaml", ".drone.yml", ".circleci",
@@ -27,14 +27,18 @@ package struct GateConfiguration: Sendable {
     let standIns: [String: ParityManifest]
     /// The profiles that the map or the policy names.
     let profiles: [String: ProfileOutline]
-    /// The profiles after the change if this is the base's configuration, and otherwise the profiles before it.
+    /// The profiles on the other side of the change: after it in the base's configuration, before it in the head's.
     ///
-    /// Both revisions are needed because a new or deleted file exists in only one of them.
+    /// The gate asks whether a profile depends on a changed file. A new file exists only after the change, and a deleted
+    /// file only before it. So the gate must ask the profiles of both revisions.
     var profilesOfOtherRevision: [ProfileOutline] = []
-    /// The seeded clone that contains the change; nil if the change is in the project itself.
+    /// The other repository that contains the change, such as an app's; nil if the change is in the project itself.
     var clone: ChangedClone?
 
-    /// The profiles with a manifest, whose verdicts depend on their whole folder and on the Ansible collection.
+    /// The names of the profiles that have a manifest.
+    ///
+    /// A verdict of such a profile depends on the profile's whole folder. For a built-in profile, it also depends on the
+    /// shared folder `Ansible/`.
     var manifestProfiles: Set<String> { Set(profiles.filter(\.value.materials.coversWholeFolder).keys) }
     /// The profiles that are in a user's repository, rather than in the repository of drillctl itself.
     var usersProfiles: [String: ProfileMaterials] { profiles.mapValues(\.materials).filter(\.value.isUsers) }
@@ -55,7 +59,8 @@ package struct GateConfiguration: Sendable {
         map = try GateConfiguration.parseMap(read(GateConfiguration.mapFile))
         var standIns: [String: ParityManifest] = [:]
         var profiles: [String: ProfileOutline] = [:]
-        // A profile that `init` has just drafted may have no drill yet, so only the policy names it.
+        // The map names only profiles that have a drill. A profile that `drillctl init` has just drafted may have none
+        // yet, so profiles are also taken from the policy.
         let policyProfiles = policy.checks.keys.filter { name in
             let manifest = try? read("drills/\(name)/\(ProfileMaterials.manifest)")
             return manifest != nil
@@ -78,7 +83,9 @@ package struct GateConfiguration: Sendable {
     /// Returns the components of production that a profile's `parity.yml` lists.
     func components(of profile: String) -> [ParityManifest.Component] { standIns[profile]?.components ?? [] }
 
-    /// Returns a hint for each user's profile in which one of these classes can pass without `Apply`.
+    /// Returns a hint for each profile for which the policy does not require `Apply` for one of these classes.
+    ///
+    /// The built-in profiles get no hint.
     func unappliedClasses(among classes: Set<ChangeClass>) -> [String] {
         usersProfiles.keys.sorted().compactMap { profile in
             let missing = classes.sorted().filter { changeClass in lacksApply(changeClass, in: profile) }
@@ -92,12 +99,13 @@ package struct GateConfiguration: Sendable {
     /// Whether the policy could require `Apply` for a class, but does not.
     private func lacksApply(_ changeClass: ChangeClass, in profile: String) -> Bool {
         let checks = policy.checks[profile]?[changeClass] ?? []
-        // A class that is checked with `Plan` cannot be applied in a lab.
+        // The check `Plan` is for changes that no lab can apply, such as DNS at a provider. It takes the place of `Apply`.
         return changeClass.canBeApplied && !checks.contains(Verdict.applySuite) && !checks.contains("Plan")
     }
 
     /// Whether editing a file can make a verdict outdated; a rule cannot declare such a file harmless.
     func bindsVerdicts(to path: String) -> Bool {
+        // A verdict depends on all files of the lab's other repositories, so any edit there makes it outdated.
         if clone != nil { return true }
         return (profiles.values + profilesOfOtherRevision).contains { $0.isBound(to: path) }
     }
@@ -110,7 +118,7 @@ package struct GateConfiguration: Sendable {
         return path.lies(in: Self.gateAndCIPaths) || profiles.values.contains { $0.isJudged(by: path) }
     }
 
-    /// Returns the profiles that a file belongs to; empty for a file that all profiles share, such as the harness.
+    /// Returns the profiles that a file belongs to; empty for a file that all profiles share, such as drillctl's sources.
     func owners(of path: String) -> Set<String> {
         if let clone { return clone.profiles }
         if !usersProfiles.isEmpty {
@@ -120,6 +128,7 @@ package struct GateConfiguration: Sendable {
         // In the repository of drillctl itself, a profile's files are in `Fixtures/NAME/`.
         let folders = path.split(separator: "/").map(String.init)
         if folders.count > 2, folders[0] == "Fixtures" { return [folders[1]] }
+        // Every profile with a manifest uses the shared folder `Ansible/`.
         return folders.first == ProfileMaterials.sharedFolder ? manifestProfiles : []
     }
 

@@ -8,14 +8,14 @@ import StrictYAML
 struct Policy: Sendable {
     /// A temporary permission to count verdicts from a lab that uses a stand-in or can reach outside hosts.
     struct Grant: Sendable {
-        /// The `component` of a grant for hosts.
+        /// The value of `component` in a grant that allows outside hosts instead of a stand-in.
         static let downloads = "downloads"
 
         /// The component of production that the stand-in replaces.
         let component: String
         /// The stand-in's name, with or without its version; nil if the lab simply lacks the component.
         let standIn: String?
-        /// The hosts that a lab may reach during drills, as verdicts name them.
+        /// The outside hosts that a lab may reach during drills, spelled exactly as in the verdicts.
         let hosts: [String]
         /// The change classes for which the grant applies.
         let classes: [ChangeClass]
@@ -33,7 +33,7 @@ struct Policy: Sendable {
                 throw node.error("`hosts` belongs to a grant with `component: \(Self.downloads)`")
             }
             classes = try fields.require("classes").changeClasses()
-            // The gate does not use these two values, but every grant must say why it exists and who is responsible.
+            // The gate does not use `reason` and `owner`, but every grant must say why it exists and who is responsible.
             for key in ["reason", "owner"] {
                 guard let text = try fields[key]?.string(), !text.allSatisfy(\.isWhitespace) else {
                     throw node.error("the grant for \(component) has no `\(key)`; every grant needs one")
@@ -50,7 +50,9 @@ struct Policy: Sendable {
         /// Whether the grant has not yet expired at a given time.
         func isValid(at time: Date) -> Bool { expires >= Day(time) }
 
-        /// Whether the grant is for a stand-in, given by its name in a verdict; nil means that the lab lacks the component.
+        /// Whether this grant allows the stand-in that a verdict names; for example, `OpenBao` allows `OpenBao 2.1`.
+        ///
+        /// - Parameter standIn: The name in the verdict; nil if the lab has nothing in place of the component.
         func covers(_ standIn: String?) -> Bool {
             guard let granted = self.standIn else { return standIn == nil }
             guard let standIn else { return false }
@@ -64,7 +66,7 @@ struct Policy: Sendable {
     let grants: [Grant]
     /// The checks (`Apply` and fidelity gates) that must pass in addition to the drills, by profile and change class.
     let checks: [String: [ChangeClass: [String]]]
-    /// Whether each case of a manifest needs a control, which is a failed run with an empty runbook section.
+    /// Whether each case of a manifest needs a control: a run with an empty runbook section, which must fail.
     let emptySectionMustFail: Bool
     /// Whether the bad-night variants of each required case must pass too.
     let badNightMustPass: Bool
@@ -88,12 +90,12 @@ struct Policy: Sendable {
         checks = try Self.parseChecks(fields["checks"])
     }
 
-    /// Returns the grants, including expired grants, that allow a stand-in for a component in a change class.
+    /// Returns the policy's permissions (grants) for a stand-in in one change class, including expired ones.
     func grants(for standIn: String?, replacing component: String, in changeClass: ChangeClass) -> [Grant] {
         grants.filter { $0.component == component && $0.classes.contains(changeClass) && $0.covers(standIn) }
     }
 
-    /// Parses `badNightMustPass`, which is a list of `drills` and `Apply`, or a Boolean for the drills alone.
+    /// Parses `badNightMustPass`, which is either a list such as `[drills, Apply]` or a Boolean; `true` means `[drills]`.
     private static func parseBadNight(_ node: YAMLNode?) throws(YAMLError) -> (
         forDrills: Bool, forApply: Bool
     ) {

@@ -3,16 +3,18 @@ import Evidence
 import Runbooks
 import StrictYAML
 
-/// The roles of a profile's files, which the gate derives from the profile's manifest.
+/// Says which files a profile's verdicts depend on, and which files define what the profile's drills test.
+///
+/// The gate derives both from the profile's manifest.
 struct ProfileOutline: Sendable {
     let materials: ProfileMaterials
     /// The profile's cases, probes and stores; nil if it has no readable manifest.
     let checks: ManifestChecks?
     /// The manifest's `schema`; nil if the profile has no readable manifest.
     let version: ProfileManifest.Version?
-    /// The runbook, and the files and folders that its steps may call.
+    /// The path of the runbook, and the paths of the scripts and folders that the runbook's steps may use.
     private let runbookPaths: [String]
-    /// The files in which any edit makes the profile's verdicts outdated.
+    /// The files that the profile's verdicts depend on as a whole: after any edit of one, the drills must run again.
     private let boundPaths: Set<String>
     /// The files and folders that define what the profile's drills and checks test.
     private let judgingPaths: [String]
@@ -21,7 +23,7 @@ struct ProfileOutline: Sendable {
     ///
     /// - Parameters:
     ///   - paths: The regular files of that revision.
-    ///   - links: The targets of its symbolic links, by their paths.
+    ///   - links: The target of each symbolic link in that revision, by the link's path.
     ///   - read: Returns the text of a regular file.
     init(
         profile name: String, among paths: [String], links: [String: String] = [:],

@@ -15,7 +15,7 @@ struct Rules: Sendable {
         let paths: [String]
         /// A regular expression that one of the changed lines must match; nil if the path is enough.
         let content: String?
-        /// Whether any line of the file may match ``content``, before or after the change.
+        /// Whether ``content`` is searched in all lines of the old and the new file, and not only in the changed lines.
         let readsWholeFile: Bool
         /// A short explanation, which the gate prints beside each matching file.
         let why: String
@@ -30,7 +30,7 @@ struct Rules: Sendable {
             paths = try fields.require("paths").strings()
             content = try fields["content"]?.string()
             readsWholeFile = try fields["wholeFile"]?.bool() ?? false
-            // The key must be there, but may be left empty.
+            // A rule must have the key `why`, but its value may be empty. `require` reports the missing key.
             let hasWhy = try node.entries().contains { $0.key == "why" }
             why = try (hasWhy ? fields["why"] : fields.require("why"))?.string() ?? ""
             try validate(node, contentNode: fields["content"], harmless: harmless)
@@ -51,7 +51,8 @@ struct Rules: Sendable {
 
         /// ``content`` as a compiled expression; nil if there is none.
         ///
-        /// `\b` uses simple word boundaries, because by Unicode's rules `a.b` is a single word.
+        /// The expression uses simple word boundaries, so that `\bvault\b` matches in `vault.example`. By Unicode's
+        /// rules, which are Swift's default, `vault.example` is a single word.
         var expression: Regex<AnyRegexOutput>? {
             guard let content, let expression = try? Regex(content) else { return nil }
             return expression.wordBoundaryKind(.simple)

@@ -4,12 +4,12 @@ import StrictYAML
 
 /// Knows which bad-night variants each case has, so that the gate can require a verdict for each variant.
 struct BadNightJudge: Sendable {
-    /// The name of each variant that applies, with the row of its case.
+    /// Each bad-night variant that can run: its name, and the map's row that lists the original case.
     private let variants: [(row: RecoveryMap.Row, name: String)]
 
-    /// Derives the variants of all cases in these rows of the map.
+    /// Derives the bad-night variants of all cases in these rows of the map.
     ///
-    /// - Parameter checks: The cases of each profile, with the change included. A profile without a manifest has no variants.
+    /// - Parameter checks: Each profile's cases as they are after the change. A profile without a manifest has no variants.
     init(of rows: [RecoveryMap.Row], checks: [String: ManifestChecks]) throws {
         var variants: [(row: RecoveryMap.Row, name: String)] = []
         for row in rows {
@@ -26,7 +26,7 @@ struct BadNightJudge: Sendable {
         self.variants = variants
     }
 
-    /// Returns the names of the variants of all cases in a row.
+    /// Returns the names of the bad-night variants of all cases in a row of the map.
     func variantNames(of row: RecoveryMap.Row) -> [String] {
         variants.filter { $0.row == row }.map(\.name)
     }

@@ -2,11 +2,11 @@ import Evidence
 import Foundation
 import Runbooks
 
-/// The digests against which the gate compares a profile's verdicts of `Apply` and of the fidelity gates.
+/// The digests that a profile's verdicts of `Apply` and of the fidelity gates must match in order to count.
 struct ProfileDigests: Sendable {
-    /// The digests of the profile's materials, with the change included.
+    /// The digest of each input of the profile's runs (``Material``), as it is after the change.
     var head: [Material: String] = [:]
-    /// The digest of the profile's lab at the base, to which `Apply` must have applied the change.
+    /// The digest of the lab's files before the change; a run of `Apply` counts only if it started from these files.
     var base: String?
 }
 
@@ -15,7 +15,7 @@ struct CaseJudge {
     let configuration: GateConfiguration
     /// All verdicts, the oldest first.
     let verdicts: [ProvenVerdict]
-    /// Returns the digests of the materials for a row of the map, with the change included.
+    /// Returns the digests of the inputs (``Material``) of the drill in a row of the map, as they are after the change.
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
     let requiresSignature: Bool
     let now: Date
@@ -52,6 +52,7 @@ struct CaseJudge {
                 && verdict.changeCase == changeCase
         }
         let onThisBase = onAnyBase.filter { verdict in
+            // A fidelity gate does not start from the base, so only a verdict of `Apply` must match it.
             verdict.kind != .apply || (verdict.appliedTo != nil && verdict.appliedTo == digests.base)
         }
         var result = RequiredDrill.Case(name: name, obstacles: [])
@@ -66,6 +67,7 @@ struct CaseJudge {
         result.changeCase = changeCase
         result.isVariant = changeCase.variant != nil
         result.applied = onThisBase.last { verdict in
+            // The fidelity gate `Plan` also reports what a change does.
             let describesChange = verdict.kind == .apply || verdict.change != nil
             return describesChange && verdict.materials == digests.head
                 && verdict.isReliable(requiringSignature: requiresSignature)
@@ -73,7 +75,7 @@ struct CaseJudge {
         return result
     }
 
-    /// The profile, materials and change classes for which a case needs a verdict.
+    /// What a verdict must fit in order to count: the profile, the digests of the drill's inputs, and the change classes.
     private struct Requirement {
         let profile: String
         let materials: [Material: String]
@@ -82,8 +84,9 @@ struct CaseJudge {
 
     /// Judges the verdicts of one case, which are given with the oldest first.
     ///
-    /// A pass counts even after failures with the same materials, because a problem of the host can fail a good
-    /// runbook. But an unreliable runbook also passes if it is drilled often enough, so the failures are reported.
+    /// A pass counts even if earlier runs with the same files have failed, because an overloaded host can make a good
+    /// runbook fail. But an unreliable runbook also passes if it is drilled often enough. So the result has a warning
+    /// about the earlier failures.
     private func state(
         named name: String, from caseVerdicts: [ProvenVerdict], against requirement: Requirement
     )
@@ -96,9 +99,9 @@ struct CaseJudge {
         let conclusive = caseVerdicts.filter {
             $0.materials == requirement.materials && $0.result != .unproven
         }
-        let counted = conclusive.last { $0.isReliable(requiringSignature: requiresSignature) }
-        result.declared = counted?.declared
-        result.warnings = counted?.warnings ?? []
+        let acceptedVerdict = conclusive.last { $0.isReliable(requiringSignature: requiresSignature) }
+        result.declared = acceptedVerdict?.declared
+        result.warnings = acceptedVerdict?.warnings ?? []
         let failures = conclusive.filter { $0.result == .failed }
         if let last = failures.last {
             result.earlierFailures =
@@ -110,10 +113,12 @@ struct CaseJudge {
 
     /// Explains why no verdict of a case counts; empty if a verdict counts.
     ///
-    /// The gate looks at the newest verdict that is signed as required, comes from a clean working tree and has the
-    /// same materials as the change. So a later failure overrides an earlier pass.
+    /// The gate picks the newest verdict that meets three conditions. It is signed, if that is required. Its run had no
+    /// uncommitted edits. Its run used the same inputs (``Material``) as the change has. The picked verdict must be a
+    /// pass, so a later failure overrides an earlier pass.
     private func obstacles(among newestFirst: [ProvenVerdict], against requirement: Requirement) -> [Obstacle]
     {
+        // Each guard narrows the verdicts down. If none is left, it reports the condition that was not met.
         let signed = requiresSignature ? newestFirst.filter(\.isTrusted) : newestFirst
         guard let newestSigned = signed.first else { return [missingSignature(of: newestFirst.first)] }
 
@@ -121,7 +126,7 @@ struct CaseJudge {
         guard let newestClean = clean.first else {
             return [.drill("run \(newestSigned.run) used a dirty tree, so it is unknown what was drilled")]
         }
-        guard let newestKnown = clean.first(where: { $0.materials != nil }) else {
+        guard let newestWithDigests = clean.first(where: { $0.materials != nil }) else {
             let commit = newestClean.commit.prefix(12)
             return [
                 .drill(
@@ -129,15 +134,16 @@ struct CaseJudge {
             ]
         }
         guard let candidate = clean.first(where: { $0.materials == requirement.materials }) else {
-            return [changedMaterials(since: newestKnown, against: requirement)]
+            return [changedMaterials(since: newestWithDigests, against: requirement)]
         }
-        // If the change cannot be applied in a lab, another run would not help, so a person approves it instead.
+        // `notApplied` means that no changed file could take effect in the lab. Another run would not help. So such a
+        // verdict is treated like a pass here, and `addingApprovals` asks for a person's approval.
         guard candidate.result == .passed || candidate.cause == .notApplied else {
             let result = candidate.result == .failed ? "failed" : "is unproven"
             return [.drill("run \(candidate.run) \(result): \(candidate.reason)")]
         }
         if let failure = laterFailure(than: candidate, among: newestFirst) { return [failure] }
-        if let doubt = laterUnknownRun(than: candidate, among: clean) { return [doubt] }
+        if let obstacle = laterUnknownRun(than: candidate, among: clean) { return [obstacle] }
         let passJudge = PassJudge(configuration: configuration, now: now)
         return passJudge.obstacles(to: candidate, in: requirement.profile, for: requirement.classes)
     }
@@ -149,7 +155,7 @@ struct CaseJudge {
             remedy: .signedDrill)
     }
 
-    /// Names the materials and the files that have changed since a verdict was made.
+    /// Returns an obstacle that names what has changed since a verdict's run: the kinds of input, and some of the files.
     private func changedMaterials(since verdict: ProvenVerdict, against requirement: Requirement) -> Obstacle
     {
         let changed = Material.allCases.filter { requirement.materials[$0] != verdict.materials?[$0] }
@@ -160,9 +166,9 @@ struct CaseJudge {
         return .drill("since run \(verdict.run) these changed: \(names.joined(separator: ", "))\(files)")
     }
 
-    /// Looks for a failure after a pass, with the same materials.
+    /// Returns an obstacle if a run with the same inputs has failed after the given pass.
     ///
-    /// Such a failure overrides the pass even if it is unsigned or comes from a dirty working tree.
+    /// Such a failure overrides the pass, even if the failed run is unsigned or had uncommitted edits.
     private func laterFailure(than pass: ProvenVerdict, among newestFirst: [ProvenVerdict]) -> Obstacle? {
         let later = newestFirst.prefix { $0 != pass }
         let failure = later.first { $0.result == .failed && $0.materials == pass.materials }
@@ -171,9 +177,9 @@ struct CaseJudge {
             "run \(failure.run) failed after run \(pass.run), in a dirty tree or unsigned: \(failure.reason)")
     }
 
-    /// Looks for a later run that did not pass and whose materials are unknown.
+    /// Returns an obstacle if a later run did not pass, and the gate cannot tell which files that run used.
     ///
-    /// That run overrides the pass, because it may have used the same materials.
+    /// The later run overrides the pass, because it may have used the same files.
     private func laterUnknownRun(than pass: ProvenVerdict, among newestFirst: [ProvenVerdict]) -> Obstacle? {
         let later = newestFirst.prefix { $0 != pass }
         let unknown = later.first { $0.materials == nil && $0.result != .passed }

@@ -6,7 +6,7 @@ import Runbooks
 /// Without a control, a pass could also mean that the lab recovers by itself. A control stays valid until the case,
 /// the probes or the stores change. It does not depend on the plays or on the commit at which it ran.
 struct ControlJudge: Sendable {
-    /// The verdicts with an empty section, the oldest first.
+    /// The verdicts of the runs in which the runbook's section was left empty on purpose, the oldest first.
     let controls: [ProvenVerdict]
     /// The errors from verifying the controls' evidence; if there are any, no control counts.
     var problems: [String] = []
@@ -18,6 +18,7 @@ struct ControlJudge: Sendable {
     func obstacle(forCase name: String, in row: RecoveryMap.Row) -> Obstacle? {
         // A drill without a runbook section has no section that a control could leave empty.
         guard row.section != Runbook.noSection, let checks = checks[row.profile] else { return nil }
+        // A case with `healsItself` says that the lab recovers without the runbook, so its control could not fail.
         guard !checks.healsItself(drill: row.drill, case: name) else { return nil }
         if let error = problems.first {
             return Obstacle(
@@ -36,7 +37,8 @@ struct ControlJudge: Sendable {
                 "the case, the probes or the stores changed since run \(last.run) drilled it with an empty section"
             )
         }
-        // Any later pass overrides a valid failure, even an unsigned pass: the lab may now recover by itself.
+        // A control must fail, so the newest failure without a flaw counts. But a later pass overrides that failure,
+        // even if the pass is unsigned. It shows that the lab may now recover without the runbook.
         let deciding = upToDate.last { $0.result == .passed || flaw(of: $0) == nil } ?? newest
         guard let flaw = flaw(of: deciding) else { return nil }
         let message = "with an empty section, run \(deciding.run) \(flaw)"

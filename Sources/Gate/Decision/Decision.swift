@@ -13,7 +13,7 @@ struct Decision: Sendable {
     let pathsToApprove: [String]
     /// The drills and checks that the change requires.
     let drills: [RequiredDrill]
-    /// Hints about checks that the policy could require, which do not affect the decision.
+    /// Hints that suggest more checks for the policy; the hints do not affect the decision.
     var notes: [String] = []
 
     /// Whether the change may pass.

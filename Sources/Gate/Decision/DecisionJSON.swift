@@ -17,7 +17,7 @@ struct DecisionJSON: Encodable {
             var missing: [String]
             /// A warning that says how often the case failed with the same files before it passed.
             var warning: String?
-            /// The warnings of the verdict that counts.
+            /// The problems that the accepted run noticed, but that did not change its result; nil if there are none.
             var warnings: [String]?
             var declared: String?
             var change: Verdict.ChangeReport?

@@ -51,6 +51,7 @@ enum DecisionText {
     /// Returns the lines below a case: its obstacles, the effects of the change, and warnings.
     private static func details(of drillCase: RequiredDrill.Case) -> [String] {
         var lines = drillCase.obstacles.map(\.message)
+        // A bad-night variant applies the same change as its original case, so the effects are not listed again.
         if !drillCase.isVariant, let change = drillCase.applied?.change {
             lines += change.lines
             for file in change.notApplied {

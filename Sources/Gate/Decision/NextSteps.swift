@@ -42,7 +42,8 @@ enum NextSteps {
     private static func commands(for decision: Decision, under configuration: GateConfiguration, base: String)
         -> [String]
     {
-        // Controls run first, because the evidence of a drill records which controls existed when it ran.
+        // Controls run first. A drill's evidence records which controls exist at that time, so that the gate notices if
+        // one of them is removed later.
         var lines = decision.drills(needing: [.control, .signedControl]).map(controlCommand)
         let toRun = decision.drills(needing: [.drill, .signedDrill])
         for profile in Set(toRun.map(\.profile)).sorted() {
@@ -53,7 +54,9 @@ enum NextSteps {
         return lines
     }
 
-    /// Lists one `drillctl apply` command for each value of `--after` that the missing cases need.
+    /// Lists the `drillctl apply` commands that produce the missing verdicts of `Apply`.
+    ///
+    /// Cases with the same `--after DRILL` share one command, and so do all cases without `--after`.
     private static func applyCommands(for checks: [RequiredDrill], in profile: String, base: String)
         -> [String]
     {
@@ -69,7 +72,9 @@ enum NextSteps {
         }
     }
 
-    /// Returns the command that runs a profile's missing drills and fidelity gates, and possibly a hint.
+    /// Returns the command that runs a profile's missing drills and fidelity gates.
+    ///
+    /// That command may skip cases, such as those that need VMs. If it can, a second line says how to run them.
     private static func drillCommands(
         for drills: [RequiredDrill], in profile: String, under configuration: GateConfiguration
     ) -> [String] {
@@ -82,7 +87,8 @@ enum NextSteps {
             if needsBadNight { command += " --bad-night" }
         } else {
             command = "make drill FILTER='\(names.joined(separator: "|"))'"
-            // If there are other profiles, `drillctl use` may have made one of them the default.
+            // `lab` is the default profile, but `drillctl use` can choose another. So `PROFILE` is left out only if
+            // `lab` is the only profile.
             if Set(configuration.standIns.keys) != ["lab"] { command += " PROFILE=\(profile)" }
             if needsBadNight { command += " BAD_NIGHT=1" }
         }
@@ -101,9 +107,12 @@ enum NextSteps {
     private static func controlCommand(for drill: RequiredDrill) -> String {
         var line =
             "commit everything, then: drillctl mutate \(drill.drill) --only empty --new --profile \(drill.profile)"
-        let missing = drill.cases(needing: [.control, .signedControl])
+        let casesWithoutControl = drill.cases(needing: [.control, .signedControl])
         let plainCaseCount = drill.cases.count { !$0.isVariant }
-        if missing.count != plainCaseCount { line += missing.map(caseOption).joined() }
+        // Without `--case`, the command runs the controls of all cases. Bad-night variants have no controls.
+        if casesWithoutControl.count != plainCaseCount {
+            line += casesWithoutControl.map(caseOption).joined()
+        }
         if !drill.cases(needing: [.signedControl]).isEmpty { line += keyHint }
         return line
     }
@@ -116,14 +125,14 @@ enum NextSteps {
 }
 
 extension Decision {
-    /// Returns the required drills and checks in which a case needs any of these remedies.
+    /// Returns the required drills and checks that have a case which one of these actions would help.
     fileprivate func drills(needing remedies: Set<Obstacle.Remedy>) -> [RequiredDrill] {
         drills.filter { !$0.cases(needing: remedies).isEmpty }
     }
 }
 
 extension RequiredDrill {
-    /// Returns the cases that need any of these remedies.
+    /// Returns the cases that have an obstacle which one of these actions would remove.
     fileprivate func cases(needing remedies: Set<Obstacle.Remedy>) -> [Case] {
         cases.filter { $0.needs(anyOf: remedies) }
     }

@@ -6,13 +6,13 @@ struct Obstacle: Sendable, Hashable {
         case drill
         /// Drill the case again, and sign the evidence with a trusted key.
         case signedDrill
-        /// Drill in a lab that has the real component, or add a grant to the policy.
+        /// Drill in a lab that has the real component, or allow the stand-in or host under `grants` in the policy.
         case realComponentOrGrant
         /// Run the control, which drills the case with an empty runbook section.
         case control
         /// Run the control, and sign the evidence with a trusted key.
         case signedControl
-        /// Restore the damaged evidence of the controls, or move it away and run the controls again.
+        /// Restore the damaged folder `evidence/mutations`, or move that folder away and run the controls again.
         case restoreControls
         /// Have a person approve the results of `Apply`, such as lost data or files that were not applied.
         case approval

@@ -19,7 +19,7 @@ struct PassJudge {
         return obstacles
     }
 
-    /// Lists the problems that make a pass invalid for every change class.
+    /// Lists the reasons why a passed verdict counts for no change at all, such as its age or unproven isolation.
     private func problemsOfRun(_ verdict: ProvenVerdict) -> [Obstacle] {
         let run = "run \(verdict.run)"
         var messages: [String] = []
@@ -36,12 +36,14 @@ struct PassJudge {
         if ageInDays > Double(maxAgeDays) {
             messages.append("\(run) is older than the \(maxAgeDays) days that the policy allows")
         }
-        // The clocks of two machines may differ by up to an hour.
+        // A run may end up to an hour in the future, because the clocks of two machines may differ.
         if ageInDays < -1.0 / 24 { messages.append("\(run) ended in the future") }
         return messages.map(Obstacle.drill)
     }
 
-    /// Lists the stand-ins that `parity.yml` declares for these classes, and that the verdict does not mention.
+    /// Returns an obstacle for each stand-in that the verdict should name, but does not.
+    ///
+    /// The verdict must name each stand-in that matters for one of these classes according to `parity.yml`.
     private func unreportedStandIns(
         of verdict: ProvenVerdict, in profile: String, for classes: Set<ChangeClass>
     )
@@ -55,7 +57,7 @@ struct PassJudge {
         return unreported.map { .drill("run \(verdict.run) does not say what stood in for \($0)") }
     }
 
-    /// Lists the verdict's stand-ins that are undeclared, or that do not count for one of these classes.
+    /// Returns an obstacle for each stand-in in the verdict that `parity.yml` does not list, or that a class does not allow.
     private func unsuitableStandIns(
         of verdict: ProvenVerdict, in profile: String, for classes: Set<ChangeClass>
     )
@@ -77,7 +79,10 @@ struct PassJudge {
         return messages.map { Obstacle(message: $0, remedy: .realComponentOrGrant) }
     }
 
-    /// Explains why a stand-in does not count for a change class; nil if a valid grant of the policy covers it.
+    /// Explains why a verdict with this stand-in does not count for a change class; nil if it counts.
+    ///
+    /// It counts if the stand-in can represent the verdict's fault, and an unexpired grant in the policy allows the
+    /// stand-in.
     private func problem(
         with substitution: Substitution, as part: ParityManifest.Component, of verdict: ProvenVerdict,
         for changeClass: ChangeClass
@@ -94,13 +99,14 @@ struct PassJudge {
         return "\(message); the grant in \(GateConfiguration.policyFile) expired on \(expired.expires)"
     }
 
-    /// Reports the outside hosts that the lab could reach without a grant.
+    /// Reports the outside hosts that the lab could reach, and that the policy does not allow under `grants`.
     ///
-    /// Each host needs a grant because it may be served by a CDN through which production is reachable too.
+    /// Even a harmless host needs a grant. It may share a CDN with production, and the lab could then reach production too.
     private func ungrantedHosts(of verdict: ProvenVerdict, for classes: Set<ChangeClass>) -> [Obstacle] {
         let validGrants = configuration.policy.grants.filter { $0.isValid(at: now) }
         let ungranted = verdict.reachableHosts.filter { host in
             let grantedClasses = validGrants.filter { grant in grant.hosts.contains(host) }.flatMap(\.classes)
+            // The grants must cover every class. A host without any grant is reported even if `classes` is empty.
             return grantedClasses.isEmpty || !classes.isSubset(of: grantedClasses)
         }
         guard !ungranted.isEmpty else { return [] }

@@ -5,7 +5,7 @@ import Runbooks
 
 /// The requirements that follow from the verdict of `Apply`, in addition to the requirements of the rules.
 extension PromotionGate {
-    /// Judges each required case of `Apply`, beginning with the plain case.
+    /// Judges each required case of `Apply`; the first is the plain case, which has no `--after` and no bad night.
     func casesOfApply(in profile: String, judgedBy judgeCase: (ChangeCase) -> RequiredDrill.Case)
         -> [RequiredDrill.Case]
     {
@@ -15,6 +15,8 @@ extension PromotionGate {
         var cases = [plain]
         for changeCase in otherCases.distinct {
             var drillCase = judgeCase(changeCase)
+            // An earlier run of this case failed or lost data, and the current files have not run it yet.
+            // The user may not expect this case, so an extra message says why it is required.
             if drillCase.applied == nil, let harm = harmfulRuns.last(where: { $0.changeCase == changeCase }) {
                 let result =
                     harm.result == .failed
@@ -26,9 +28,13 @@ extension PromotionGate {
         return cases
     }
 
-    /// Lists the cases of `Apply` that the policy adds to the plain case: bad-night variants and real backups.
+    /// Lists the extra cases of `Apply` that the policy requires: bad-night variants, and runs on data from real backups.
+    ///
+    /// - Parameter plain: The judged case without `--after` and without a bad night. Its verdict says which data was
+    ///   touched.
     private func casesRequiredByPolicy(after plain: RequiredDrill.Case) -> [ChangeCase] {
         var required: [ChangeCase] = []
+        // If no changed file could take effect in the lab, a bad night has nothing to test.
         if configuration.policy.badNightOfApplyMustPass, plain.applied?.cause != .notApplied {
             required += Verdict.ChangeVariant.allCases.map { ChangeCase(variant: $0) }
         }
@@ -39,29 +45,38 @@ extension PromotionGate {
         return required
     }
 
-    /// Returns the runs of `apply --after` on this base that failed or declared a loss, for any change.
+    /// Returns the runs of `apply --after` on this base that failed, or that allowed a loss with `--may-differ`.
     ///
-    /// The gate cannot know whether a later edit fixed the problem. So the current files must pass the same case.
+    /// `--after` applies a change to data that a drill has restored. Runs of any change are included, also of an earlier
+    /// version of this change. The gate cannot know whether a later edit has fixed the problem. So the current files
+    /// must pass the same case.
     private func harmfulRunsOnRestoredData(in profile: String) -> [ProvenVerdict] {
         guard let base = profiles[profile]?.base else { return [] }
         return verdicts.filter { verdict in
             let isOnThisBase = verdict.profile == profile && verdict.appliedTo == base
             let usedRestoredData = verdict.changeCase.afterDrill != nil
-            let isRelevant = verdict.changeCase.variant == nil || configuration.policy.badNightOfApplyMustPass
+            let isPlainOrRequiredVariant =
+                verdict.changeCase.variant == nil || configuration.policy.badNightOfApplyMustPass
             let isHarmful = verdict.result == .failed || verdict.change?.mayDiffer.isEmpty == false
-            return isOnThisBase && usedRestoredData && isRelevant && isHarmful
+            return isOnThisBase && usedRestoredData && isPlainOrRequiredVariant && isHarmful
         }
     }
 
-    /// Adds to a case the results that a person must approve: declared losses, unapplied files and leftover jobs.
+    /// Adds to a case the results of `Apply` that a person must approve.
+    ///
+    /// These are losses that `--may-differ` allowed, and changed files that had no effect in the lab. They also include
+    /// scheduled jobs that still run, although a newly built lab would not have them.
     func addingApprovals(to drillCase: RequiredDrill.Case, in profile: String) -> RequiredDrill.Case {
         guard let verdict = drillCase.countedVerdict, let change = verdict.change else { return drillCase }
         var result = drillCase
-        // The text names the drill, so that approving a loss of sample data does not approve a loss of real data.
+        // With `--after DRILL`, the lost data may come from a real backup. The text to approve then names that drill, so
+        // that an approval for the lab's sample data does not cover real data.
         let afterDrill = drillCase.changeCase.afterDrill.map { " after \($0)" } ?? ""
         result.toApprove = change.mayDiffer.sorted().map { "`\($0)` may be lost or changed\(afterDrill)" }
+        // All cases apply the same files, so unapplied files and leftover jobs are reported only for the first case.
         if drillCase.changeCase == .plain {
-            // A profile with an older schema needs fewer approvals, as it did when that schema was released.
+            // A manifest with a `schema` below 4 keeps the milder rules of its release. Leftover jobs are then only
+            // warnings, and unapplied files need an approval only if no file at all took effect.
             let isStrict = configuration.profiles[profile]?.version?.judgesChangesBySurvey != false
             if isStrict || verdict.cause == .notApplied {
                 result.toApprove += change.unappliedFiles.map { "\($0) could not be applied" }
@@ -81,8 +96,8 @@ extension PromotionGate {
 
     /// Reports the scheduled jobs that still run after `Apply`, but that a newly built lab does not have.
     ///
-    /// Deleting a task from a play does not remove its job from a running machine. The job is missing only in the
-    /// lab of the drills, which is built from scratch.
+    /// Deleting a task from a playbook does not remove the task's cron job from a running machine. So the lab of `Apply`
+    /// keeps the job. A drill's lab is built from scratch, and lacks the job. This function compares the two labs.
     private func leftoverJobs(after applied: ProvenVerdict) -> [String] {
         let currentMaterials = configuration.map.rows.filter { $0.profile == applied.profile }.map(materials)
         let newestDrill = verdicts.last { verdict in
@@ -94,13 +109,16 @@ extension PromotionGate {
         guard let jobsOfNewLab = newestDrill?.scheduledJobs, let runningJobs = applied.scheduledJobs else {
             return []
         }
-        let labels = runningJobs.filter { label, count in count > jobsOfNewLab[label, default: 0] }.keys
-        return labels.sorted().map { label in
+        let extraJobs = runningJobs.filter { label, count in count > jobsOfNewLab[label, default: 0] }
+        return extraJobs.keys.sorted().map { label in
             "a job of `\(label)` still runs after the change, but a new machine no longer gets it"
         }
     }
 
-    /// Suggests `realBackupsMustPass` if the change touches data that has real backups, and need not pass on them.
+    /// Returns hints that suggest `realBackupsMustPass` for the policy.
+    ///
+    /// There is a hint if the change touches data that a drill restores from real backups, but no required case applies
+    /// the change to that restored data.
     func untriedRealBackups(in checks: [RequiredDrill]) -> [String] {
         var notes: [String] = []
         for check in checks {
@@ -115,7 +133,10 @@ extension PromotionGate {
         return notes
     }
 
-    /// Finds and judges the drills that restore data which the change has touched, unless they are already required.
+    /// Finds and judges the extra drills that are required because the applied change has touched data.
+    ///
+    /// For example, a change that alters a database requires the drill that restores this database. Drills that are
+    /// already in `required` are left out.
     func restoringDrills(after checks: [RequiredDrill], besides required: [RequiredDrill]) -> [RequiredDrill]
     {
         func isAlreadyRequired(_ row: RecoveryMap.Row) -> Bool {
@@ -138,9 +159,10 @@ extension PromotionGate {
         return drills
     }
 
-    /// Returns a reason for a refusal for each file that had no effect in the lab, and that nothing else tests.
+    /// Returns a reason to refuse the change for each changed file that nothing has tested.
     ///
-    /// An example is the zone file of a DNS provider, if `Apply` is the only check for its class.
+    /// Such a file had no effect in the lab, and its class has no drill and no other check. An example is the zone file
+    /// of a DNS provider, if `Apply` is the only check for the class `dns`.
     func untestedFiles(after checks: [RequiredDrill], touches: [Classification.Touch]) -> [String] {
         var reasons: [String] = []
         for check in checks {
@@ -156,7 +178,7 @@ extension PromotionGate {
         return reasons.distinct
     }
 
-    /// Returns the classes of a check for which its profile has no drill and no other check.
+    /// Returns the change classes that only this check covers: in the same profile, no drill and no other check does.
     private func classesCoveredOnly(by check: RequiredDrill, among checks: [RequiredDrill]) -> Set<
         ChangeClass
     > {
@@ -166,7 +188,10 @@ extension PromotionGate {
             rows.flatMap(\.changeClasses))
     }
 
-    /// Returns the files that a check could not apply, both as its verdict names them and as paths in the project.
+    /// Returns the changed files that had no effect in the lab of a check.
+    ///
+    /// Each file is listed twice, so that either spelling matches: as the verdict names it, and with the profile's root
+    /// folder before it.
     private func unappliedPaths(of check: RequiredDrill) -> [String] {
         let files = check.countedVerdict?.change?.unappliedFiles ?? []
         guard let materials = configuration.profiles[check.profile]?.materials else { return files }
@@ -175,12 +200,12 @@ extension PromotionGate {
 }
 
 extension RequiredDrill {
-    /// The verdict of the check's plain case, if it counts or only waits for an approval.
+    /// The verdict of the check's first case (no `--after`, no bad night); nil if it lacks more than a person's approval.
     fileprivate var countedVerdict: ProvenVerdict? { cases.first?.countedVerdict }
 }
 
 extension RequiredDrill.Case {
-    /// The verdict of `Apply` or `Plan`, if it counts or only waits for an approval.
+    /// The case's verdict of `Apply` or `Plan`; nil if the case lacks more than a person's approval.
     fileprivate var countedVerdict: ProvenVerdict? {
         obstacles.allSatisfy { $0.remedy == .approval } ? applied : nil
     }

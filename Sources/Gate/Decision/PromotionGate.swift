@@ -4,31 +4,33 @@ import Evidence
 import Foundation
 import Runbooks
 
-/// Decides whether a change may be promoted, using only its properties and without reading any file.
+/// Decides whether a change may be merged.
+///
+/// It reads no files. Everything that it needs is in the stored properties of this struct.
 struct PromotionGate: Sendable {
     /// The rules, the policy, the map and the stand-ins.
     let configuration: GateConfiguration
     /// All verdicts, the oldest first.
     let verdicts: [ProvenVerdict]
-    /// The errors from verifying the evidence; a single error refuses every change that needs evidence.
+    /// The errors from verifying the evidence; if there is any, the gate refuses every change that needs evidence.
     var evidenceProblems: [String] = []
-    /// One message for each section of a changed runbook that no drill runs.
+    /// One message for each section that no drill runs, in the runbooks that the change edits.
     var undrilledSections: [String] = []
     /// Whether evidence counts only if a trusted key signed it.
     let requiresSignature: Bool
     /// The paths that need a person's approval under the configuration of the base or of the change.
     var pathsToApprove: [String] = []
-    /// Whether a person has approved these paths, with exactly the contents that the change gives them.
+    /// Whether a person has approved the files in ``pathsToApprove``, with exactly their contents after the change.
     var areFilesApproved = false
-    /// Whether a person has approved the results of `Apply`, such as declared losses and files that were not applied.
+    /// Whether a person has approved the results of `Apply`, such as lost data or files that had no effect in the lab.
     var isOutcomeApproved = false
     /// The extra change classes that `--class` requires.
     var asked: Set<ChangeClass> = []
     /// The present time, to compute the age of evidence.
     let now: Date
-    /// Returns the digests of the materials for a row of the map, with the change included.
+    /// Returns the digests of the inputs (``Material``) of the drill in a row of the map, as they are after the change.
     let materials: @Sendable (RecoveryMap.Row) -> [Material: String]
-    /// The digests of each profile for which the policy requires checks.
+    /// The digests that verdicts of `Apply` and of the fidelity gates must match, by the profile's name.
     var profiles: [String: ProfileDigests] = [:]
     /// Looks for each case's control; nil unless the policy requires controls.
     var controls: ControlJudge?
@@ -60,6 +62,7 @@ struct PromotionGate: Sendable {
         reasons += classes.flatMap { missingComponents(for: $0, in: classification) }
         reasons += undrilledSections
         reasons += untestedFiles(after: checks, touches: classification.touches)
+        // A change without a class needs no evidence, so damaged evidence does not stop it.
         if !classes.isEmpty {
             reasons += evidenceProblems.map { "the evidence does not verify (see drillctl verify): \($0)" }
         }
@@ -101,25 +104,31 @@ struct PromotionGate: Sendable {
         configuration.map.rows.filter { $0.changeClasses.contains(changeClass) }
     }
 
-    /// Whether a class concerns all profiles, because a shared file touches it or `--class` names it.
+    /// Whether a change class concerns all profiles: a changed file of that class is shared by all, or `--class` names it.
     private func concernsAllProfiles(_ changeClass: ChangeClass, in classification: Classification) -> Bool {
         classification.sharedFileTouches(changeClass) || asked.contains(changeClass)
     }
 
-    /// Returns reasons for a refusal if a class has no drill or check, either at all or in a changed profile.
+    /// Returns reasons to refuse the change if no drill and no check covers a class.
+    ///
+    /// If no profile covers the class, there is one reason. Otherwise there is one for each profile that has a changed
+    /// file of the class, but does not cover it.
     private func missingDrills(
         for changeClass: ChangeClass, in classification: Classification, checks: [RequiredDrill]
     ) -> [String] {
         let profilesWithDrill = rows(covering: changeClass).map(\.profile)
         let profilesWithCheck = checks.filter { $0.classes.contains(changeClass) }.map(\.profile)
-        let covered = Set(profilesWithDrill + profilesWithCheck)
+        let coveredProfiles = Set(profilesWithDrill + profilesWithCheck)
         let problem = "has no drill in \(GateConfiguration.mapFile), so nothing can show that it is safe"
-        guard !covered.isEmpty else { return ["class \(changeClass) \(problem)"] }
-        let uncovered = classification.profiles(touching: changeClass).subtracting(covered)
-        return uncovered.sorted().map { "class \(changeClass) of profile \($0) \(problem)" }
+        guard !coveredProfiles.isEmpty else { return ["class \(changeClass) \(problem)"] }
+        let uncoveredProfiles = classification.profiles(touching: changeClass).subtracting(coveredProfiles)
+        return uncoveredProfiles.sorted().map { "class \(changeClass) of profile \($0) \(problem)" }
     }
 
-    /// Returns a reason for a refusal for each stand-in of a changed profile that cannot represent any fault of a class.
+    /// Returns a reason to refuse the change for each real component that a class needs and a changed profile lacks.
+    ///
+    /// `parity.yml` marks such a component with `*` under `cannotRepresent`: its stand-in can show no fault at all. For
+    /// example, the class `storage` needs the real Longhorn.
     private func missingComponents(for changeClass: ChangeClass, in classification: Classification)
         -> [String]
     {
@@ -154,10 +163,11 @@ struct PromotionGate: Sendable {
         return checks
     }
 
-    /// Whether a change class makes a profile's check required.
+    /// Whether a check (`Apply` or a fidelity gate) of a profile must pass because of a change class.
     ///
-    /// A check that the policy lists is required if a file of that profile touches the class. A listed fidelity gate
-    /// is also required if the class concerns all profiles and has no drill.
+    /// The policy must list the check for that profile and class. The check is then required if a changed file of the
+    /// class belongs to the profile. A fidelity gate is also required if the class has no drill, and comes from a shared
+    /// file or from `--class`.
     private func isRequired(
         _ check: String, of profile: String, for changeClass: ChangeClass, in classification: Classification
     ) -> Bool {
@@ -203,8 +213,9 @@ struct PromotionGate: Sendable {
 
     /// Returns the rows of the map that one change class requires.
     ///
-    /// If a profile's file touches the class, that profile's drills for the class are required. If the class concerns
-    /// all profiles, every other drill for the class is required too, but in only one profile.
+    /// If a changed file of the class belongs to a profile, that profile's drills for the class are required. If the
+    /// class comes from a shared file or from `--class`, all other drills for the class are required too. Several
+    /// profiles may have such a drill under the same name. One of those profiles is then enough.
     private func requiredRows(for changeClass: ChangeClass, in classification: Classification) -> [RecoveryMap
         .Row]
     {
@@ -222,7 +233,9 @@ struct PromotionGate: Sendable {
         return required
     }
 
-    /// Returns the rows of the profile with the fewest missing cases; in a tie, the profile that is first in the map.
+    /// Chooses the profile in which a drill lacks the fewest verdicts, and returns that profile's rows.
+    ///
+    /// In a tie, the profile that comes first in the map is chosen.
     private func rowsOfBestProfile(among rows: [RecoveryMap.Row], for changeClass: ChangeClass)
         -> [RecoveryMap.Row]
     {

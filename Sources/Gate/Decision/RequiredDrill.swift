@@ -11,22 +11,24 @@ struct RequiredDrill: Sendable {
         let name: String
         /// The reasons why no verdict counts; empty if a verdict counts.
         var obstacles: [Obstacle]
-        /// The share of the damaged items that `mayDiffer` excuses in the passed verdict, such as `1 of 6`.
+        /// How many of the items that the fault damaged were not shown to be restored, such as `1 of 6`.
+        ///
+        /// The case passed all the same, because its `mayDiffer` list allows these items to differ. Nil if there are none.
         var declared: String?
         /// A warning that says how often the case failed with the same files before it passed.
         var earlierFailures: String?
-        /// The warnings of the verdict that counts.
+        /// The problems that the accepted run noticed, but that did not change its result.
         var warnings: [String] = []
-        /// For `Apply`, how the change is applied.
+        /// For `Apply`, the drill that `--after` names and the bad-night variant, if there are any.
         var changeCase = ChangeCase.plain
-        /// The results that a person must approve before the verdict counts, such as a declared loss.
+        /// The results that a person must approve before the verdict counts, such as a loss that `--may-differ` allowed.
         var toApprove: [String] = []
-        /// For `Apply` and `Plan`, the newest verdict with the files of this change, even if it did not pass.
+        /// For the checks `Apply` and `Plan`, the newest verdict that used this change's files, even if it did not pass.
         var applied: ProvenVerdict?
         /// Whether the case is a bad-night variant of another case.
         var isVariant = false
 
-        /// Whether one of the case's obstacles has any of these remedies.
+        /// Whether one of these actions would remove an obstacle of the case.
         func needs(anyOf remedies: Set<Obstacle.Remedy>) -> Bool {
             obstacles.contains { remedies.contains($0.remedy) }
         }
@@ -39,7 +41,9 @@ struct RequiredDrill: Sendable {
     /// The change classes that require this drill.
     let classes: [ChangeClass]
     var cases: [Case]
-    /// The data that the change touched and this drill restores; empty if a change class requires the drill anyway.
+    /// The data that makes this drill required: the change has touched the data, and the drill restores it.
+    ///
+    /// Empty if a change class requires the drill anyway.
     var touchedData: [String] = []
 
     /// Whether this is the check `Apply`.
@@ -48,6 +52,6 @@ struct RequiredDrill: Sendable {
     /// The cases for which no verdict counts.
     var missing: [Case] { cases.filter { !$0.obstacles.isEmpty } }
 
-    /// The results of all cases that a person must approve.
+    /// The results that a person must approve, collected from all cases.
     var toApprove: [String] { cases.flatMap(\.toApprove).distinct }
 }

@@ -6,7 +6,7 @@ import Foundation
 struct EvidenceSource {
     /// The local evidence folders: the folder that the user named, or else the folder of each worktree.
     let folders: [EvidenceStore]
-    /// Temporary copies of the branch's commits that have evidence which is found nowhere else.
+    /// Temporary folders with evidence from the evidence branch; a commit is copied only if it adds new records.
     private(set) var copies: [EvidenceStore] = []
     private let temporaryFolder = FileManager.default.temporaryDirectory.appending(
         path: "drill-evidence-\(UUID().uuidString)")
@@ -36,6 +36,7 @@ struct EvidenceSource {
     /// Removes the temporary copies.
     func close() { try? FileManager.default.removeItem(at: temporaryFolder) }
 
+    /// Returns the evidence folders on this machine that the gate reads.
     private static func localFolders(named path: String?, in project: String, readsOnlyBranch: Bool) throws
         -> [EvidenceStore]
     {
@@ -48,15 +49,17 @@ struct EvidenceSource {
         }
         let folder = EvidenceStore.standard(in: project)
         let isNamedByEnvironment = folder.root != EvidenceStore.standard(in: project, environment: [:]).root
+        // A folder that the user has named in DRILL_EVIDENCE is always read, like one named with `--evidence`.
         if isNamedByEnvironment { return [folder] }
         if readsOnlyBranch { return [] }
         let otherWorktrees = Git(in: project).worktrees.filter { $0 != project }
         return [folder] + otherWorktrees.map { EvidenceStore.standard(in: $0, environment: [:]) }
     }
 
-    /// Unpacks each sealed commit that has entries which are not yet known.
+    /// Copies each signed commit of the branch into a temporary folder, unless all its records are already in a folder.
     ///
-    /// The longest chains come first, because they usually contain the shorter chains.
+    /// A commit usually repeats the records of earlier commits. So the commits with the most records come first, and
+    /// most others can then be skipped.
     private mutating func copyMissingEvidence(from branch: EvidenceBranch, trusting keys: Set<PublicKey>)
         throws
     {
@@ -72,6 +75,6 @@ struct EvidenceSource {
 }
 
 extension EvidenceSeal {
-    /// The total number of entries in the sealed chains.
+    /// The number of evidence records in the commit that this seal describes.
     fileprivate var entries: Int { heads.map(\.count).reduce(0, +) }
 }

@@ -16,16 +16,17 @@ struct LabRepositories {
         /// For the changed repository, HEAD with the base merged in; for any other repository, the base.
         let head: String
 
-        /// Whether a commit is in the history of the head or the base.
+        /// Whether a commit is in the history of ``head`` or of ``base``.
         ///
-        /// Other commits, such as a commit that was amended, may exist on this machine but not in CI.
+        /// The gate relies only on such commits. Others, such as a commit that was amended, may exist here but not in CI.
         func reaches(_ commit: String) -> Bool {
+            // The text comes from the evidence. It must be a commit id, and not a branch name or an option of git.
             guard commit.allSatisfy(\.isHexDigit) else { return false }
             return repository.isAncestor(commit, of: head) || repository.isAncestor(commit, of: base)
         }
     }
 
-    /// The repositories that each profile seeds into its lab, by the profile's name and then by the clone's name.
+    /// The other repositories (clones) that each profile copies into its lab, by profile and then by the clone's name.
     typealias ClonesByProfile = [String: [String: Member]]
 
     /// The repository that contains the change, in which the gate was started.
@@ -51,12 +52,16 @@ struct LabRepositories {
         return LabRepositories(changed: changed, project: try findProject(of: changed))
     }
 
-    /// Returns the project that the base of the changed repository links to, or else that repository itself.
+    /// Returns the project, which is the repository that has the profiles and the gate's files.
+    ///
+    /// If the changed repository has `.gate/project.yml` in its base, that file names the project. Otherwise the changed
+    /// repository is itself the project.
     private static func findProject(of changed: Member) throws -> Member {
         let repository = changed.repository
         if let link = try repository.text(ProjectLink.file, at: changed.base) {
             return try member(at: ProjectLink.path(in: link), from: repository.path, beside: changed)
         }
+        // A base with rules is a project itself. If it has neither rules nor a link, only the change names a project.
         let baseHasRules = try repository.text(GateConfiguration.rulesFile, at: changed.base) != nil
         if !baseHasRules, try repository.text(ProjectLink.file, at: changed.head) != nil {
             throw GateError(
@@ -71,7 +76,8 @@ struct LabRepositories {
     /// The changed repository is read at the given commit, and every other repository at its base.
     func digest(ofLab profile: String, at commit: String) throws -> String? {
         let projectCommit = isProjectChanged ? commit : project.base
-        // An error is ignored, because a clone that the change removes may be missing on this machine.
+        // At an old commit, the profile may use a repository that the change removes. That repository may be missing on
+        // this machine, so an error is ignored.
         let members = try? clones(of: profile, at: projectCommit)
         let treeIDs = try members?.mapValues { clone in
             let isChanged = clone.repository.path == changed.repository.path
@@ -81,7 +87,7 @@ struct LabRepositories {
         return Digests.lab(plays: plays, clones: treeIDs)
     }
 
-    /// Finds the repositories that each profile seeds, at a commit of the project.
+    /// Finds the other repositories that each profile copies into its lab; `commit` is a commit of the project.
     func clones(of configuration: GateConfiguration, at commit: String) throws -> ClonesByProfile {
         var byProfile: ClonesByProfile = [:]
         for profile in configuration.manifestProfiles {
@@ -90,7 +96,7 @@ struct LabRepositories {
         return byProfile
     }
 
-    /// Finds the repositories that one profile seeds, by the names of the clones.
+    /// Finds the other repositories (clones) that one profile copies into its lab; the keys are the clones' names.
     private func clones(of profile: String, at commit: String) throws -> [String: Member] {
         let repository = project.repository
         let materials = repository.profile(profile, at: commit)
@@ -103,7 +109,7 @@ struct LabRepositories {
         let profileFiles = try repository.files(at: commit).filter { $0.path.hasPrefix(root) }
         let paths = profileFiles.map { file in
             let path = String(file.path.dropFirst(root.count))
-            // Git lists a submodule as one file, but the drill engine sees it as a folder.
+            // Git lists a submodule as one file. A drill sees a folder on the disk, so the path gets a final slash.
             let isSubmodule = file.mode == "160000"
             return isSubmodule ? path + "/" : path
         }
@@ -116,7 +122,7 @@ struct LabRepositories {
         return members
     }
 
-    /// Opens the repository at a path that a manifest or a project link gives.
+    /// Opens the repository at a path that is written in a manifest or in `.gate/project.yml`.
     ///
     /// If no repository is there, this looks for a folder of the same name beside the changed repository, because CI
     /// clones repositories side by side.
@@ -132,7 +138,8 @@ struct LabRepositories {
             throw GateError("the lab's repository `\(written)` is not at \(places); clone it there")
         }
         let repository = try Repository(around: top)
-        // The change may be in another worktree of the same repository.
+        // Worktrees of one repository share a git folder. If `top` is such a worktree of the changed repository, the
+        // gate must read the change, and not the base.
         if Git(in: top).commonFolder == Git(in: changed.repository.path).commonFolder { return changed }
         let base = try Branches(in: repository.path).base()
         return Member(repository: repository, baseName: base.name, base: base.commit, head: base.commit)

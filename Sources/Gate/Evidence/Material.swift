@@ -1,9 +1,10 @@
 import Evidence
 import StrictYAML
 
-/// An input of a drill on which its verdict depends.
+/// An input of a drill on which its verdict depends, such as the runbook's section or the playbooks.
 ///
-/// A verdict counts for a change only if each material has the same digest in both.
+/// A verdict records a digest of each material. It counts for a change only if the files after the change give the same
+/// digests.
 enum Material: String, CaseIterable {
     /// The text of the runbook's section.
     case section
@@ -11,25 +12,29 @@ enum Material: String, CaseIterable {
     case runbookFiles
     /// The drill's row in the map, without the columns that `drillctl map update` writes.
     case mapRow
-    /// The plays and other files that configure the machines; for a profile with a manifest, all its files.
+    /// The playbooks and other files that configure the machines; if the profile has a manifest, all the profile's files.
     case plays
-    /// The executable bits of a profile's files, which the digest of their contents does not include.
+    /// Which of the profile's files are executable; a digest of the files' contents does not show that.
     case modes
-    /// The other repositories that the profile seeds.
+    /// The other repositories that the profile copies into its lab.
     case clones
     /// The files from which the machines' image is built.
     case image
-    /// The parity manifest.
+    /// The file `parity.yml`, which lists the lab's stand-ins.
     case parity
     /// The drills and their cases.
     case drill
-    /// The harness, which runs the drills.
+    /// The code that runs the drills: drillctl's sources, or in a user's repository the version of drillctl.
     case harness
 
-    /// The group of files in a commit that makes up this material; nil if the material is compared in another way.
+    /// The group of files whose git ids and modes give this material's digest; nil if the digest is computed otherwise.
+    ///
+    /// Only ``modes``, ``image``, ``drill`` and ``harness`` have such a group.
     var part: ProfileMaterials.Part? { .init(rawValue: rawValue) }
 
-    /// Converts digests by the name of a ``part`` into digests by material.
+    /// Changes the keys of recorded digests from names, such as `"image"`, to materials, such as ``image``.
+    ///
+    /// Only the materials that have a ``part`` are kept.
     static func digests(ofParts partDigests: [String: String]) -> [Material: String] {
         var digests: [Material: String] = [:]
         for material in allCases {
@@ -38,7 +43,9 @@ enum Material: String, CaseIterable {
         return digests
     }
 
-    /// The subject under which a verdict's statement records this material's digest; nil if it is recorded elsewhere.
+    /// The name of this material's digest in the statement that is saved with each verdict.
+    ///
+    /// Nil if the digest is taken from the record of the whole run instead.
     var subject: Statement.Subject? {
         switch self {
         case .section: .section
@@ -49,14 +56,15 @@ enum Material: String, CaseIterable {
         }
     }
 
-    /// Computes the digest of ``clones`` from the git tree id of each clone; nil if there are no clones.
+    /// Combines the git tree ids of a lab's other repositories into the digest of ``clones``; nil if there are none.
     static func digestOfClones(_ treeIDs: [String: String]) -> String? {
         treeIDs.isEmpty ? nil : SourceDigest.of(treeIDs)
     }
 
     /// Whether a file belongs to this material.
     ///
-    /// The answer is always false if the material is only a part of a file, or if only the manifest lists its files.
+    /// The answer is always false for ``section`` and ``mapRow``, which are only parts of a file. It is also false for
+    /// ``runbookFiles`` and ``clones``, because only the manifest says which files those are.
     func includes(_ path: String, profile: ProfileMaterials) -> Bool {
         switch self {
         case .plays: profile.contains(path)
@@ -65,7 +73,7 @@ enum Material: String, CaseIterable {
         }
     }
 
-    /// The material's name in a refusal.
+    /// The words for this material in the message "since run X these changed: …".
     func displayName(hasManifest: Bool, isUsersProfile: Bool) -> String {
         switch self {
         case .section: "the section's text"

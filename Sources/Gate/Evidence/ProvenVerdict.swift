@@ -15,14 +15,14 @@ struct ProvenVerdict: Sendable, Equatable {
     var `case`: String
     /// The kind of check that produced the verdict; nil for a drill.
     var kind: Verdict.Kind?
-    /// How a change was applied.
+    /// For `Apply`, the drill that `--after` named and the bad-night variant, if there were any.
     var changeCase = ChangeCase.plain
     /// For an applied change, the digest of the lab before the change; nil if that is unknown.
     var appliedTo: String?
     var result = Verdict.Result.unproven
     /// The explanation of the result.
     var reason = Verdict.noVerdictYet
-    /// The category of that explanation.
+    /// The category of ``reason``, such as `memoryLimit`.
     var cause: Verdict.Cause?
     /// Problems that the run noticed, but that did not change its result.
     var warnings: [String] = []
@@ -30,23 +30,28 @@ struct ProvenVerdict: Sendable, Equatable {
     var faultKind: String?
     /// Whether the fault was confirmed by a check that is independent of the code that injected it.
     var faultConfirmed = false
-    /// The share of the damaged items that `mayDiffer` excuses, such as `1 of 6`; nil if it excuses none.
+    /// How many of the items that the fault damaged were not shown to be restored, such as `1 of 6`.
+    ///
+    /// Only items that the case's `mayDiffer` list allows to differ are counted. Nil if there are none.
     var declared: String?
     /// The effects of an applied change.
     var change: Verdict.ChangeReport?
-    /// How many jobs each crontab, timer and CronJob of the lab has; nil if the lab was not surveyed.
+    /// The number of jobs in each crontab, timer and CronJob of the lab; nil if the run took no survey of the lab.
     var scheduledJobs: [String: Int]?
     /// The provider that ran the lab's machines.
     var provider: String?
     /// The commit that was checked out during the run.
     var commit = "unknown"
-    /// Whether the checkout differed from that commit.
+    /// Whether the working tree had uncommitted edits during the run.
     var dirty = true
-    /// The digests of the run's materials; nil for an older run whose commit is not in the change's history.
+    /// The digest of each input of the run (``Material``); nil if the digests are unknown.
+    ///
+    /// Runs of drillctl 1.2 or older recorded only their commit. Their digests are unknown if that commit is not in the
+    /// change's history.
     var materials: [Material: String]?
-    /// The git tree id of each seeded clone, by the clone's name.
+    /// The git tree id of each other repository (clone) that was copied into the lab, by the clone's name.
     var clones: [String: String] = [:]
-    /// The digest of the case, the probes and the stores; nil if the run recorded none.
+    /// The digest of how the manifest defined the case, the probes and the stores; nil if the run recorded none.
     var caseDigest: String?
     /// Whether a trusted key signed the verdict.
     var isTrusted = false
@@ -56,7 +61,7 @@ struct ProvenVerdict: Sendable, Equatable {
     var substitutions: [Substitution] = []
     /// The hosts outside the sandbox that the lab could reach.
     var reachableHosts: [String] = []
-    /// Components that were not as the parity manifest declares.
+    /// The components that the run found to be different from what `parity.yml` says.
     var drift: [String] = []
     /// The reason why the lab's isolation is not proven; nil if it is proven.
     var isolationProblem: String? = "isolation was not proven"

@@ -2,7 +2,9 @@ import DrillManifest
 import Evidence
 import Foundation
 
-/// A git repository of the lab; the gate decides without changing its working tree or its branches.
+/// One of the git repositories from which the lab is built.
+///
+/// To make a decision, the gate changes neither the repository's working tree nor its branches.
 struct Repository {
     /// Results of git commands, which can be kept because the object with a given id never changes.
     private final class Cache {
@@ -72,6 +74,7 @@ struct Repository {
 
     /// All files of a commit or a tree, including symbolic links and submodules.
     func files(at id: String) throws(GateError) -> [Git.File] {
+        // Only an object id is looked up in the cache, because a name such as `HEAD` can move.
         if id.allSatisfy(\.isHexDigit), let files = cache.files[id] { return files }
         do throws(Git.Failure) {
             let files = try Git(in: path).files(at: id)

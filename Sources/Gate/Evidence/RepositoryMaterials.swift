@@ -3,17 +3,20 @@ import Evidence
 import Foundation
 import Runbooks
 
-/// Computes the digests of a commit's materials, to compare them with the digests that verdicts record.
+/// Computes the digests of a drill's inputs (``Material``) at a commit, to compare them with those in verdicts.
 extension Repository {
-    /// Computes the digests of the materials that are compared by git's object ids, such as the image and the harness.
+    /// Computes the digests of the inputs `modes`, `image`, `drill` and `harness` at a commit.
+    ///
+    /// These digests come from git's object ids and file modes. ``subjects(at:profile:)`` computes digests of contents.
     func materials(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let partDigests = profile(name, at: commit).digests(ofCommit: try files(at: commit))
         return Material.digests(ofParts: partDigests)
     }
 
-    /// Computes the digests of the plays, the parity manifest and the runbook's files in the same way as a drill does.
+    /// Computes the digests of the playbooks, of `parity.yml` and of the runbook's files, in the same way as a drill does.
     ///
-    /// A user's repository does not contain the harness, so the version of this program is used as its digest.
+    /// A user's repository does not contain the sources of drillctl. There, the result also has a digest for
+    /// ``Material/harness``, which stands for the version of this program.
     func subjects(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let profile = self.profile(name, at: commit)
         var subjects: [Material: String] = [:]
@@ -27,13 +30,14 @@ extension Repository {
         return subjects
     }
 
+    /// Computes one digest of the playbooks and all other files that a profile's verdicts depend on as a whole.
     private func digestOfPlays(of profile: ProfileMaterials, at commit: String) throws(GateError) -> String {
         try preloadYAML(at: commit)
         let paths = try regularFiles(at: commit).map(\.path)
-        let lab = try LabFiles(of: profile, inProject: paths, links: links(at: commit)) { path in
+        let labFiles = try LabFiles(of: profile, inProject: paths, links: links(at: commit)) { path in
             try? text(path, at: commit)
         }
-        let boundPaths = Set(lab.binding().map(profile.path))
+        let boundPaths = Set(labFiles.binding().map(profile.path))
         let plays = try digests(at: commit) { boundPaths.contains($0) || profile.contains($0) }
         return profile.digest(of: plays)
     }
@@ -42,12 +46,15 @@ extension Repository {
     private func digestOfFiles(of runbook: RunbookSettings, in profile: ProfileMaterials, at commit: String)
         throws(GateError) -> String
     {
-        let places = runbook.filesFromManifest.map(profile.plainPath)
-        let files = try digests(at: commit) { $0.lies(in: places) && !$0.contains("/__pycache__/") }
-        // A drill names these files relative to the runbook's folder, so that folder is removed from each path.
-        let runbookFolder = places[0].dropLast(runbook.files[0].count)
-        let relative = files.map { path, digest in (String(path.dropFirst(runbookFolder.count)), digest) }
-        return SourceDigest.of(Dictionary(uniqueKeysWithValues: relative))
+        let pathsInProject = runbook.filesFromManifest.map(profile.plainPath)
+        let files = try digests(at: commit) { $0.lies(in: pathsInProject) && !$0.contains("/__pycache__/") }
+        // A drill computes this digest with paths relative to the runbook's folder, and both digests must agree. The
+        // first file is known with and without that folder, so the difference gives the folder.
+        let runbookFolder = pathsInProject[0].dropLast(runbook.files[0].count)
+        let digestsByRelativePath = files.map { path, digest in
+            (String(path.dropFirst(runbookFolder.count)), digest)
+        }
+        return SourceDigest.of(Dictionary(uniqueKeysWithValues: digestsByRelativePath))
     }
 
     /// The targets of a commit's symbolic links, by their paths.
@@ -59,7 +66,9 @@ extension Repository {
         return links
     }
 
-    /// The regular files of a commit, without symbolic links and submodules, which drills leave out of their digests.
+    /// The files of a commit, except symbolic links and submodules.
+    ///
+    /// A drill leaves those two kinds out of its digests, so the gate must do the same.
     func regularFiles(at commit: String) throws(GateError) -> [Git.File] {
         try files(at: commit).filter { $0.mode.hasPrefix("100") }
     }

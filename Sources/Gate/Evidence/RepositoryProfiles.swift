@@ -18,7 +18,7 @@ extension Repository {
         ProfileMaterials(profile: name) { try? text($0, at: commit) }
     }
 
-    /// Reads the `runbook` settings of a profile's manifest, or returns the defaults if there are none.
+    /// Reads the `runbook` settings of a profile's manifest; returns the defaults if it has no manifest or no such key.
     ///
     /// - Throws: `YAMLError` if the manifest or these settings are invalid.
     func runbookSettings(of profile: String, at commit: String) throws -> RunbookSettings {
@@ -29,7 +29,7 @@ extension Repository {
         return try RunbookSettings(entry.value)
     }
 
-    /// Reads a profile's runbook with the same settings as its drills; nil if there is no such file.
+    /// Reads a profile's runbook at a commit, in the same way as a drill reads it; nil if the runbook does not exist.
     func runbook(of profile: String, at commit: String, lineEnding: String = "\n") throws -> Runbook? {
         let settings = try runbookSettings(of: profile, at: commit)
         let path = self.profile(profile, at: commit).path(settings.path)

@@ -1,8 +1,8 @@
 import Runbooks
 
-/// Provides the digests of all materials for each row of the map, at one commit.
+/// Provides, for the drill in each row of the map, the digests of the drill's inputs (``Material``) at one commit.
 struct RowMaterials: Sendable {
-    /// The digests that all rows of a profile share, by profile.
+    /// The digests that are the same for all drills of a profile, such as that of the playbooks, by the profile's name.
     private let profileMaterials: [String: [Material: String]]
     private let map: RecoveryMap?
     private var runbooks: [String: Runbook] = [:]
@@ -23,14 +23,16 @@ struct RowMaterials: Sendable {
     func materials(of row: RecoveryMap.Row) -> [Material: String] {
         var materials = profileMaterials[row.profile] ?? [:]
         materials[.section] = sectionDigest(of: row, in: runbooks)
+        // `row` may come from the base's map, but a verdict must match the row as it is at this commit.
         let rowAtCommit = try? map?.row(profile: row.profile, drill: row.drill, section: row.section)
         materials[.mapRow] = rowAtCommit?.sha256
         return materials
     }
 
-    /// Maps the digest of each row's section with CRLF line endings to the digest of the section as git stores it.
+    /// Returns a table from the digest of each row's section with CRLF line endings to its digest as git stores it.
     ///
-    /// A verdict records the CRLF digest if git converted the line endings when it checked out the runbook.
+    /// Git can convert line endings to CRLF when it checks out the runbook. A verdict then records the CRLF digest,
+    /// although the section is unchanged. With this table, such a verdict still counts.
     func sectionDigestsByCRLFDigest(of rows: [RecoveryMap.Row]) -> [String: String] {
         var digests: [String: String] = [:]
         for row in rows {

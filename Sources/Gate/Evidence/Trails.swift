@@ -3,12 +3,12 @@ import Foundation
 
 /// The verified evidence of all worktrees and machines, merged into one list of cases.
 struct Trails {
-    /// The result of verifying one chain of evidence.
+    /// The cases in one chain, which is the hash-linked list of an evidence folder's records, and the errors found in it.
     private struct Trail {
         var cases: [TrailCase] = []
         var problems: [String] = []
 
-        /// Verifies the chain of a store; a store without a chain gives no cases.
+        /// Verifies the chain of records in an evidence folder; a folder without a chain gives no cases.
         init(_ store: EvidenceStore, trusting keys: Set<PublicKey>, against head: ChainHead?)
             throws(GateError)
         {
@@ -17,6 +17,7 @@ struct Trails {
                 cases = trail.cases
                 problems = trail.problems.map(\.description)
             } catch let error as EvidenceError where error.code == .noTrail {
+                // A folder without evidence is normal, unless a saved head shows that there was evidence.
                 if head != nil { problems = [Trails.noEvidence] }
             } catch {
                 throw GateError("the evidence cannot be read: \(error)")
@@ -29,12 +30,12 @@ struct Trails {
     private let source: EvidenceSource
     private let keys: Set<PublicKey>
     private var trails: [(store: EvidenceStore, cases: [TrailCase])] = []
-    /// The errors from verifying all trails.
+    /// The errors from verifying all evidence folders.
     private(set) var problems: [String] = []
 
-    /// Verifies all trails of a source.
+    /// Verifies each evidence folder of a source.
     ///
-    /// - Parameter head: A trusted chain head, which one of the trails must contain.
+    /// - Parameter head: A saved hash of the newest record, from `drillctl head`. One of the folders must have that record.
     init(in source: EvidenceSource, trusting keys: Set<PublicKey>, against head: ChainHead?) throws(GateError)
     {
         self.source = source
@@ -42,7 +43,8 @@ struct Trails {
         let stores = source.folders + source.copies
         var storeWithHead: EvidenceStore?
         if let head {
-            // If no store contains the head, the first store is compared with it and reports the error.
+            // Only one folder needs to have the saved record. If none has it, the first folder is verified against it
+            // all the same, which produces the error message.
             storeWithHead = stores.first { $0.entryHashes.contains(head.hash) } ?? stores.first
         }
         if head != nil, stores.isEmpty { problems = [Self.noEvidence] }
@@ -59,14 +61,16 @@ struct Trails {
 
     /// Returns the controls (cases with an empty section), the oldest first, and the errors from verifying them.
     ///
-    /// Each run records the head of the controls' chain, so removing an earlier control is detected. Damage in a
-    /// local folder is an error. Damage on the evidence branch cannot be repaired, so it is not an error, but all
-    /// controls from before that run stop counting.
+    /// Each run of drills records the hash of the newest control. So verification fails if someone removes an earlier
+    /// control. In a local folder, such a failure is returned as an error. A commit on the evidence branch cannot be
+    /// repaired, so a failure there is not an error. Instead, only the controls that started after that commit's newest
+    /// run count.
     func controls() throws(GateError) -> (cases: [TrailCase], problems: [String]) {
         var chains: [[TrailCase]] = []
         var problems: [String] = []
         var damageTimes: [Timestamp] = []
         for (store, cases) in trails {
+            // If the project has keys, only a signed run can be believed about which controls existed.
             let newestRun = cases.last { keys.isEmpty || $0.isTrusted }?.run
             let trail = try Trail(store.mutations, trusting: keys, against: newestRun?.mutationsHead)
             if trail.problems.isEmpty {
@@ -84,38 +88,42 @@ struct Trails {
         return (controls, problems)
     }
 
-    /// Merges the cases of several chains into one list without duplicates, the oldest first.
+    /// Merges the cases of several evidence folders into one list without duplicates, the oldest first.
     ///
-    /// Chains share their first cases if an evidence folder was copied, or restored from a backup.
+    /// Two folders begin with the same cases if one is a copy of the other, or was restored from a backup of it.
     private static func merged(_ chains: [[TrailCase]]) -> [TrailCase] {
         withoutDuplicates(sortedByTime(chains))
     }
 
-    /// Sorts the cases of all chains by their start, but keeps the order within each chain.
+    /// Sorts the cases of all evidence folders by their start time, but keeps the recorded order within each folder.
     private static func sortedByTime(_ chains: [[TrailCase]]) -> [TrailCase] {
         var entries: [(sortKey: (Timestamp, Int, String), trailCase: TrailCase)] = []
         for chain in chains {
-            // The clock may have been set back, so a case is never dated later than the cases that follow it.
-            var time = Timestamp(Date.distantFuture)
+            // If the clock was set back, a later case can have an earlier start time. To keep the recorded order, each case
+            // is sorted by the earliest start time among itself and the cases after it.
+            var sortTime = Timestamp(Date.distantFuture)
             for (index, trailCase) in chain.enumerated().reversed() {
-                time = min(time, trailCase.verdict.started)
-                entries.append((sortKey: (time, index, trailCase.entry.folder), trailCase: trailCase))
+                sortTime = min(sortTime, trailCase.verdict.started)
+                entries.append((sortKey: (sortTime, index, trailCase.entry.folder), trailCase: trailCase))
             }
         }
         return entries.sorted { $0.sortKey < $1.sortKey }.map(\.trailCase)
     }
 
-    /// Removes repeated cases, and interrupted cases whose finished version is also in the list.
+    /// Removes the cases that appear twice because an evidence folder was copied.
+    ///
+    /// A copy that was made while a case ran shows that case as interrupted. It is dropped if the finished case is there
+    /// too.
     private static func withoutDuplicates(_ cases: [TrailCase]) -> [TrailCase] {
         func identity(of trailCase: TrailCase) -> String {
             "\(trailCase.entry.folder) \(trailCase.signer?.id ?? "")"
         }
-        let finished = Set(cases.filter { !$0.isCutOff }.map(identity))
-        var seen: Set<String> = []
+        let finishedIDs = Set(cases.filter { !$0.isCutOff }.map(identity))
+        var keptKeys: Set<String> = []
         return cases.filter { trailCase in
             let id = identity(of: trailCase)
-            if trailCase.isCutOff, finished.contains(id) { return false }
-            return seen.insert("\(id) \(trailCase.verdict.result)").inserted
+            if trailCase.isCutOff, finishedIDs.contains(id) { return false }
+            return keptKeys.insert("\(id) \(trailCase.verdict.result)").inserted
         }
     }
 }
@@ -123,7 +131,7 @@ struct Trails {
 extension EvidenceSource {
     fileprivate func isCopy(_ store: EvidenceStore) -> Bool { copies.contains { $0.root == store.root } }
 
-    /// Returns the prefix that names a store in a message; empty for the main evidence folder.
+    /// Returns the text that says in a message which evidence folder is meant; empty for the main folder.
     fileprivate func messagePrefix(for store: EvidenceStore) -> String {
         guard store.root != folders.first?.root else { return "" }
         return isCopy(store) ? "branch \(EvidenceBranch.name): " : "\(store.root.path): "

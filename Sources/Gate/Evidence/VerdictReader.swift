@@ -1,9 +1,9 @@
 import Evidence
 import Foundation
 
-/// Converts cases of the evidence into ``ProvenVerdict`` values, with the digests of their materials.
+/// Converts cases of the evidence into ``ProvenVerdict`` values, with the digests of their inputs (``Material``).
 ///
-/// Newer runs record these digests. Runs of version 1.2 or older record only a commit, so their digests are computed
+/// Newer runs record these digests. Runs of drillctl 1.2 or older record only a commit, so their digests are computed
 /// from git. That is done only if the commit is in the change's history, because CI may not have other commits.
 struct VerdictReader {
     private let lab: LabRepositories
@@ -19,19 +19,20 @@ struct VerdictReader {
         self.sectionDigestsByCRLFDigest = sectionDigestsByCRLFDigest
     }
 
-    /// Converts a case into a verdict with its materials.
+    /// Converts a recorded case into a verdict, including the digests of the inputs that its run used.
     mutating func read(_ trailCase: TrailCase) -> ProvenVerdict {
         var proven = Self.verdict(of: trailCase)
         let recorded = trailCase.run?.digests
         proven.clones = recorded?.clones ?? [:]
         proven.materials = materials(of: trailCase, readAs: proven)
         if let base = trailCase.verdict.base {
+            // CI may not have the base's commit. Then the digest that the run has recorded is used.
             proven.appliedTo = labDigest(at: base, of: proven.profile) ?? recorded?.builtFrom
         }
         return proven
     }
 
-    /// Collects the digests of a case's materials; nil if they are neither recorded nor available from git.
+    /// Collects the digests of the inputs that a case's run used; nil if they are neither recorded nor available from git.
     private mutating func materials(of trailCase: TrailCase, readAs proven: ProvenVerdict) -> [Material:
         String]?
     {
@@ -45,15 +46,17 @@ struct VerdictReader {
                 materials[material] = trailCase.statement.digest(of: subject)
             }
         }
+        // A section that was checked out with CRLF line endings counts as the section that git stores.
         materials[.section] = materials[.section].map { sectionDigestsByCRLFDigest[$0] ?? $0 }
         materials[.runbookFiles] = recorded?.runbookFiles
         materials[.clones] = Material.digestOfClones(proven.clones)
-        // A user's repository does not contain the harness, so the digest of the installed program is used.
+        // A user's repository does not contain drillctl's sources, so git gives no digest for them. The digest that the
+        // verdict records for the installed program is used instead.
         if materials[.harness] == nil { materials[.harness] = trailCase.statement.digest(of: .harness) }
         return materials
     }
 
-    /// Computes the digests of a profile's materials at a commit; nil if the commit is not in the project's history.
+    /// Computes the digests that an old run did not record, from its commit; nil if that is not in the project's history.
     private mutating func materialsInGit(at commit: String, of profile: String) -> [Material: String]? {
         let key = "\(commit) \(profile)"
         if let cached = cachedMaterials[key] { return cached }
@@ -75,7 +78,7 @@ struct VerdictReader {
         return digest
     }
 
-    /// Converts a case into a verdict without its materials.
+    /// Converts a recorded case into a verdict, but leaves ``ProvenVerdict/materials`` nil.
     static func verdict(of trailCase: TrailCase) -> ProvenVerdict {
         let verdict = trailCase.verdict
         let run = trailCase.entry.folder.split(separator: "/").first.map(String.init) ?? "?"
