@@ -3,9 +3,10 @@ import Surveys
 
 /// One step of judging a case.
 ///
-/// Every check runs on the record of a recovery, a change or a fidelity gate.
+/// Each check runs on every kind of case: a drill's case, an applied change, and a fidelity gate (a test that the lab
+/// is still like production).
 protocol Check {
-    /// Judges a case, and adds its notes and warnings to the verdict.
+    /// Judges a case, and adds the notes and warnings of this check to the verdict.
     ///
     /// If no phase has recorded anything for this check, the result is empty.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult
@@ -20,15 +21,16 @@ struct CheckResult {
     var success: String?
     /// The entries of `mayDiffer` that matched a difference, and so allowed it.
     var usedDeclarations: [String] = []
-    /// False if the manifest's schema is older than this check.
+    /// Whether the objections decide the result of the case; if false, they are only warnings.
     ///
-    /// The objections are then only warnings.
+    /// A manifest states the version of its rules, such as `schema: 3`. A check that came with a later version is not
+    /// enforced for that manifest.
     var isEnforced = true
 
     /// The entry for the verdict's list of checks; nil if the check is not listed.
     var entry: Verdict.Check? {
-        guard isEnforced, let name, let seen = objections.gravest?.finding ?? success else { return nil }
-        return Verdict.Check(name: name, holds: objections.isEmpty, seen: seen)
+        guard isEnforced, let name, let text = objections.gravest?.finding ?? success else { return nil }
+        return Verdict.Check(name: name, holds: objections.isEmpty, seen: text)
     }
 }
 
@@ -52,17 +54,21 @@ struct JudgedCase {
 
     var isChange: Bool { record.change != nil }
 
-    /// False for a change under an older schema.
+    /// Whether checks other than the health checks and the ledger can fail the case.
     ///
-    /// Only the health checks and the ledger can fail such a change.
+    /// It is false only for an applied change whose manifest has `schema: 3` or lower.
     var isEnforced: Bool { record.change?.isEnforced ?? true }
 
-    var hasDifferences: Bool { surveys.contains { !$0.found.differences.isEmpty } }
+    var hasDifferences: Bool { surveys.contains { !$0.counted.differences.isEmpty } }
 
-    /// The objections of the later survey, which follows the scheduled jobs or the reboot.
+    /// The objections from the survey that is taken after the scheduled jobs or the reboot.
+    ///
+    /// They do not include the objections from the survey right after the recovery or the change.
     var laterObjections: [Objection] { surveys.dropFirst().flatMap(\.objections) }
 
-    /// Whether the reboot caused the given objection, which is one of ``laterObjections``.
+    /// Whether the reboot is blamed for one of ``laterObjections``.
+    ///
+    /// The reboot is not blamed if a scheduled job was seen to cause the damage.
     func isDueToBoot(_ objection: Objection) -> Bool {
         guard record.rebooted != nil, destructiveJobs.isEmpty else { return false }
         return isChange ? objection.result == .failed : objection.cause != .notSeen
@@ -74,5 +80,7 @@ extension Objection {
     var finding: String { explanation.lines.joined(separator: "; ") }
 
     /// Whether the objection comes from a phase that runs after the health checks and the ledger check.
+    ///
+    /// These later phases check the survey, the backups, the login, the reboot and the answers of the services.
     var isOfLaterPhase: Bool { [.survey, .backup, .login, .restart, .answers].contains(cause) }
 }

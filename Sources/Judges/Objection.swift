@@ -7,12 +7,14 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     package struct Wait: Codable, Sendable, Equatable {
         /// The start and the end of the wait, in seconds since the start of the case.
         let span: ClosedRange<Double>
-        /// The additional seconds that the case would have needed to succeed.
+        /// The number of seconds by which the wait is taken to have been too short.
         ///
-        /// If the host delayed the case this long, the runbook is not blamed.
+        /// If a busy or paused host took at least this many seconds of the wait, the runbook is not blamed.
         let lacking: Double
 
-        /// - Parameter lacking: By default, half of the span.
+        /// Creates a wait between two times, in seconds since the start of the case.
+        ///
+        /// - Parameter lacking: The seconds by which the wait was too short. If nil, half of the wait is assumed.
         package init(from began: Double, to end: Double, lacking: Double? = nil) {
             span = min(began, end)...end
             self.lacking = lacking ?? (end - began) / 2
@@ -22,11 +24,11 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     package internal(set) var result: Verdict.Result
     package var cause: Verdict.Cause
     package var explanation: Explanation
-    /// The number of facts in the explanation that are also listed in the verdict's survey.
+    /// How many facts of the explanation also appear under `survey` in the verdict.
     var listedFacts: Int?
     /// A version of the explanation that quotes no output of the lab.
     ///
-    /// A case with real backups uses it.
+    /// It is shown if the case has restored a real backup, because the output may then contain production's data.
     var withoutOutput: Explanation?
     /// The wait that timed out.
     ///
@@ -66,7 +68,7 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
         return later
     }
 
-    /// A copy without any text that could quote a real backup.
+    /// A copy without the lab's output, which could quote production's data from a real backup.
     package var withheld: Self {
         let generalReason =
             switch cause {
@@ -84,12 +86,12 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
                     ? "the lab no longer answers its clients as before" : "the lab could not be asked"
             default: "the drill ended early"
             }
-        var plain = self
-        plain.explanation = withoutOutput ?? Explanation([generalReason])
-        plain.explanation.facts.append("output is withheld, since it may quote the backup")
-        plain.explanation.next = "git config \(CaseRecord.outputSetting) true"
-        if withoutOutput == nil { plain.listedFacts = nil }
-        return plain
+        var safe = self
+        safe.explanation = withoutOutput ?? Explanation([generalReason])
+        safe.explanation.facts.append("output is withheld, since it may quote the backup")
+        safe.explanation.next = "git config \(CaseRecord.outputSetting) true"
+        if withoutOutput == nil { safe.listedFacts = nil }
+        return safe
     }
 }
 

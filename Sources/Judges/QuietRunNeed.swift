@@ -2,19 +2,24 @@ import Surveys
 
 /// Says which quiet run a case needs next.
 ///
-/// A quiet run shows which differences also appear without a fault.
+/// A quiet run is a run of the lab without a fault. It explains a difference between two surveys if the same data
+/// also changes there. Quiet runs are slow, so they are cached, and similar cases share them.
 ///
 /// The choice depends only on the case's record. The cache, other cases and the host affect how long the quiet
 /// run takes, but not which run is chosen.
 package struct QuietRunNeed: Sendable {
-    /// The index of the survey reading that has unexplained differences.
+    /// The index in ``SurveyRecord/readings`` of the survey whose differences no quiet run has explained yet.
     package let reading: Int
-    /// The simplest plan that the case has not used yet; nil if it has used every plan and needs a fresh run.
+    /// The simplest plan whose quiet run the case has not used yet, and which may come from the cache.
+    ///
+    /// It is nil if the case has used every plan, and needs a new run of ``goal`` that does not come from the cache.
     package let next: QuietRun.Plan?
-    /// The longest plan that a new sandbox may have to run for this case.
+    /// The plan to run in a new sandbox if the cache cannot help.
+    ///
+    /// The sandbox goes through the plan's stages, and stops early once the differences are explained.
     package let goal: QuietRun.Plan
 
-    /// Returns nil if every difference is explained, or if no further quiet run can change the result.
+    /// Finds the next quiet run; nil if every difference is explained, or if no further quiet run can change the result.
     package init?(of record: CaseRecord) {
         guard let survey = record.survey, let rules = record.rules else { return nil }
         // True once an earlier reading has left the case unproven. After that, only a failure changes the result.
@@ -28,7 +33,8 @@ package struct QuietRunNeed: Sendable {
                 self = need
                 return
             }
-            // No quiet run is left for this reading. If differences remain, later readings do not matter.
+            // No quiet run is left for this reading. A difference that remains decides the result, so later readings
+            // do not matter. Without such a difference, the search goes on, because a later reading may still fail.
             guard compared.counted.differences.isEmpty else { return nil }
             isUnproven = true
         }
@@ -42,16 +48,18 @@ package struct QuietRunNeed: Sendable {
     }
 }
 
-/// One survey reading, compared with the survey that was made before the fault or the change.
+/// A survey after the recovery or the change, compared with the survey from before the fault or the change.
 private struct ComparedReading {
     private let record: CaseRecord
     private let survey: SurveyRecord
     private let rules: RecoveryRules
     private let index: Int
     private let reading: SurveyRecord.Reading
-    /// The full comparison, as the newest schema makes it.
+    /// The comparison with all findings, including those that only a manifest with `schema: 4` is judged by.
     let all: SurveyComparison
-    /// The part of the comparison that counts under the schema of the case's manifest.
+    /// The findings by which this case is judged.
+    ///
+    /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
     let counted: SurveyComparison
 
     init(at index: Int, of survey: SurveyRecord, in record: CaseRecord, by rules: RecoveryRules) {
@@ -66,32 +74,34 @@ private struct ComparedReading {
 
     /// Whether the case fails no matter what a quiet run shows.
     var failsDespiteQuietRuns: Bool {
-        let hasFinalDifference = counted.differences.contains { difference in
+        // No quiet run contains the data of a restored backup, so no quiet run can explain a difference in that data.
+        let hasUnexplainableDifference = counted.differences.contains { difference in
             difference.isFinal(named: survey.named) || survey.restored?.has(difference.item) == true
         }
-        if hasFinalDifference { return true }
+        if hasUnexplainableDifference { return true }
         guard record.change != nil else { return false }
         return Ruling.hasFailedEarly(record) || counted.differences.contains(where: \.isCertain)
     }
 
     /// The next quiet run for this reading; nil if the last quiet run went wrong, or if no useful run is left.
     var nextNeed: QuietRunNeed? {
-        let fullPlan = planLikeTheCase
-        let plainPlan = QuietRun.Plan.plain(restarts: fullPlan.restarts)
+        let casePlan = planLikeTheCase
+        let plainPlan = QuietRun.Plan.plain(restarts: casePlan.restarts)
         let usedRuns = survey.quietRuns(for: reading.after, at: index)
         let usedPlans = usedRuns.map(\.plan)
-        let nextPlan = (plainPlan.stages + fullPlan.stages).first { !usedPlans.contains($0) }
-        let wantsFreshRun = needsFreshRun(after: usedRuns.filter { $0.plan == fullPlan })
+        let nextPlan = (plainPlan.stages + casePlan.stages).first { !usedPlans.contains($0) }
+        let wantsFreshRun = needsFreshRun(after: usedRuns.filter { $0.plan == casePlan })
         guard reading.quietRuns.last?.doubt == nil, nextPlan != nil || wantsFreshRun else { return nil }
-        if let nextPlan, !fullPlan.stages.contains(nextPlan) {
+        // If the next plan is only a stage of the simplest plan, a run of `casePlan` would never produce it.
+        if let nextPlan, !casePlan.stages.contains(nextPlan) {
             return QuietRunNeed(reading: index, next: nextPlan, goal: plainPlan)
         }
-        return QuietRunNeed(reading: index, next: nextPlan, goal: fullPlan)
+        return QuietRunNeed(reading: index, next: nextPlan, goal: casePlan)
     }
 
     /// The plan that is closest to the case itself, with the same backup, requests, restart and length.
     private var planLikeTheCase: QuietRun.Plan {
-        // The scheduled jobs of a change, which include its backups, run between its two readings.
+        // After a change, the scheduled jobs run between reading 0 and reading 1, and the backups are among them.
         let followsJobsOfChange = record.change != nil && index > 0
         return QuietRun.Plan(
             takesBackup: record.backedUp != nil || followsJobsOfChange,
@@ -100,17 +110,19 @@ private struct ComparedReading {
             seconds: QuietRun.Plan.length(covering: reading.length))
     }
 
-    /// Whether the full plan should run again, because a difference may be due to chance.
+    /// Whether ``planLikeTheCase`` should run once more, in a new sandbox, because a difference may be due to chance.
     ///
-    /// A single run can miss a job that starts at a fixed time, or be too old to show that some rows expire. So a
-    /// drill gets two runs. It gets the second even if the first was fresh, because otherwise a full cache would
-    /// give a case more chances than an empty cache.
+    /// One quiet run can miss a job that starts at a fixed time. A run from the cache can also be too old to show that
+    /// some rows expire. So a drill gets two runs: the first may come from the cache, and the second is always new.
     ///
-    /// - Parameter fullRuns: The runs of the full plan that the case has already used.
-    private func needsFreshRun(after fullRuns: [QuietRun]) -> Bool {
-        // A person is waiting for the verdict on a change, so one fresh run is enough for a change.
-        let isEnoughForChange = record.change != nil && fullRuns.contains { $0.isFresh == true }
-        let hasEnoughRuns = fullRuns.count >= 2 || isEnoughForChange
+    /// A drill gets the second run even if the first was new too. Otherwise it would get two chances when the cache
+    /// has the first run, and only one chance when the cache is empty.
+    ///
+    /// - Parameter earlierRuns: The runs of that plan that the case has already used.
+    private func needsFreshRun(after earlierRuns: [QuietRun]) -> Bool {
+        // A person is waiting for the verdict on a change. So a change gets no second run if its first run was new.
+        let isEnoughForChange = record.change != nil && earlierRuns.contains { $0.isFresh == true }
+        let hasEnoughRuns = earlierRuns.count >= 2 || isEnoughForChange
         return rules.areEnforced && counted.mayBeChance && !hasEnoughRuns
     }
 }

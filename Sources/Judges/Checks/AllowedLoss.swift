@@ -1,9 +1,9 @@
 import Evidence
 import Ledger
 
-/// Decides which writes to one store a manifest's case may lose, and explains why other losses are not allowed.
+/// Decides which writes to one store a case may lose, and explains why other losses are not allowed.
 ///
-/// All times are seconds since the start of the case.
+/// It applies to the cases that a manifest describes. All times are seconds since the start of the case.
 struct AllowedLoss {
     let store: String
     /// The time at which the fault was injected.
@@ -12,19 +12,21 @@ struct AllowedLoss {
     let confirmed: Double
     /// The time at which the section ended.
     let followed: Double
-    /// The time from which writes may be lost: the start of the backup, or 0 for a replica that lags.
+    /// The time from which writes may be lost; nil if no write from before the fault may be lost.
     ///
-    /// It is nil if no write from before the fault may be lost.
+    /// It is the start of the backup. For a failover to a replica that may be behind, it is 0.
     let since: Double?
     /// Whether the writes between the fault and the restore may be lost.
     let discards: Bool
     /// The first write that was sent once the fault was confirmed.
     let firstInFault: WriteHistory.Write?
 
-    /// Returns the time at which the allowed loss ends; nil if none of the lost writes is early enough to be allowed.
+    /// Returns the end of the period whose writes may be lost; nil if no lost write is early enough to be allowed.
     ///
-    /// This is the time of the fault, or of the last such write if that is later. The period must not be longer: the
-    /// writes after a restore are kept, and inside the period they would look like a gap in the backup.
+    /// The period ends with the last lost write that is early enough, but not before the fault.
+    ///
+    /// It must not end later. Inside the period, a write may be lost only if no newer write has survived. The writes
+    /// after a restore do survive, so a period that included them would forbid the loss.
     func end(of lost: [WriteHistory.Write]) -> Double? {
         guard since != nil || discards else { return nil }
         let latestAllowed = discards ? followed : confirmed
@@ -34,7 +36,8 @@ struct AllowedLoss {
 
     /// Explains how many writes are lost, when they were made, and why the loss is not allowed.
     func words(for lost: [WriteHistory.Write]) -> Explanation {
-        // This message suggests no manifest key. A key would hide that the section destroys data that survived the fault.
+        // The store acknowledged a write during the fault, so it was working, and the section has destroyed that write.
+        // Do not suggest `allowedLoss` or `discards` here, because they would hide this mistake of the section.
         if since == nil, !discards, lost.contains(where: { $0.number == firstInFault?.number }) {
             return Explanation(
                 [
@@ -47,7 +50,7 @@ struct AllowedLoss {
         return Explanation(groups.map { reason, writes in describe(writes, reason: reason) })
     }
 
-    /// Describes lost writes that are not allowed for the same reason.
+    /// Describes a group of lost writes, together with the reason why their loss is not allowed.
     private func describe(_ writes: [WriteHistory.Write], reason: String) -> String {
         let first = relativeToFault(writes[0].ended)
         let last = relativeToFault(writes[writes.count - 1].ended)

@@ -5,14 +5,14 @@ import Surveys
 
 /// Checks that the requests that worked in the base still work, and that refused requests are still refused.
 struct AnswersCheck: Check {
-    /// The largest number of answers that a reason lists.
+    /// The largest number of answers that the reason of a failure lists.
     ///
-    /// If more answers than this fail on one port, the advice is to declare the whole port.
+    /// If more answers than this fail on one port, the advice is to put the whole port into `mayDiffer`.
     private static let listLimit = 4
 
     private let judged: JudgedCase
     private let asked: AnswersRecord
-    /// The comparison of each round with the base.
+    /// One comparison with the earlier answers for each round, in which every service was asked once.
     private let comparisons: [AnswerComparison]
 
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
@@ -27,27 +27,29 @@ struct AnswersCheck: Check {
             isEnforced: judged.isEnforced && judged.record.rules?.accountsForDamage == true)
     }
 
-    /// The differences of all rounds, without duplicates.
+    /// The answers that differ from the earlier answers in any round of requests, without duplicates.
     ///
-    /// If the lab is not healthy, missing answers are expected. Then only newly opened access is returned.
+    /// If the lab is not healthy, missing answers are expected. The list then has only the requests that were refused
+    /// before and now succeed.
     private var differences: [AnswerDifference] {
-        var found: [AnswerDifference] = []
+        var collected: [AnswerDifference] = []
         for comparison in comparisons {
-            found += comparison.differences.filter { new in
-                !found.contains { known in
-                    known.answer.label == new.answer.label && known.weight == new.weight
+            collected += comparison.differences.filter { new in
+                !collected.contains { earlier in
+                    earlier.answer.label == new.answer.label && earlier.weight == new.weight
                 }
             }
         }
-        found.removeAll { $0.answer.kind == .error && !isPersistent($0.answer) }
-        return found.filter { judged.record.holds || $0.weight == .opened }
+        collected.removeAll { $0.answer.kind == .error && !isPersistent($0.answer) }
+        return collected.filter { judged.record.holds || $0.weight == .opened }
     }
 
-    /// Whether a logged error appears in every round.
+    /// Whether an error in a service's log appears every time that the services are asked.
     ///
-    /// A service may log an error after one start but not the next.
+    /// A service may log an error after one start but not after the next, so a single error can be chance.
     ///
-    /// The base is watched only briefly. So if the service also logs errors in the base, at least two rounds are needed.
+    /// The log from before the change or the fault covers only a short time, and may lack some of the usual errors. So if
+    /// the service had any error there, the services must have been asked at least twice.
     private func isPersistent(_ error: Answer) -> Bool {
         let hasEnoughRounds = asked.rounds.count > 1 || !asked.base.hasErrors(in: error.label)
         return hasEnoughRounds && asked.rounds.allSatisfy { $0.answers.has(error) }
@@ -72,6 +74,7 @@ struct AnswersCheck: Check {
         let unlistedCount = failures.count - Self.listLimit
         if unlistedCount > 0 { facts.append("\(unlistedCount) more answers differ") }
         let failedRounds = rounds(failing: first.answer)
+        // The last round follows the reboot, so an answer that is right in that round was repaired by the reboot.
         if failedRounds.last != comparisons.indices.last {
             facts.append("a reboot puts that right, so the change may lack a restart")
         }
@@ -84,7 +87,7 @@ struct AnswersCheck: Check {
         return objection.led(by: firstFailedRound > 0 ? "after the jobs and a boot, " : "")
     }
 
-    /// Returns the indices of the rounds in which the answer with this label is a failure.
+    /// Returns the indices of the rounds in which the same request got an answer that fails the case.
     private func rounds(failing answer: Answer) -> [Int] {
         comparisons.indices.filter { round in
             comparisons[round].differences.contains { difference in
@@ -93,14 +96,17 @@ struct AnswersCheck: Check {
         }
     }
 
-    /// The objection that a request which the base answered could not be sent again.
+    /// The objection that some requests were answered before the change or the fault, but could not be sent again.
     private var doubt: Objection? {
         let unasked = comparisons.flatMap(\.unasked).map(\.words).distinct
         guard !unasked.isEmpty, judged.record.holds else { return nil }
         return .unproven(.answers, "what the base has answered could not be asked again: \(unasked.inWords)")
     }
 
-    /// Returns the entry of `mayDiffer` that would allow a failure: its own label, or the label of its whole port.
+    /// Returns the entry of `mayDiffer` that would allow a failed answer.
+    ///
+    /// This is the label of the answer. If the answer no longer works, and many others fail on the same port, it is the
+    /// label of that port.
     private func entry(allowing failure: AnswerDifference, among failures: [AnswerDifference]) -> String {
         let countAtSamePort = failures.count { $0.answer.portLabel == failure.answer.portLabel }
         guard failure.weight == .lost, countAtSamePort > Self.listLimit, let port = failure.answer.portLabel
@@ -129,13 +135,16 @@ struct AnswersCheck: Check {
         if judged.record.holds { noteLimits(in: &verdict) }
     }
 
-    /// The warnings, in sentences. Many answers with the same difference share one, so that they hide no other.
+    /// The warnings about answers that differ but do not fail the case.
+    ///
+    /// If many answers differ in the same way, they share one warning. Otherwise they would crowd out the other warnings.
     private var warnings: [String] {
         let doubtful = differences.filter { $0.weight == .warning && !isDeclared($0) }
         let byDetail = Dictionary(grouping: doubtful, by: \.detail)
         return doubtful.compactMap { difference in
             let alike = byDetail[difference.detail, default: []]
             guard alike.count > Self.listLimit else { return "\(difference.sentence)." }
+            // Only the first answer of a large group gets a warning, which also counts the others.
             guard difference.answer.label == alike[0].answer.label else { return nil }
             return "\(difference.sentence). The same is true of \(alike.count - 1) more."
         }

@@ -2,11 +2,11 @@ import Basics
 import Evidence
 import Surveys
 
-/// Checks the schedules.
+/// Checks the schedules of the backup jobs.
 ///
-/// A backup must start as often as `backupEvery` says, or as often as it did before.
+/// A backup must start as often as the manifest's `backupEvery` says, or as often as it did before.
 extension BackupCheck {
-    /// One gap for each backup job whose pause is now longer than before, and also longer than `backupEvery`.
+    /// One problem for each backup job that now runs less often than before, and less often than `backupEvery` demands.
     var rareBackups: [Gap] {
         before.jobs.filter(isBackup).compactMap { job in
             let allowedPause = after.backupEvery ?? 0
@@ -17,7 +17,7 @@ extension BackupCheck {
         }
     }
 
-    /// One gap for each backup job whose schedule has changed, if the old or the new schedule could not be read.
+    /// One problem for each backup job whose schedule has changed, if the old or the new schedule could not be read.
     var unreadSchedules: [Gap] {
         before.jobs.filter(isBackup).compactMap { old in
             guard let new = successor(of: old), new.unreadSchedule != old.unreadSchedule,
@@ -29,25 +29,25 @@ extension BackupCheck {
 
     /// Warnings about jobs that run less often, schedules that could not be read, and data that is saved too rarely.
     var warningsOnTimes: [String] {
-        let failing = rareBackups.map(\.what)
-        var found: [String] = []
-        for job in before.jobs where !failing.contains(job.label(as: "schedule of job")) {
+        let rareBackupLabels = rareBackups.map(\.what)
+        var warnings: [String] = []
+        for job in before.jobs where !rareBackupLabels.contains(job.label(as: "schedule of job")) {
             guard let pause = ownPause(of: job), pause.now > pause.was else { continue }
-            found.append("The job \(job.name) runs less often: \(pause.words).")
+            warnings.append("The job \(job.name) runs less often: \(pause.words).")
         }
         for job in after.jobs {
             if let why = job.unreadSchedule {
-                found.append("It is not known when the job \(job.name) runs: \(why).")
+                warnings.append("It is not known when the job \(job.name) runs: \(why).")
             }
         }
-        guard failing.isEmpty, let limit = after.backupEvery else { return found }
+        guard rareBackupLabels.isEmpty, let limit = after.backupEvery else { return warnings }
         for part in after.parts {
             guard let pause = part.longestPause, pause > limit else { continue }
-            found.append(
+            warnings.append(
                 "`\(part.label)` waits up to \(pause.asPause) for a backup, but `backupEvery` is \(limit.asPause)."
             )
         }
-        return found
+        return warnings
     }
 
     /// Whether a job saves data, or may do so.
@@ -60,20 +60,20 @@ extension BackupCheck {
         }
     }
 
-    /// Returns the longest pause between two backups for each part of the data that a job saves.
+    /// Returns the longest time between two backups, before and now, for each database or folder that a job saves.
     ///
-    /// Several jobs may take turns to save the same data, as a full and an incremental backup do. So the pause of
-    /// the data counts, and the job's own pause is used only if no such pause is known.
+    /// Several jobs may take turns to save the same data, as a weekly full backup and a daily incremental backup do. So the
+    /// time between any two backups of the data matters. The job's own schedule is used only if that time is unknown.
     private func pauses(of job: SavedData.Job) -> [Pause] {
-        let own = ownPause(of: job)
+        let pauseOfJob = ownPause(of: job)
         // A job that only starts at another hour, or on another day, runs as often as before.
-        if let own, own.now <= own.was { return [] }
+        if let pauseOfJob, pauseOfJob.now <= pauseOfJob.was { return [] }
         let savedParts = before.parts.filter { $0.savers?.contains(job.id) == true }
         let pausesOfData = savedParts.compactMap { old in
             let new = after.parts.first { part in part.label == old.label }
             return Pause(was: old.longestPause, now: new?.longestPause)
         }
-        return pausesOfData.isEmpty ? [own].compactMap(\.self) : pausesOfData
+        return pausesOfData.isEmpty ? [pauseOfJob].compactMap(\.self) : pausesOfData
     }
 
     /// Returns the longest pause between two runs of the job itself; nil if the job fails or is gone.
@@ -83,7 +83,7 @@ extension BackupCheck {
     }
 }
 
-/// The longest time between two runs, in seconds, before and after the change or the recovery.
+/// The longest time between two runs of a job or two backups of some data, in seconds, as it was and as it is now.
 private struct Pause {
     let was: Double
     let now: Double
@@ -103,7 +103,7 @@ extension Double {
         let day = 86_400.0
         let isWholeDays = self > day && truncatingRemainder(dividingBy: day) == 0
         if isWholeDays || self > 10 * day { return "\(Int(self / day)) days" }
-        // Leave out a last unit that is zero.
+        // Leave out a last unit that is zero, so that `24 h 00 min` becomes `24 h`.
         return asTime.replacing(/\s00 \w+$/, with: "")
     }
 }

@@ -22,9 +22,10 @@ struct BackupCheck {
         let what: String
         /// The description of the problem.
         let words: String
-        /// The entry of `mayDiffer` that allows this gap.
+        /// The entry of `mayDiffer` that allows this problem.
         ///
-        /// An entry for the data itself does not allow a lost backup.
+        /// For a backup that no longer works, the entry is `backup of LABEL`. The label alone would allow only the data
+        /// itself to differ.
         var entry: String { kind == .endedBackup ? "backup of \(what)" : what }
     }
 
@@ -36,10 +37,12 @@ struct BackupCheck {
     let kept: KeptData
     /// The data after the change.
     let data: DataItems
-    /// The ids of all copies of each replicated database; a job may save any of them.
+    /// For the id of each replicated database, the ids of all its copies.
+    ///
+    /// The database counts as saved if a job saves any of these copies.
     var copies: [String: Set<String>] = [:]
 
-    /// All gaps, with the most serious kinds first.
+    /// All backups and jobs that work worse than before, with the most serious problems first.
     var gaps: [Gap] {
         let dataGaps = before.parts.compactMap { gap(in: $0) ?? gapOfIncrementalJob(in: $0) }
         let labelsWithGaps = dataGaps.map(\.what)
@@ -64,7 +67,7 @@ struct BackupCheck {
     var warnings: [String] {
         let warningsOnData = warningsOnNewData + warningsOnLocalBackups
         let warningsOnJobs = warningsOnFailingJobs + warningsOnRemovedJobs
-        return warningsOnData + warningsOnJobs + warningsOnTimes + possibleCleaners
+        return warningsOnData + warningsOnJobs + warningsOnTimes + warningsOnCleanUpJobs
     }
 
     /// Warnings about new data that no job saves.
@@ -80,7 +83,7 @@ struct BackupCheck {
         return unsavedParts.map { "`\($0.label)` is new data, and no job was seen to save it." }
     }
 
-    /// Warnings about backups that were copied to another machine before, and no longer are.
+    /// Warnings about backups that used to be copied to another machine, and now stay on the machine of their data.
     private var warningsOnLocalBackups: [String] {
         let remoteBefore = before.parts.filter(\.isElsewhere).map(\.label)
         let localNow = after.parts.filter { part in
@@ -91,17 +94,17 @@ struct BackupCheck {
 
     /// Warnings about failing jobs that are new, or that already failed before the change.
     private var warningsOnFailingJobs: [String] {
-        var found: [String] = []
+        var warnings: [String] = []
         for job in after.jobs {
             guard let failure = job.failure else { continue }
             let old = before.jobs.first { successor(of: $0)?.id == job.id }
             if old?.failure != nil {
-                found.append("The job \(job.name) \(job.verb), also without the change: \(failure)")
+                warnings.append("The job \(job.name) \(job.verb), also without the change: \(failure)")
             } else if old == nil {
-                found.append("The job \(job.name) \(job.verb) after the change: \(failure)")
+                warnings.append("The job \(job.name) \(job.verb) after the change: \(failure)")
             }
         }
-        return found
+        return warnings
     }
 
     /// Warnings about removed jobs that were not seen to save any data.
@@ -116,8 +119,9 @@ struct BackupCheck {
 
     /// Warnings about new or edited jobs that may delete old files in production.
     ///
-    /// All files in a lab are new, so such a job deletes nothing there. It only goes through the folders.
-    var possibleCleaners: [String] {
+    /// All files in a lab are new, so a job such as `find -mtime +30 -delete` deletes nothing there. The only sign of
+    /// such a job is that it searches a folder with data, and saves nothing from it.
+    var warningsOnCleanUpJobs: [String] {
         let newOrEditedJobs = after.jobs.filter { isNew($0) || $0.readsChangedFile }
         let dataLabels = kept.data.parts.map(\.label)
         return newOrEditedJobs.compactMap { job in
@@ -144,7 +148,7 @@ struct BackupCheck {
         return unsavedBefore.map(\.label).filter { unsavedNow.contains($0) }
     }
 
-    /// The text that the verdict shows if there is no gap.
+    /// The text that the verdict shows if no backup and no job works worse than before.
     var success: String {
         let saved = after.parts.filter { !data.ids.isDisjoint(with: $0.saved) }.map(\.label)
         return saved.isEmpty ? "no job was seen to save data" : "these are saved: \(saved.inWords)"
@@ -152,9 +156,9 @@ struct BackupCheck {
 
     /// Returns the labels of the data whose backup job has changed.
     ///
-    /// A changed job may write a copy without being seen to save any data. Then all data whose reads cannot be
-    /// watched is included too, because the job may be its backup.
-    func partsWithOtherJobs(besides effects: [Effect]) -> Set<String> {
+    /// For some data, the lab cannot see which job saves it, for example if a server sends it from memory. If a changed
+    /// job writes a copy of unknown data, all such data is included, because that job may be its backup.
+    func labelsOfDataWithChangedBackup(given effects: [Effect]) -> Set<String> {
         let changedJobs = before.jobs.filter { $0.leavesCopy && hasChanged($0, by: effects) }.map(\.id)
         let hasJobWithUnknownData = !Set(changedJobs).isSubset(of: before.parts.flatMap(\.jobs))
         let affectedParts = before.parts.filter { part in
@@ -165,11 +169,13 @@ struct BackupCheck {
         return Set(affectedParts.map(\.label))
     }
 
-    /// Whether a job is gone, fails, reads a changed file, or has a definition that one of the effects touches.
+    /// Whether a job is gone, fails, reads a file that the change wrote, or has a changed systemd unit or CronJob.
+    ///
+    /// - Parameter effects: The effects of the change, which show the changed units and CronJobs.
     private func hasChanged(_ old: SavedData.Job, by effects: [Effect] = []) -> Bool {
         guard let new = after.jobs.first(where: { $0.id == old.id }) else { return true }
         if new.failure != nil || new.readsChangedFile { return true }
-        // A job does not read its own systemd unit or CronJob, so look for them among the effects.
+        // A job does not read its own systemd unit or CronJob, so `readsChangedFile` misses an edit to either.
         let unit = "/\(old.name.prefix { $0 != "@" })"
         return effects.map(\.item.name).contains { name in
             let isUnitFile = name.contains("/systemd/") && name.contains(unit)
@@ -183,15 +189,17 @@ struct BackupCheck {
         let newJobs = after.jobs.filter(isNew)
         if let sameName = newJobs.first(where: { $0.name == old.name }) { return sameName }
         guard let title = old.title else { return nil }
-        // A job that has the title of a backup, but succeeds without writing a copy, is a different job.
+        // The same title is not enough. If only one of the two jobs writes a copy, they are different jobs. But a job
+        // that fails is accepted, because its failure may be the reason why it wrote no copy.
         return newJobs.first { new in
             new.title == title && (new.failure != nil || new.leavesCopy == old.leavesCopy)
         }
     }
 
-    /// Returns a gap if the job that probably saved this data is gone, and no new job has taken its place.
+    /// Returns a problem if the job that probably saved this data is gone, and no new job has taken its place.
     ///
-    /// An incremental backup reads only some of the files, so it is known only as the data's `likelyJob`.
+    /// An incremental backup reads only some of the files, so the lab cannot be sure that it saves the data. Such a job
+    /// is recorded only as the data's `likelyJob`.
     private func gapOfIncrementalJob(in part: SavedData.Part) -> Gap? {
         guard let job = before.jobs.first(where: { $0.id == part.likelyJob }), successor(of: job) == nil
         else { return nil }
@@ -202,17 +210,20 @@ struct BackupCheck {
         return Gap(what: part.label, words: "no longer saved, since \(job.name) is no longer scheduled")
     }
 
-    /// Returns a gap if a part of the data was saved before, and some or all of it is no longer saved.
+    /// Returns a problem if a database, volume or folder was saved before, and some or all of it is no longer saved.
     private func gap(in part: SavedData.Part) -> Gap? {
-        let saved = part.saved.intersection(kept.data.ids)
-        let missed = countNoLongerSaved(among: saved)
+        let savedBefore = part.saved.intersection(kept.data.ids)
+        let unsavedCount = countNoLongerSaved(among: savedBefore)
         let jobs = before.jobs(of: part)
-        // A few files can seem saved only because their own service read them while a job ran.
-        let wasMostlySaved = saved.count > part.unsaved.intersection(kept.data.ids).count
+        // A file counts as saved if it was read while a job ran, but its own service may have read it by chance. So a
+        // lost backup is reported only if most files were saved before, or if one of the jobs has changed.
+        let wasMostlySaved = savedBefore.count > part.unsaved.intersection(kept.data.ids).count
         let isCertain = wasMostlySaved || jobs.contains { hasChanged($0) }
-        guard missed > 0, isCertain, let job = jobs.first else { return nil }
+        guard unsavedCount > 0, isCertain, let job = jobs.first else { return nil }
         let why = reasonForNotSaving(job)
-        let share = missed < saved.count ? "\(missed.withCommas) of \(saved.count.counting("file")) are " : ""
+        let share =
+            unsavedCount < savedBefore.count
+            ? "\(unsavedCount.withCommas) of \(savedBefore.count.counting("file")) are " : ""
         return Gap(what: part.label, words: "\(share)no longer saved, since \(job.name) \(why)")
     }
 

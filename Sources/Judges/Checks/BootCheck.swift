@@ -24,29 +24,31 @@ enum BootCheck: Check {
         return result
     }
 
-    /// Returns the objection to a failed reboot.
+    /// Returns the objection to a failed reboot; nil if there is none.
     ///
-    /// A change is not blamed if its base fails in the same way.
+    /// A change is not blamed if the lab fails in the same way without the change. A quiet run with a reboot shows that.
     private static func failedBoot(in record: CaseRecord, filling verdict: inout Verdict) -> Objection? {
         guard var failure = record.ending, failure.cause == .restart else { return nil }
-        let failedBase = record.survey?.plainRuns.first { $0.plan.restarts && $0.doubt != nil }
-        guard let change = record.change, let failedBase, failedBase.churn.boot.late.isEmpty else {
+        let failedQuietRun = record.survey?.plainRuns.first { $0.plan.restarts && $0.doubt != nil }
+        // A quiet run that only lacked some services after its reboot does not excuse the change.
+        guard let change = record.change, let failedQuietRun, failedQuietRun.churn.boot.late.isEmpty else {
             return failure
         }
-        if let failedInBase = failedBase.failedAtBoot, let failedNow = change.failedAtBoot {
+        if let failedInBase = failedQuietRun.failedAtBoot, let failedNow = change.failedAtBoot {
             guard failedNow.isSubset(of: failedInBase) else { return failure }
             verdict.warn(
                 "The lab does not survive a boot even without the change, so that was not checked. "
                     + "These fail then: \(failedInBase.sorted().inWords).")
             return nil
         }
+        // Both reboots have failed, but it is not known whether the same probes and units failed in them.
         failure.result = .unproven
         failure.explanation =
-            "the lab does not survive a boot even without the change: \(failedBase.doubt ?? "")"
+            "the lab does not survive a boot even without the change: \(failedQuietRun.doubt ?? "")"
         return failure
     }
 
-    /// Adds a note about the services that are also missing after a reboot of the base.
+    /// Adds a note about the services that do not start after a reboot, even without the change.
     private static func noteUnstartedServices(in record: CaseRecord, filling verdict: inout Verdict) {
         let boots = (record.survey?.plainRuns ?? []).map(\.churn.boot)
         let unstarted = boots.flatMap { $0.neverStarted.sorted() + $0.late }

@@ -18,15 +18,18 @@ struct ChangeCheck {
         summary = judged.summary
     }
 
-    /// If reverting the change has failed, extends each failure with the runbook section that restores the data.
+    /// Adds to each failure that a revert will not undo the change, and names the runbook sections that restore the data.
+    ///
+    /// This applies only to the variant `taken back`, which applies the change and then reverts it. In any other case,
+    /// the objections are returned unchanged.
     func namingWayBack(in all: [Objection], of verdict: Verdict) -> [Objection] {
         guard verdict.badNight?.variant == Verdict.ChangeVariant.takenBack.rawValue, record.injected != nil
         else { return all }
         let drills = summary?.restoringDrills(among: change.drills) ?? [:]
-        let restoring = drills.keys.sorted().compactMap { change.sections?[$0] }
-        let sections = restoring.distinct.map { "\"\($0)\"" }.inWords
+        let sectionTitles = drills.keys.sorted().compactMap { change.sections?[$0] }
+        let sections = sectionTitles.distinct.map { "\"\($0)\"" }.inWords
         let next =
-            restoring.isEmpty
+            sectionTitles.isEmpty
             ? "No drill restores what it has changed. Write down the way back before you deploy it."
             : "The way back is a restore, by the section \(sections). Take a backup just before you deploy this change."
         let warning = Explanation(["a revert will not undo this change"], next: next)
@@ -62,7 +65,8 @@ struct ChangeCheck {
     /// If no file took effect, ``nothingApplied`` names them instead.
     private func mentionUnappliedFiles(in verdict: inout Verdict) {
         guard change.notApplied.count < change.fileCount else { return }
-        // The manifest has an effect even if production gets nothing from it, because the lab uses its probes.
+        // A file without a reason is one that production does not read. The manifest is such a file, but it is not
+        // named, because it does take effect: the lab uses its probes.
         let files = change.notApplied.filter { $0.reason != nil || $0.path.fileName != "profile.yml" }
         for group in Self.groups(of: files) {
             let sentence = "This did not take effect in the lab: \(group.words)."
@@ -74,7 +78,7 @@ struct ChangeCheck {
     private struct FileGroup {
         /// The paths and the reason, for messages.
         let words: String
-        /// False if only people or drills read the files.
+        /// Whether production uses the files; false if only people or drills read them.
         let isForProduction: Bool
     }
 
@@ -88,7 +92,7 @@ struct ChangeCheck {
         }
     }
 
-    /// An objection if no changed file took effect, or if the lab missed plays that production runs.
+    /// An objection if no changed file took effect, or if the lab skipped Ansible plays that production will run.
     var nothingApplied: [Objection] {
         if let missed = MissedPlays.objection(to: change.notApplied) { return [missed] }
         guard change.appliesNothing else { return [] }

@@ -1,7 +1,7 @@
 import Surveys
 
 extension ChangeSummary {
-    /// Returns the drills with real backups that restore data which the change has touched; nil if there are none.
+    /// Returns the names of the drills that would restore the changed data from a real backup; nil if there are none.
     func realBackupDrills(in record: CaseRecord) -> [String]? {
         guard let drills = record.change?.realBackupDrills, !drills.isEmpty,
             let parts = record.survey?.harmlessEffects?.kept.data.parts

@@ -9,9 +9,9 @@ struct ChangeSummary {
     private let comparisons: [SurveyComparison]
     private let harmless: HarmlessEffects
     private let groups: EffectGroups
-    /// The data that is lost, that could not be seen, or whose loss is declared.
+    /// One effect for each item that is lost, that could not be checked, or whose loss `--may-differ` allows.
     private let findings: [Effect]
-    /// One effect for each other item that has changed.
+    /// One effect for each item that has changed without a loss of data.
     private let others: [Effect]
     /// The differences that the user has allowed with `--may-differ`.
     private let allowed: Declarations
@@ -34,19 +34,20 @@ struct ChangeSummary {
             Effect.all(.lost, of: last.differences) + Effect.all(.notSeen, of: unseen)
             + Effect.all(.declared, of: declared)
         others = harmless.each
-        if let saved = record.change?.savedBefore, let now = record.change?.savedAfter,
+        if let savedBefore = record.change?.savedBefore, let savedAfter = record.change?.savedAfter,
             var origins = survey.origins?.afterTheChange
         {
-            origins.backups.merge(now.copies) { known, new in known.union(new) }
+            origins.backups.merge(savedAfter.copies) { old, new in old.union(new) }
             let data = DataItems(in: survey.readings[0].after, origins: origins)
             backups = BackupCheck(
-                before: saved, after: now, kept: harmless.kept, data: data, copies: before.copies)
+                before: savedBefore, after: savedAfter, kept: harmless.kept, data: data, copies: before.copies
+            )
         }
     }
 
-    /// Merges one list of findings from all comparisons.
+    /// Joins the same list of findings, such as `unseen`, from all comparisons.
     ///
-    /// If the last comparison has an item, only its finding is kept.
+    /// If the last comparison has a finding for an item, the earlier findings for that item are left out.
     private static func merged(
         _ list: (SurveyComparison) -> [SurveyComparison.ItemFinding], of comparisons: [SurveyComparison]
     ) -> [SurveyComparison.ItemFinding] {
@@ -56,7 +57,7 @@ struct ChangeSummary {
         return latest + earlier.filter { !latestIDs.contains($0.item.id) }
     }
 
-    /// The gaps in the backups that no entry of `--may-differ` allows.
+    /// The problems with backups and jobs that no entry of `--may-differ` allows.
     var gaps: [BackupCheck.Gap] { backups?.gaps.filter { allowed.matching($0.entry).isEmpty } ?? [] }
 
     /// The text that the verdict shows if the data check has no objection.
@@ -93,9 +94,9 @@ struct ChangeSummary {
     /// A summary of the tables in each database; nil if the lab has no tables.
     var databases: [Verdict.ChangeReport.Database]? {
         let tolerated = Effect.all(.lost, of: comparisons[0].tolerated)
-        let found = groups.databases(after: findings + others + tolerated)
-        if found.isEmpty { return nil }
-        return found.map { .init(name: $0.name, tables: $0.tables, unchanged: $0.unchanged) }
+        let summaries = groups.databases(after: findings + others + tolerated)
+        if summaries.isEmpty { return nil }
+        return summaries.map { .init(name: $0.name, tables: $0.tables, unchanged: $0.unchanged) }
     }
 
     /// The effects without any text that could quote a real backup.
@@ -118,8 +119,8 @@ struct ChangeSummary {
 
     /// The tables that are empty in the lab, so that no loss in them can be seen.
     ///
-    /// Only the main case of a change lists them. A variant would repeat the same list. After a restore of a real
-    /// backup, an empty table is empty in production too.
+    /// Only the main case of a change lists them. A variant, such as `applied twice`, would repeat the same list. A case
+    /// on a restored real backup needs no list, because its empty tables are empty in production too.
     private var emptyTables: [EmptyTables] {
         guard record.draft.case == Verdict.applyCase else { return [] }
         return EmptyTables.all(in: harmless.kept.data, after: findings + others, churn: harmless.churn)
@@ -163,26 +164,27 @@ struct ChangeSummary {
 
     /// Finds the drills that restore data which the change has touched.
     ///
-    /// Returns the labels of that data by drill.
+    /// - Returns: For the name of each such drill, the labels of the touched data that the drill restores.
     func restoringDrills(among drills: [String: Targets]) -> [String: [String]] {
         let data = harmless.kept.data
         let labels = Set(data.parts(touchedBy: findings + others, in: before).map(\.label))
-            .union(backups?.partsWithOtherJobs(besides: others) ?? [])
+            .union(backups?.labelsOfDataWithChangedBackup(given: others) ?? [])
             .union(emptyTables.filter(\.isMigrated).map(\.database))
-        var found: [String: [String]] = [:]
+        var labelsByDrill: [String: [String]] = [:]
         for part in data.parts where labels.contains(part.label) {
             for drill in Self.bestDrills(restoring: part, among: drills) {
-                found[drill, default: []].append(part.label)
+                labelsByDrill[drill, default: []].append(part.label)
             }
         }
-        return found
+        return labelsByDrill
     }
 }
 
 extension ChangeSummary {
-    /// Returns the drills that restore a part of the data without destroying a machine.
+    /// Returns the quickest drills that restore one database, volume or folder.
     ///
-    /// A drill of a whole machine takes far longer. So only one such drill is returned, and only if there is no other.
+    /// A drill that destroys a whole machine takes far longer than a drill that destroys only data. So the drills that
+    /// destroy only data are returned. If there are none, one drill that destroys a machine is returned.
     private static func bestDrills(restoring part: LabData.Part, among drills: [String: Targets]) -> [String]
     {
         let restoring = drills.filter { _, targets in targets.touches(part) }

@@ -4,9 +4,10 @@ import Evidence
 enum CompletenessCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let record = judged.record
-        // HealthCheck reports an ending in an early phase, and BootCheck reports an ending in the reboot.
+        // If the case stopped in an early phase, HealthCheck reports that. If it stopped in the reboot, BootCheck does.
         var ending: [Objection] = []
         if let reason = record.ending, reason.isOfLaterPhase, reason.cause != .restart { ending = [reason] }
+        // For a case that is not a drill, ListCheck reports the doubts of the early phases.
         let doubts = record.doubts.filter { record.isDrill || $0.isOfLaterPhase }
         let nothingApplied = ChangeCheck(judged)?.nothingApplied ?? []
         return CheckResult(objections: ending + doubts + nothingApplied, isEnforced: judged.isEnforced)

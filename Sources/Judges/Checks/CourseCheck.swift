@@ -4,15 +4,15 @@ import Evidence
 enum CourseCheck {
     static func objections(to record: CaseRecord) -> [Objection] {
         [
-            lateness(in: record),
-            omission(in: record).map { .unproven(.check, "the drill ended without \($0)") },
-            idleness(in: record),
+            objectionToLateRecovery(in: record),
+            omittedPhase(in: record).map { .unproven(.check, "the drill ended without \($0)") },
+            objectionToIdleSection(in: record),
         ].compactMap(\.self)
     }
 
-    /// Returns the reason of a case that passes.
+    /// Returns the text that explains why a case has passed.
     ///
-    /// It says who recovered the lab, and which writes were lost.
+    /// The text says who recovered the lab, and which writes were lost.
     static func success(of verdict: Verdict, in record: CaseRecord) -> String {
         let who =
             if record.section.isByHand {
@@ -45,7 +45,7 @@ enum CourseCheck {
     /// Returns an objection if the recovery took longer than the allowed recovery time (RTO).
     ///
     /// Emulated machines are slower than production. So on them, a late recovery only makes the case unproven.
-    private static func lateness(in record: CaseRecord) -> Objection? {
+    private static func objectionToLateRecovery(in record: CaseRecord) -> Objection? {
         guard let recovery = record.draft.recoverySeconds, let budget = record.draft.budgetSeconds,
             recovery > budget
         else { return nil }
@@ -63,7 +63,7 @@ enum CourseCheck {
     }
 
     /// Names the first required phase that the drill did not run; nil if it ran them all.
-    private static func omission(in record: CaseRecord) -> String? {
+    private static func omittedPhase(in record: CaseRecord) -> String? {
         if record.confirmed == nil { return "confirming its fault" }
         if !record.section.isFollowed { return "following its section" }
         if record.healthy == nil { return "waiting until the lab was healthy" }
@@ -74,9 +74,9 @@ enum CourseCheck {
 
     /// Returns an objection if no step of the section succeeded, because the lab must then have recovered by itself.
     ///
-    /// No step has to succeed if a person recovers the lab, if the lab is known to recover by itself, or if the
-    /// section was mutated on purpose.
-    private static func idleness(in record: CaseRecord) -> Objection? {
+    /// No step has to succeed if a person recovers the lab, if the lab is known to recover by itself, or if the section
+    /// was altered on purpose, for example emptied, to test the drill.
+    private static func objectionToIdleSection(in record: CaseRecord) -> Objection? {
         let section = record.section
         guard !section.hasSucceededStep, !section.isByHand, !section.healsItself, record.draft.mutation == nil
         else {

@@ -19,6 +19,7 @@ enum CrashCheck {
         if crashes.mustBeginCalm, let words = earlierCrashes.first {
             return [.unproven(.health, "the lab was not healthy at the start: \(words)")]
         }
+        // The notes below describe crashes in the lab's own words, which could quote a real backup.
         guard !record.withholdsOutput else { return [] }
         for words in earlierCrashes {
             verdict.note("The \(words). With `schema: 2` this case would be unproven.")

@@ -7,23 +7,25 @@ import Surveys
 /// After a recovery, the lab must also have its old settings.
 enum DataCheck: Check {
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
-        guard let first = judged.surveys.first else { return CheckResult() }
+        guard let firstSurvey = judged.surveys.first else { return CheckResult() }
         if judged.isChange {
             verdict.survey = judged.surveys.last?.summary
         } else {
-            for (index, survey) in judged.surveys.enumerated() { survey.fill(&verdict, isFirst: index == 0) }
+            for (index, survey) in judged.surveys.enumerated() {
+                survey.fill(&verdict, isFirstReading: index == 0)
+            }
         }
         guard judged.record.rules?.areEnforced == true else { return CheckResult() }
         return CheckResult(
             name: judged.isChange ? "data" : nil,
-            objections: first.objections + objectionsAfterJobs(in: judged),
+            objections: firstSurvey.objections + objectionsAfterJobs(in: judged),
             success: judged.summary?.success,
             usedDeclarations: judged.surveys.flatMap(\.all.usedDeclarations), isEnforced: judged.isEnforced)
     }
 
-    /// Returns the objections of the later survey that the reboot did not cause.
+    /// Returns the objections from the survey after the scheduled jobs, except those for which the reboot is blamed.
     ///
-    /// Each failure among them is blamed on the scheduled jobs, which ran before that survey.
+    /// The reason of each failure then names the jobs, as in `after the job cleanup, …`.
     private static func objectionsAfterJobs(in judged: JudgedCase) -> [Objection] {
         let jobs = judged.destructiveJobs
         let noun = jobs.count == 1 ? "job" : "jobs"

@@ -18,8 +18,8 @@ enum HealthCheck: Check {
 }
 
 extension CaseRecord {
-    /// The reason why the case stopped early; nil if it did not.
+    /// The reason why the case stopped in one of its phases up to the ledger check; nil if it did not.
     ///
-    /// It is also nil if the case stopped after the health checks, because a later check reports that.
+    /// If the case stopped in a later phase, such as the survey or the reboot, another check reports that.
     var earlyEnding: Objection? { ending?.isOfLaterPhase == true ? nil : ending }
 }

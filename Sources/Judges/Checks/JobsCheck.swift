@@ -14,8 +14,9 @@ enum JobsCheck: Check {
         var objections = losses(in: judged, by: backups, filling: &verdict)
         if let failure = objection(toGaps: gaps, isChange: judged.isChange) { objections.append(failure) }
         objections += unreadSchedules.map(objection(toUnreadSchedule:))
+        // For a change, ChangeSummary reports these warnings.
         if !judged.isChange {
-            for warning in backups.warningsOnTimes + backups.possibleCleaners { verdict.warn(warning) }
+            for warning in backups.warningsOnTimes + backups.warningsOnCleanUpJobs { verdict.warn(warning) }
         }
         let allGaps = backups.gaps + backups.unreadSchedules
         return CheckResult(
@@ -33,7 +34,7 @@ enum JobsCheck: Check {
         return Declarations(patterns: entries.filter { $0.contains(/^backup of |: (schedule of )?job\b/) })
     }
 
-    /// Returns one failure that lists all the gaps; nil if there are no gaps.
+    /// Returns one failure that lists all backups and jobs that work worse than before; nil if there are none.
     private static func objection(toGaps gaps: [BackupCheck.Gap], isChange: Bool) -> Objection? {
         guard let headline = gaps.first?.kind.rawValue else { return nil }
         let facts = [headline] + gaps.map { "\($0.what): \($0.words)" }
@@ -47,11 +48,11 @@ enum JobsCheck: Check {
             next: "If you have checked its times yourself, declare `\(gap.entry)`.")
     }
 
-    /// Reports the data that jobs have destroyed, if no later survey reports it.
+    /// Reports the data that the scheduled jobs have destroyed, unless a survey after the jobs reports it.
     ///
-    /// No survey follows the jobs after a recovery, or after a failed reboot. Then there is also no quiet run
-    /// that shows what a job normally deletes every night. So only a new or edited job fails the case, and an
-    /// unchanged job causes a warning.
+    /// There is no such survey in a drill, or if the reboot after a change has failed. Without it, no quiet run shows
+    /// what a job normally deletes every night. So only a new or edited job fails the case, and an unchanged job causes
+    /// a warning.
     private static func losses(in judged: JudgedCase, by backups: BackupCheck, filling verdict: inout Verdict)
         -> [Objection]
     {
@@ -93,15 +94,16 @@ enum JobsCheck: Check {
 }
 
 extension JudgedCase {
-    /// The names of the jobs that probably caused the differences in a change's last survey.
+    /// The names of the jobs that probably caused the differences in the last survey of a change.
     ///
-    /// A job is blamed if such a difference was first seen just after the job had run.
+    /// A job is blamed if one of these differences was first seen just after that job had run.
     var destructiveJobs: [String] {
-        let differences = surveys.dropFirst().flatMap(\.found.differences)
+        let differences = surveys.dropFirst().flatMap(\.counted.differences)
         let itemIDs = Set(differences.map(\.item.id))
         let descriptions = Set(differences.map(\.words))
-        // Damage to the same item is not enough: a row may have changed by itself while a job ran, and the
-        // reboot may then have lost other rows of that table. The damage must be identical, or be a loss.
+        // It is not enough that the same item differed after a job. A row may have changed by itself while the job ran,
+        // and the reboot may then have lost other rows of that table. So the item must have differed in the same way as it
+        // does now, or must have lost data during the job.
         let lastingDamage = (record.survey?.jobDamage ?? []).filter { damage in
             descriptions.contains(damage.words) || (damage.isLoss && itemIDs.contains(damage.item))
         }

@@ -9,7 +9,7 @@ import Runbooks
 package struct LedgerCheck {
     private let record: CaseRecord
     let reading: LedgerRecord.Reading
-    /// The verdict's ledger with the counts of this reading.
+    /// The counts of writes that the verdict reports, as this reading of the stores shows them.
     private var ledger: Verdict.Ledger
     /// The outcome of the writes to each store.
     package private(set) var accounts: [LedgerAccount] = []
@@ -41,7 +41,7 @@ package struct LedgerCheck {
         ledger = ledger.counting(accounts)
     }
 
-    /// For each store, the time at which its allowed loss ends; nil if no store has such a loss.
+    /// For each store, the end of the period whose writes may be lost; nil if no store has lost writes in such a period.
     private var endsOfAllowedLoss: [String: Double]? {
         var ends: [String: Double] = [:]
         for account in reading.journal.accounts() {
@@ -58,7 +58,7 @@ package struct LedgerCheck {
         var longestGaps: [String: Double] = [:]
         for account in accounts {
             let outage = verdict.withoutWait(account.outage, confirmedAfter: confirmationDelay)
-            // The outage is nil if the store never came back, and that nil is stored too.
+            // The outage is nil if the store never accepted writes again. The verdict must list such a store too.
             verdict.outageSeconds.updateValue(outage, forKey: account.store)
             if let gap = account.longestGap { longestGaps[account.store] = (gap * 1000).rounded() / 1000 }
         }
@@ -71,7 +71,7 @@ package struct LedgerCheck {
     package var showsLoss: Bool {
         if record.section.isFollowed { return accounts.hasDamagedWrites }
         guard record.ending?.result == .failed else { return false }
-        // The section stopped early, so a store that needs a restore may not have been restored yet.
+        // The section stopped early, so a store that needs a restore may not have got it yet. Only the other stores count.
         let storesWithoutRestore = accounts.filter { ledger.concededSeconds[$0.store] == nil }
         return storesWithoutRestore.hasDamagedWrites
     }
@@ -94,6 +94,7 @@ package struct LedgerCheck {
             return .failed(.ledger, complaints.all, withoutOutput: withoutOutput)
         }
         if let reported = record.ledger.reportedLoss, let excess = accounts.lossBeyond(reported: reported) {
+            // The loss may be allowed, but the section has told the operator that less was lost.
             return .failed(.ledger, Explanation([excess]))
         }
         guard accounts.count == record.ledger.stores.count, complaints.all.facts.isEmpty else {
@@ -104,7 +105,7 @@ package struct LedgerCheck {
 
     /// Descriptions of the problems with the writes to all stores.
     private struct Complaints {
-        /// One explanation for each store that has lost writes which the case does not allow it to lose.
+        /// One explanation for each store that has lost more than the case allows.
         var losses: [Explanation] = []
         /// All other problems, such as a changed write or a store that could not be read.
         var others: [String] = []
@@ -118,7 +119,7 @@ package struct LedgerCheck {
             let lost = writes(account.judgement.unconceded, of: account.store)
             if !lost.isEmpty, let allowed = allowedLoss(of: account.store) {
                 complaints.losses.append(allowed.words(for: lost))
-                // The loss is now explained, so the account's own complaint must not repeat it.
+                // The loss is now explained, so `account.complaint` below must not report it again.
                 account.judgement.lost = []
             }
             if let other = account.complaint { complaints.others.append(other) }
@@ -133,13 +134,15 @@ package struct LedgerCheck {
         let names = stopped.joined(separator: ", ")
         let words: Explanation =
             "the lab was healthy, but then these stores stopped accepting writes again: \(names)"
+        // If a store's client writes only rarely, a period without a write does not prove that the store has stopped.
         let areAllSlow = record.ledger.slowStores.isSuperset(of: stopped)
         return areAllSlow ? .unproven(.ledger, words) : .failed(.ledger, words)
     }
 
     /// The objection to a loss that is larger than the allowed loss (RPO).
     ///
-    /// A case that tests whether the section reports a larger loss is instead unproven if nothing was lost.
+    /// Some cases lose more on purpose, to test that the section reports the loss. Such a case has no limit here, but it
+    /// is unproven if nothing was lost.
     private var objectionToAmount: Objection? {
         if record.ledger.mayExceedBudget {
             guard ledger.lost == 0 else { return nil }
@@ -151,7 +154,7 @@ package struct LedgerCheck {
         return .failed(.ledger, Explanation([excess]), withoutOutput: Explanation([excess]))
     }
 
-    /// For each store under `discards`, the seconds after the fault whose writes the restore has discarded.
+    /// For each store that the case lists under `discards`, how many seconds of writes after the fault the restore undid.
     private var discardedSeconds: [String: Double] {
         var seconds: [String: Double] = [:]
         for (store, end) in ledger.concededUntil ?? [:] where record.rules?.discards.contains(store) == true {
@@ -160,7 +163,7 @@ package struct LedgerCheck {
         return seconds
     }
 
-    /// Returns the rules for the writes that a store may lose; nil without rules or without a confirmed fault.
+    /// Returns the rules for the writes that a store may lose; nil if the case has no `rules` or no confirmed fault.
     private func allowedLoss(of store: String) -> AllowedLoss? {
         guard let rules = record.rules, let injected = record.injected, let confirmed = record.confirmed
         else {
@@ -190,9 +193,9 @@ package struct LedgerCheck {
         return noteOnLoss ?? noteOnUnnoticedFault
     }
 
-    /// A note that no store noticed the fault; nil if a store noticed it.
+    /// A note that the fault caused no outage and no lost write in any store; nil if it caused either.
     ///
-    /// In such a case, "nothing was lost" proves little.
+    /// If the fault did not affect any store, the result "nothing was lost" proves little.
     private var noteOnUnnoticedFault: String? {
         let isUnnoticed = accounts.allSatisfy { $0.outage == 0 && $0.judgement.lost.isEmpty }
         guard !accounts.isEmpty, isUnnoticed else { return nil }

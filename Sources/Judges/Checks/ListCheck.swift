@@ -1,7 +1,9 @@
 import Evidence
 import Ledger
 
-/// Judges a fidelity gate or an applied change, which passes only if every check in its list succeeds.
+/// Judges an applied change or a fidelity gate (a test that the lab is still like production).
+///
+/// Such a case has a list of named checks, and passes only if all of them succeed.
 enum ListCheck {
     static let emulatedOutage =
         "on emulated machines, which are slower than prod's, a long outage proves nothing"
@@ -11,6 +13,7 @@ enum ListCheck {
         readings.last?.fill(&verdict)
         let accounts = readings.first?.accounts ?? []
         if readings.first?.reading.occasion == .recovered {
+            // A lab without stores has no writes to check, and no store can have had an outage.
             if verdict.hasNoStore == true {
                 verdict.change?.judgedOutageSeconds = [:]
             } else if let doubt = addStoreChecks(for: accounts, of: record, to: &verdict) {
@@ -18,6 +21,7 @@ enum ListCheck {
             }
         }
         let doubts = record.doubts.filter { !$0.isOfLaterPhase }
+        // A change that could not be applied, or left the lab unhealthy, is reported in place of the failed checks.
         if let failure = record.change?.failure, record.earlyEnding == nil { return [failure] + doubts }
         let checks = verdict.checks ?? []
         return objections(toChecks: checks, of: record, hasDamagedWrites: accounts.hasDamagedWrites) + doubts
@@ -27,7 +31,7 @@ enum ListCheck {
         verdict.checks?.count == 1 ? "its check holds" : "all \(verdict.checks?.count ?? 0) checks hold"
     }
 
-    /// Returns the objections for an early ending, for failed checks, and for an empty list of checks.
+    /// Returns an objection for each of these: the case stopped early, some checks failed, or nothing was checked.
     private static func objections(
         toChecks checks: [Verdict.Check], of record: CaseRecord, hasDamagedWrites: Bool
     )
@@ -74,11 +78,14 @@ enum ListCheck {
 
         let areAllStoresBack = accounts.allSatisfy { $0.outage != nil }
         let isOnlyTooSlow = !outage.holds && !isDamaged && areAllStoresBack
+        // Emulated machines are slower than production, so on them a long outage alone does not fail the case.
         guard record.host.isEmulating, isOnlyTooSlow else { return nil }
         return .unproven(.check, Explanation([emulatedOutage, "outage: \(outage.seen)"]))
     }
 
-    /// Records the gap of each store that was interrupted or too slow, but only if all stores accept writes again.
+    /// Records the outage of each store that was interrupted, or that acknowledged no write for longer than allowed.
+    ///
+    /// Nothing is recorded if any store no longer accepts writes.
     private static func recordOutages(_ gaps: [Gap], allowed: Double, in verdict: inout Verdict) {
         guard gaps.allSatisfy(\.seconds.isFinite) else { return }
         var secondsByStore: [String: Double] = [:]
@@ -105,7 +112,9 @@ enum ListCheck {
 /// The longest gap is judged, and not the first one, because a change may break nothing until its last step.
 private struct Gap {
     let store: String
-    /// The length of the gap without the client's own pause; infinite if the store no longer accepts writes.
+    /// The length of the gap; infinite if the store no longer accepts writes.
+    ///
+    /// On slow machines, the client pauses longer between two writes. That extra pause is not included.
     let seconds: Double
     /// Whether the store's client has noticed an outage.
     let wasInterrupted: Bool

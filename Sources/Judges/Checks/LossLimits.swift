@@ -5,10 +5,10 @@ import Runbooks
 extension LossBudget {
     /// Describes the lost writes that exceed this budget; nil if the loss is within the budget.
     ///
-    /// The budget in RECOVERY_MAP.md is the loss that the company can accept. The code has a separate limit for
-    /// how old the backups of a destroyed machine may be (``Lab/concessions(losing:)``). Either limit may be stricter.
+    /// The budget in RECOVERY_MAP.md is the loss that the company can accept. A second limit is checked elsewhere: how old
+    /// the backups of a destroyed machine may be (``Lab/concessions(losing:)``). Either limit may be the stricter one.
     ///
-    /// - Parameter discarded: By store, the seconds after the fault whose writes a restore has discarded.
+    /// - Parameter discarded: For each store, how many seconds of writes after the fault a restore has undone.
     func excess(of ledger: Verdict.Ledger, discarded: [String: Double] = [:]) -> String? {
         switch measure {
         case .writes(let most):
@@ -16,9 +16,9 @@ extension LossBudget {
             return "writes lost: \(lost); RECOVERY_MAP.md allows \(text)"
         case .seconds(let most):
             let lostSeconds = ledger.recoveryPointSeconds.merging(discarded, uniquingKeysWith: +)
-            let beyond = lostSeconds.filter { $0.value > most }.sorted { $0.key < $1.key }
-            guard !beyond.isEmpty else { return nil }
-            let stores = beyond.map { "\($0.key) the last \($0.value.asTime)" }
+            let excessiveLosses = lostSeconds.filter { $0.value > most }.sorted { $0.key < $1.key }
+            guard !excessiveLosses.isEmpty else { return nil }
+            let stores = excessiveLosses.map { "\($0.key) the last \($0.value.asTime)" }
             return "writes lost: \(stores.joined(separator: ", ")); RECOVERY_MAP.md allows \(text)"
         }
     }
@@ -32,10 +32,10 @@ extension [LedgerAccount] {
     /// - Parameter reported: How many seconds before the fault the last surviving write was made; negative if after it.
     func lossBeyond(reported: Double) -> String? {
         let limit = Swift.max(0, reported) + 3
-        let beyond = filter { ($0.recoveryPoint ?? 0) > limit }.map { account in
+        let excessiveLosses = filter { ($0.recoveryPoint ?? 0) > limit }.map { account in
             "\(account.store) the last \((account.recoveryPoint ?? 0).asTime)"
         }
-        guard !beyond.isEmpty else { return nil }
-        return "more was lost than the section reports: \(beyond.joined(separator: ", "))"
+        guard !excessiveLosses.isEmpty else { return nil }
+        return "more was lost than the section reports: \(excessiveLosses.joined(separator: ", "))"
     }
 }

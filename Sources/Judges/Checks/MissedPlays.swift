@@ -17,14 +17,15 @@ package enum MissedPlays: String, CaseIterable {
     /// Returns an objection that names the files whose plays were skipped; nil if there are none.
     static func objection(to files: [Verdict.ChangeReport.UnappliedFile]) -> Objection? {
         let reasonsOfFiles = files.map(\.reason)
-        let found = allCases.filter { reasonsOfFiles.contains($0.rawValue) }
-        guard let first = found.first else { return nil }
-        let facts = found.map { reason in
+        let reasons = allCases.filter { reasonsOfFiles.contains($0.rawValue) }
+        guard let firstReason = reasons.first else { return nil }
+        let facts = reasons.map { reason in
             let paths = files.filter { file in file.reason == reason.rawValue }.map(\.path)
             return "\(paths.inWords): \(reason.rawValue)"
         }
         return .unproven(
-            .notApplied, Explanation(["the plays have not run as in production"] + facts, next: first.next))
+            .notApplied,
+            Explanation(["the plays have not run as in production"] + facts, next: firstReason.next))
     }
 
     private var next: String {

@@ -77,7 +77,7 @@ package struct DeclaredOutage {
 
     /// Returns advice for an outage of this length.
     ///
-    /// The suggested entry leaves room for a slower run.
+    /// The advice suggests an entry of `--may-differ` that is at least a quarter longer, so that a slower run passes too.
     static func advice(after seconds: Double) -> String {
         let minutes = Int((seconds * 1.25 / 60).rounded(.up))
         return "Make the change faster. Only if production can be down for so long, add "

@@ -10,10 +10,12 @@ struct SurveyCheck {
     private let rules: RecoveryRules
     private let reading: SurveyRecord.Reading
     private let quietRuns: [QuietRun]
-    /// The full comparison, as the newest schema makes it.
+    /// The comparison with all findings, including those that only a manifest with `schema: 4` is judged by.
     let all: SurveyComparison
-    /// The part of the comparison that counts under the schema of the case's manifest.
-    let found: SurveyComparison
+    /// The findings by which this case is judged.
+    ///
+    /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
+    let counted: SurveyComparison
 
     /// Returns one check for each survey after the recovery, up to the first survey that has differences.
     static func all(in record: CaseRecord) -> [SurveyCheck] {
@@ -24,18 +26,18 @@ struct SurveyCheck {
             let check = SurveyCheck(
                 record: record, survey: survey, rules: rules, reading: reading,
                 quietRuns: survey.quietRuns(for: reading.after, at: index), all: all,
-                found: rules.counted(of: all))
+                counted: rules.counted(of: all))
             checks.append(check)
-            if !check.found.differences.isEmpty { break }
+            if !check.counted.differences.isEmpty { break }
         }
         return checks
     }
 
     var objections: [Objection] {
-        guard !found.differences.isEmpty else { return doubts }
-        // If a survey during the case timed out, the differences may come from the backup or the fault. The
-        // section must not be blamed for them.
-        let differences: Explanation = "these differ: \(Explanation(found.differences.facts))"
+        guard !counted.differences.isEmpty else { return doubts }
+        // The surveys during the case show which differences the backup or the fault has made. If one of them timed
+        // out, the cause of a difference is unknown, so the section must not be blamed.
+        let differences: Explanation = "these differ: \(Explanation(counted.differences.facts))"
         return [timeout(in: surveysDuringTheCase, besides: differences) ?? objectionToDifferences]
     }
 
@@ -47,27 +49,29 @@ struct SurveyCheck {
     /// The reasons why the case is unproven although no difference was found.
     private var doubts: [Objection] {
         var doubts: [Objection] = []
-        if found.isIncomplete {
-            let unread = Explanation(found.unread)
+        if counted.isIncomplete {
+            let unread = Explanation(counted.unread)
             doubts.append(
                 .unproven(.survey, "what was read before \(record.event) cannot be read now: \(unread)"))
         }
         let allSurveys = [survey.before, reading.after] + surveysDuringTheCase
         if rules.accountsForDamage, let timedOut = timeout(in: allSurveys) { doubts.append(timedOut) }
-        if !found.unseen.isEmpty { doubts.append(objectionToUnseenItems) }
+        if !counted.unseen.isEmpty { doubts.append(objectionToUnseenItems) }
         return doubts
     }
 
-    /// The objection that some damaged items could not be compared, so it is not known whether they are back.
+    /// The objection that some items which the case has damaged could not be compared, and so may not be restored.
     private var objectionToUnseenItems: Objection {
-        var objection = Objection.unproven(.notSeen, Explanation(found.unseen.facts))
+        var objection = Objection.unproven(.notSeen, Explanation(counted.unseen.facts))
         objection.listedFacts = objection.explanation.facts.count
         return objection
     }
 
-    /// A failure that lists the differences, or an unproven result if a needed quiet run has failed.
+    /// The objection that lists the differences.
+    ///
+    /// It fails the case. But if a quiet run that might have explained the differences went wrong, the case is unproven.
     private var objectionToDifferences: Objection {
-        let lines = record.change == nil ? found.differences.facts : Effect.facts(of: found.differences)
+        let lines = record.change == nil ? counted.differences.facts : Effect.facts(of: counted.differences)
         let facts = Explanation(lines)
         var objection: Objection
         if let error = errorOfQuietRun {
@@ -75,17 +79,19 @@ struct SurveyCheck {
                 "this may also change without a fault, but the quiet run that would show it has failed: \(error)"
             objection = .unproven(.survey, facts + doubt)
         } else {
-            let wait = found.mayAllPass ? reading.wait : nil
+            // If every difference could end with more time, as when a service is still starting, this counts as a timeout.
+            let wait = counted.mayAllPass ? reading.wait : nil
             objection = .failed(.survey, facts + Explanation(likelyCauses), withoutOutput: facts, after: wait)
         }
         objection.listedFacts = facts.facts.count
         return objection
     }
 
-    /// The error of the last quiet run, which might otherwise have explained the differences.
+    /// The error of the last quiet run that was added to explain the differences; nil if there is no error that matters.
     private var errorOfQuietRun: String? {
         guard let lastRun = reading.quietRuns.last else { return nil }
-        // A lab with `skipRestart` may be known not to survive a reboot. Its case must still be able to fail.
+        // A case may have `skipRestart` because its lab does not survive a reboot. A quiet run that reboots then always
+        // goes wrong. That error is ignored, because otherwise no difference could ever fail the case.
         if rules.skipRestart != nil, lastRun.plan.restarts { return nil }
         return lastRun.doubt
     }
@@ -98,52 +104,55 @@ struct SurveyCheck {
         }
         var unrepeatedRequests = survey.otherRequests
         if quietRuns.contains(where: \.lacksRequest) { unrepeatedRequests += survey.plainRequests }
-        guard found.hasOnlyOtherValues, let request = unrepeatedRequests.last else { return [] }
+        // No quiet run shows what these requests change. They are suspected only if values differ and nothing is gone.
+        guard counted.hasOnlyOtherValues, let request = unrepeatedRequests.last else { return [] }
         return ["\(words) \(request), which a quiet run cannot repeat"]
     }
 
     /// Returns an objection if one of the surveys ran out of time while it read something.
-    private func timeout(in surveys: [LabSurvey], besides more: Explanation = Explanation([])) -> Objection? {
+    private func timeout(in surveys: [LabSurvey], besides otherFacts: Explanation = Explanation([]))
+        -> Objection?
+    {
         let allUnread = surveys.flatMap(\.unread)
         guard let unread = allUnread.first(where: { $0.isTimeout == true }) else { return nil }
         let words: Explanation = "a reading ran out of time: \(unread.place): \(unread.what)"
-        return .unproven(.survey, words + more, next: "run the case again on an idle host")
+        return .unproven(.survey, words + otherFacts, next: "run the case again on an idle host")
     }
 
     /// Descriptions of the things that the survey did not read.
     private var unread: [String] {
-        var descriptions = found.unread.map(record.shown)
+        var descriptions = counted.unread.map(record.shown)
         if !record.surveysData { descriptions.append("all data, since a real backup replaces it") }
         return descriptions
     }
 
     /// Notes about the items that were not compared in full.
     var limits: [String] {
-        let words = SurveyWords(caseName: record.draft.case, rules: rules, all: all, found: found)
-        return words.notes(unread: unread, isFirst: false)
+        let words = SurveyWords(caseName: record.draft.case, rules: rules, all: all, counted: counted)
+        return words.notes(unread: unread, isFirstReading: false)
     }
 
-    /// The verdict's `survey`, without the list of the items that the fault damaged.
+    /// The `survey` part of the verdict, without the list of the items that the fault damaged.
     var summary: Verdict.Survey {
-        var part = Verdict.Survey(
-            compared: found.compared, differences: found.differences.map(\.words),
-            declared: found.declared.map(\.words), changesByItself: found.churning,
-            onlyCounted: found.onlyCounted, notRead: unread, seconds: survey.seconds)
-        part.quietRuns = quietRuns.map { "\($0.id): \($0.plan.words)" }.distinct
-        part.warnedItems = warnedItems
-        part.declaredItems = found.declared.labels
-        part.scheduledJobs = scheduledJobs
-        return part
+        var report = Verdict.Survey(
+            compared: counted.compared, differences: counted.differences.map(\.words),
+            declared: counted.declared.map(\.words), changesByItself: counted.churning,
+            onlyCounted: counted.onlyCounted, notRead: unread, seconds: survey.seconds)
+        report.quietRuns = quietRuns.map { "\($0.id): \($0.plan.words)" }.distinct
+        report.warnedItems = warnedItems
+        report.declaredItems = counted.declared.labels
+        report.scheduledJobs = scheduledJobs
+        return report
     }
 
     /// The labels of the items that only cause a warning; nil if any item fails the case or makes it unproven.
     private var warnedItems: [String]? {
-        let hasFindings = !found.differences.isEmpty || !found.unseen.isEmpty
+        let hasFindings = !counted.differences.isEmpty || !counted.unseen.isEmpty
         if rules.areEnforced, hasFindings { return nil }
         return (all.differences + all.unseen + all.tolerated + all.excused).labels
     }
 
-    /// The number of jobs in each crontab, CronJob and timer, by its label.
+    /// For the label of each crontab, CronJob and timer, the number of jobs that it holds.
     private var scheduledJobs: [String: Int] {
         let lab = record.isDrill ? survey.before : reading.after
         var counts: [String: Int] = [:]
@@ -154,29 +163,32 @@ struct SurveyCheck {
     }
 
     /// Adds the survey of a recovery to the verdict, including the items that the fault damaged.
-    func fill(_ verdict: inout Verdict, isFirst: Bool) {
-        var part = summary
+    func fill(_ verdict: inout Verdict, isFirstReading: Bool) {
+        var report = summary
         if rules.areEnforced {
-            part.account(for: all.accounts.map(Verdict.Survey.Hit.init), notSeen: all.unseen.map(\.words))
+            report.account(for: all.accounts.map(Verdict.Survey.Hit.init), notSeen: all.unseen.map(\.words))
         }
-        var words = SurveyWords(caseName: verdict.case, rules: rules, all: all, found: found)
+        var words = SurveyWords(caseName: verdict.case, rules: rules, all: all, counted: counted)
         if let destruction {
-            part.destroyed = destruction.whole
-            part.partlyDestroyed = destruction.partial
+            report.destroyed = destruction.whole
+            report.partlyDestroyed = destruction.partial
             words.neverDestroyed = destruction.neverDestroyed
         }
-        verdict.survey = part
-        if isFirst, !words.warnings.isEmpty { verdict.warnings = (verdict.warnings ?? []) + words.warnings }
-        for note in words.notes(unread: unread, isFirst: isFirst) { verdict.noteOnce(note) }
-        for sentence in found.advice where rules.areEnforced { verdict.advise(sentence) }
+        verdict.survey = report
+        if isFirstReading, !words.warnings.isEmpty {
+            verdict.warnings = (verdict.warnings ?? []) + words.warnings
+        }
+        for note in words.notes(unread: unread, isFirstReading: isFirstReading) { verdict.noteOnce(note) }
+        for sentence in counted.advice where rules.areEnforced { verdict.advise(sentence) }
     }
 
-    /// The data that the fault has destroyed; nil if the case does not compare data or has no known targets.
+    /// The data that the fault has destroyed; nil if data is not compared, or if it is unknown what the faults damage.
     private var destruction: Destruction? {
         guard rules.areEnforced, record.surveysData else { return nil }
-        guard let own = rules.targets, let others = rules.targetsOfOthers else { return nil }
+        guard let ownTargets = rules.targets, let otherTargets = rules.targetsOfOthers else { return nil }
         return Destruction(
-            in: survey.before, history: survey.history, own: own, others: others, comparison: all)
+            in: survey.before, history: survey.history, own: ownTargets, others: otherTargets, comparison: all
+        )
     }
 }
 

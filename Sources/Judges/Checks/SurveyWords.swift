@@ -5,35 +5,37 @@ import Surveys
 struct SurveyWords {
     let caseName: String
     let rules: RecoveryRules
-    /// The full comparison, as the newest schema makes it.
+    /// The comparison with all findings, including those that only a manifest with `schema: 4` is judged by.
     let all: SurveyComparison
-    /// The part of the comparison that counts under the schema of the case's manifest.
-    let found: SurveyComparison
-    /// For each service that lost data in this case, the service's other data, which no drill destroys.
+    /// The findings by which this case is judged.
+    ///
+    /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
+    let counted: SurveyComparison
+    /// For each service whose data this case destroyed in part, the rest of its data that no drill ever destroys.
     var neverDestroyed: [String: [String]] = [:]
 
     /// Returns notes about the items that were not compared in full.
-    func notes(unread: [String], isFirst: Bool) -> [String] {
+    func notes(unread: [String], isFirstReading: Bool) -> [String] {
         let limits =
             sentence("The survey did not read", unread)
-            + sentence("These are so large that only counts or sizes were compared", found.onlyCounted)
+            + sentence("These are so large that only counts or sizes were compared", counted.onlyCounted)
         guard rules.areEnforced else { return limits }
-        let empty = sentence(
+        let noteOnEmptyData = sentence(
             "The fault destroyed only data that was empty before the case", all.emptyData,
             then: "To drill with old data, add a step that writes some to `provision`.")
-        return limits + (isFirst ? empty : []) + all.allowances
+        return limits + (isFirstReading ? noteOnEmptyData : []) + all.allowances
     }
 
-    /// Warnings about differences that only a newer schema counts, and about losses that do not fail the case.
+    /// Warnings about what does not fail the case, such as lost logs, or differences that need a higher `schema` to fail.
     var warnings: [String] {
         guard rules.areEnforced else {
-            return found.differences.isEmpty ? [] : [warning(of: found, underSchema: 3)]
+            return counted.differences.isEmpty ? [] : [warning(of: counted, underSchema: 3)]
         }
         return warningsOnOutdatedEntries + warningsOnNewestSchema + warningsOnHarmlessLosses
             + warningsOnUndrilledData
     }
 
-    /// Warnings about entries of `mayDiffer` that are no longer needed, because the survey can now read their server.
+    /// Warnings about entries of `mayDiffer` that were needed only while the survey could not read a certain server.
     private var warningsOnOutdatedEntries: [String] {
         all.outdatedDeclarations.sorted { $0.key < $1.key }.map { server, entries in
             "In case `\(caseName)`, remove `\(entries.joined(separator: "` and `"))` from `mayDiffer`. "
@@ -41,11 +43,11 @@ struct SurveyWords {
         }
     }
 
-    /// A warning if the case would get a worse result under the newest schema; otherwise empty.
+    /// A warning if the stricter rules of `schema: 4` in the manifest would give the case a worse result; otherwise empty.
     private var warningsOnNewestSchema: [String] {
-        guard found.differences.isEmpty else { return [] }
+        guard counted.differences.isEmpty else { return [] }
         let wouldFail = !all.differences.isEmpty
-        let wouldBecomeUnproven = found.unseen.isEmpty && !all.unseen.isEmpty
+        let wouldBecomeUnproven = counted.unseen.isEmpty && !all.unseen.isEmpty
         return wouldFail || wouldBecomeUnproven ? [warning(of: all, underSchema: 4)] : []
     }
 
@@ -81,7 +83,7 @@ struct SurveyWords {
         return ["\(statement) \(advice)"]
     }
 
-    /// Says which result the case would get under a newer schema, and why.
+    /// Says which result the case would get if its manifest had the given, stricter `schema`, and why.
     private func warning(of comparison: SurveyComparison, underSchema schema: Int) -> String {
         let wouldFail = !comparison.differences.isEmpty
         let result = wouldFail ? "fail" : "be unproven"

@@ -2,9 +2,10 @@ import Basics
 import Evidence
 import Surveys
 
-/// Reduces the verdict on a change to the facts that may be shown about production's data: tables, columns, counts.
+/// Removes production's data from the verdict on a change that was applied to a restored real backup.
 ///
-/// It starts from the draft verdict, so that a message that is later added to a check cannot leak data.
+/// Only the names of tables and columns, and counts, may be shown. The notes and warnings are reset to those from before
+/// the checks ran. So a message that someone later adds to a check cannot leak data.
 struct WithheldChange {
     let record: CaseRecord
     let effects: [Effect]
@@ -36,7 +37,10 @@ struct WithheldChange {
         }
     }
 
-    /// Hides a check's text, unless the check comes from the draft verdict or only measures the outage.
+    /// Hides a check's text, because it could quote a real backup.
+    ///
+    /// Two kinds of text are safe, and stay: that of the check `outage`, and that of a check which a phase has already
+    /// written into the record's unfinished verdict.
     private func withheld(check: Verdict.Check) -> Verdict.Check {
         let isSafe = record.draft.checks?.contains(check) == true || check.name == "outage"
         return isSafe ? check : Verdict.Check(name: check.name, holds: check.holds, seen: CaseRecord.withheld)
@@ -49,7 +53,7 @@ struct WithheldChange {
     }
 
     private func withheld(_ objection: Objection, failedCheck: Verdict.Check?) -> Objection {
-        // If the restore of the backup has failed, that phase has already removed the output from its reason.
+        // The section that restores the backup has failed. Its phase has already removed the lab's output from the reason.
         if let ending = record.ending, ending.cause == .section { return ending }
         var safe = objection
         safe.withoutOutput = safeExplanation(of: objection, failedCheck: failedCheck)

@@ -18,7 +18,7 @@ package struct AnswersRecord: Codable, Sendable {
 
     /// The answers before the change or the fault.
     ///
-    /// Each round is compared with them.
+    /// The later answers in ``rounds`` are compared with them.
     package let base: BaseAnswers
     package var rounds: [Round] = []
 

@@ -22,15 +22,16 @@ package struct CaseRecord: Codable, Sendable {
         package var hasSucceededStep = false
         /// The time that a person would have taken for the manual steps.
         package var humanSeconds = 0.0
-        /// The steps after which the operator has started over, counted from 1.
+        /// The steps after which the operator stopped and began the section again, counted from 1.
         package var breaks: [Int] = []
-        /// The message for a section that had to report lost writes and did not; nil otherwise.
+        /// The complaint that the section did not tell the operator about lost writes; nil if it did, or did not have to.
         package var silence: String?
     }
 
-    /// The units and containers that crashed.
+    /// The services (systemd units and containers) that crashed.
     ///
-    /// Each text names one of them and describes its last crash.
+    /// After the recovery or the change, the case watches for a while whether a service keeps crashing. Each text in the
+    /// lists names one service and describes its last crash.
     package struct Crashes: Codable, Sendable {
         /// The names of the services that kept crashing before the fault.
         package var restless: Set<String> = []
@@ -38,9 +39,9 @@ package struct CaseRecord: Codable, Sendable {
         package var dying: [String] = []
         /// The services that crashed while they were watched, and also before the fault.
         package var stillDying: [String] = []
-        /// The services that had not been restarted when the watch ended.
+        /// The services that had crashed, and had not started again when the case stopped watching them.
         package var down: [String] = []
-        /// Whether any service had to be watched.
+        /// Whether the case had to wait, to see if a service crashes again.
         package var didWait = false
         /// Whether an entry in ``stillDying`` makes the case unproven.
         ///
@@ -48,7 +49,7 @@ package struct CaseRecord: Codable, Sendable {
         package var mustBeginCalm = false
     }
 
-    /// The git setting with which the operator allows output that may quote a real backup.
+    /// The git setting with which the user allows output that may quote production's data from a real backup.
     package static let outputSetting = "drills.backupOutput"
     /// The text that replaces output in the evidence if the output may quote a real backup.
     package static let withheld = Verdict.withheld
@@ -57,7 +58,7 @@ package struct CaseRecord: Codable, Sendable {
     ///
     /// It contains the facts that need no judging, such as the fault and the steps.
     package var draft: Verdict
-    /// The requirements in addition to the health checks and the ledger; nil if the lab is not surveyed.
+    /// The conditions that the case must meet besides the health checks and the ledger; nil if the lab is not surveyed.
     package var rules: RecoveryRules?
     /// Whether the lab's output is kept out of the evidence, because it may quote a real backup.
     package var withholdsOutput = false
@@ -88,23 +89,23 @@ package struct CaseRecord: Codable, Sendable {
     package var ending: Objection?
     /// Objections from phases that could not check something, but continued.
     package var doubts: [Objection] = []
-    /// The wait that timed out in one of the checks of ``draft``.
+    /// The wait whose timeout made one of the checks in ``draft`` fail; nil if no check timed out.
     package var expiredCheck: Objection.Wait?
 
     package init(_ draft: Verdict) { self.draft = draft }
 
-    /// True for a case of a drill.
+    /// Whether the case belongs to a drill.
     ///
-    /// False for a fidelity gate or an applied change.
+    /// It is false for an applied change, and for a fidelity gate (a test that the lab is still like production).
     package var isDrill: Bool { draft.kind == nil }
 
     /// Whether every check in ``draft`` has succeeded so far.
     package var holds: Bool { draft.checks?.allSatisfy(\.holds) ?? true }
 
-    /// The words that messages use for the thing that is judged.
+    /// The name that messages use for what is judged: `the recovery` or `the change`.
     package var subject: String { change == nil ? "the recovery" : "the change" }
 
-    /// The words that messages use for the event that follows the first survey.
+    /// The name that messages use for what was done to the lab: `the fault` or `the change`.
     package var event: String { change == nil ? "the fault" : "the change" }
 
     /// The ``ending`` of a run that was interrupted.
@@ -112,21 +113,22 @@ package struct CaseRecord: Codable, Sendable {
     /// The record of such a run says nothing about the runbook.
     package var cutOff: Objection? { ending?.cause == .cutOff ? ending : nil }
 
-    /// Whether a text from the lab may quote a real backup by now.
+    /// Whether the lab's output may contain production's data at this point of the case, and so must be withheld.
     ///
-    /// No backup is read before the section begins.
+    /// That data comes from a real backup, and no backup is read before the section begins.
     package var mayQuoteBackup: Bool { withholdsOutput && section.hasBegun }
 
     /// Whether the survey compares the lab's data.
     ///
-    /// A real backup replaces the lab's own data, so the data cannot be compared with the first survey. The exception
-    /// is a change that is applied after the restore.
+    /// Some drills restore a real backup of production. It replaces the lab's own data, so a comparison with the first
+    /// survey would be useless. A change on top of such a restore is compared, because its first survey follows the
+    /// restore.
     package var surveysData: Bool { draft.backups == nil || change != nil }
 
     /// Returns a text from the lab for use in the evidence, or a placeholder if output is withheld.
     package func shown(_ text: String) -> String { withholdsOutput ? Self.withheld : text }
 
-    /// Adds a note that may quote the lab, unless such output is withheld.
+    /// Adds a note that contains output of the lab, unless that output could quote a real backup.
     package mutating func note(quoting sentence: String) {
         if !mayQuoteBackup { draft.noteOnce(sentence) }
     }

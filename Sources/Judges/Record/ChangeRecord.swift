@@ -5,19 +5,19 @@ package import Surveys
 package struct ChangeRecord: Codable, Sendable {
     /// Whether the checks of data, backups, login and reboot can fail the change.
     ///
-    /// Under an older schema they only warn.
+    /// If the manifest has `schema: 3` or lower, these checks only warn.
     package var isEnforced: Bool
-    /// The data that each drill's faults name, by the name of the drill.
+    /// For each drill, by its name, the paths, databases and machines that its faults damage.
     let drills: [String: Targets]
-    /// Like ``drills``, but for the drills that use real backups.
+    /// Like ``drills``, but for the drills that restore a real backup of production.
     package var realBackupDrills: [String: Targets]?
     /// The number of files that differ from the base.
     let fileCount: Int
-    /// The title of the section that each drill follows.
+    /// For each drill, by its name, the title of the runbook section that it follows.
     package var sections: [String: String]?
     /// The changed files that could not take effect in the lab.
     package var notApplied: [Verdict.ChangeReport.UnappliedFile] = []
-    /// The data that the scheduled jobs save in the base's lab; nil if the jobs have not run.
+    /// The data that the scheduled jobs save without the change; nil if the jobs have not run.
     package var savedBefore: SavedData?
     /// The data that the scheduled jobs save after the change; nil if the jobs have not run.
     package var savedAfter: SavedData?
@@ -27,7 +27,7 @@ package struct ChangeRecord: Codable, Sendable {
     package var refusedAfter: [String: String]?
     /// The reason why the change could not be applied, or left the lab unhealthy.
     ///
-    /// It is nil if neither happened, or if the reason is withheld.
+    /// It is nil if neither happened, or if the reason is left out because it could quote a real backup.
     package var failure: Objection?
     /// The probes and units that have failed after the reboot.
     package var failedAtBoot: Set<String>?

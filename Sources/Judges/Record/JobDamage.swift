@@ -1,12 +1,12 @@
 package import Surveys
 
-/// A difference that was first seen just after a scheduled job had run.
+/// A difference in the lab's data that was first seen just after a scheduled job had run.
 package struct JobDamage: Codable, Sendable {
     /// The id of the job.
     let job: String
     /// The ids of earlier jobs that could also have caused the difference; nil if there are none.
     let otherJobs: [String]?
-    /// The id of the item that differs.
+    /// The id of the surveyed item that differs, such as a table or a file.
     let item: String
     /// The description of the difference, for messages.
     package let words: String

@@ -14,7 +14,7 @@ package struct LedgerRecord: Codable, Sendable {
         case broken
     }
 
-    /// The clients' journal after one reading of the stores.
+    /// One reading of the stores, with the journal that lists each write, its answer, and what was read back.
     package struct Reading: Codable, Sendable {
         let occasion: Occasion
         /// The time at which the reading ended.
@@ -44,7 +44,7 @@ package struct LedgerRecord: Codable, Sendable {
     }
 
     package var stores: [String] = []
-    /// The stores that get writes so rarely that a period without a write does not prove an outage.
+    /// The stores whose clients write so rarely that a period without a write does not prove an outage.
     package var slowStores: Set<String> = []
     /// The allowed loss (RPO) that RECOVERY_MAP.md gives for the drill.
     package var budget: LossBudget?
@@ -58,7 +58,9 @@ package struct LedgerRecord: Codable, Sendable {
     package var backupInterval: Double?
     /// The longest time, in seconds, for which an applied change may stop a store from acknowledging writes.
     package var allowedOutage = 0.0
-    /// The seconds to subtract from each store's outage, because its client pauses longer on slow machines.
+    /// For each store, the extra seconds that its client pauses between two writes because the lab's machines are slow.
+    ///
+    /// These seconds are subtracted from the store's outage.
     package var pauses: [String: Double] = [:]
     package var readings: [Reading] = []
 }

@@ -6,14 +6,16 @@ package import Surveys
 package struct QuietRun: Codable, Sendable {
     /// The actions and the length of a quiet run.
     package struct Plan: Codable, Sendable, Hashable {
-        /// The possible lengths in seconds.
+        /// The lengths that a quiet run can have, in seconds.
         ///
-        /// They end at ten minutes, although a recovery by hand may take hours.
+        /// The longest is ten minutes, even for a recovery by hand that has taken hours.
         private static let lengths = [10] + stride(from: 30, through: 600, by: 30)
 
         /// Whether the run takes the same backup as the case.
         package var takesBackup = false
-        /// Whether the run repeats the plain HTTP requests of the case's section.
+        /// Whether the run repeats the simple HTTP GET requests that the case's section sends.
+        ///
+        /// Even such a request can change data, such as a counter of visits.
         package var repeatsRequests = false
         /// Whether the run restarts the machines.
         package var restarts = false
@@ -27,14 +29,16 @@ package struct QuietRun: Codable, Sendable {
         /// It does not depend on the case, so all cases of a lab share it.
         package static func plain(restarts: Bool) -> Plan { Plan(restarts: restarts) }
 
-        /// Rounds a case's length up, so that cases of about the same length share their quiet runs.
+        /// Rounds the duration of a case up to one of ``lengths``, or down to the longest of them.
+        ///
+        /// Quiet runs are cached by their plan. So cases of about the same duration can share their quiet runs.
         static func length(covering seconds: Double) -> Int {
             lengths.first { Double($0) >= seconds } ?? lengths[lengths.count - 1]
         }
 
-        /// The plans that a sandbox completes, in order, while it runs this plan.
+        /// The shorter plans that are completed on the way while this plan runs, in order, followed by this plan itself.
         ///
-        /// The last of them is this plan.
+        /// For example, a run of 30 s also gives the results of the plans for 0 s and for 10 s.
         package var stages: [Plan] {
             func stage(restarts: Bool, seconds: Int) -> Plan {
                 Plan(
@@ -61,22 +65,21 @@ package struct QuietRun: Codable, Sendable {
     }
 
     package let plan: Plan
+    /// Everything that changed by itself during this run.
     package var churn: Churn
     /// The surveys from which ``churn`` was computed.
     ///
-    /// Only this project's own recordings contain them.
+    /// They are kept only if the case is being recorded for this project's own tests.
     package var surveys: [LabSurvey]?
-    /// An error during the run.
+    /// An error during the run; nil if the run went well.
     ///
-    /// If it is set, more may change by itself than ``churn`` shows.
+    /// After an error, ``churn`` may lack some of the things that change by themselves.
     package let doubt: String?
-    /// Whether one of the section's requests could not be repeated.
+    /// Whether the run failed to repeat one of the HTTP requests that the case's section sends.
     package var lacksRequest = false
-    /// The probes and units that failed after the run's reboot.
-    ///
-    /// It is set only if they are the reason for ``doubt``.
+    /// The probes and units that failed after the run's reboot; nil unless that failure is the error in ``doubt``.
     package var failedAtBoot: Set<String>?
-    /// True if the run was made for this case, and did not come from the cache.
+    /// True if the run was newly made for this case, and was not taken from the cache of earlier quiet runs.
     package var isFresh: Bool?
     /// The digest of the run's inputs and observations.
     package var id = ""

@@ -2,15 +2,15 @@ package import Surveys
 
 /// The conditions that a recovery must meet in one case, in addition to the health checks and the ledger.
 package struct RecoveryRules: Codable, Sendable {
-    /// If true, a difference fails the case, and the backup and a restart are tested.
+    /// Whether a difference between the surveys fails the case, as it does from `schema: 3` in the manifest on.
     ///
-    /// If false, a difference only causes a warning.
+    /// If true, the backup and a restart are also tested after the recovery. If false, a difference only causes a warning.
     package var areEnforced: Bool
-    /// Whether everything that the fault damaged must be seen to be restored, or be listed in ``mayDiffer``.
+    /// Whether the survey must show that each damaged item is restored, unless ``mayDiffer`` lists the item.
     ///
-    /// If false, the remaining damage only causes a warning.
+    /// This is true from `schema: 4` in the manifest on. If false, an item that could not be checked only causes a warning.
     package var accountsForDamage = false
-    /// The names of the `baseline` commands.
+    /// The names of the manifest's `baseline` commands, whose output must be the same before and after the recovery.
     package var baselines: [String] = []
     /// The machines whose disks the fault destroys.
     package var destroyed: Set<String> = []
@@ -18,15 +18,15 @@ package struct RecoveryRules: Codable, Sendable {
     package var mayDiffer: [String] = []
     /// The reason for not restarting the machines after the recovery; nil if they are restarted.
     package var skipRestart: String?
-    /// The stores whose replica lags.
+    /// The stores whose replica may be behind its primary.
     ///
-    /// They may lose their last writes before the fault, even if no backup is used.
+    /// After a failover, such a store may lack the last writes from before the fault, even if no backup is restored.
     package var lagging: Set<String> = []
     /// The stores whose writes between the fault and the restore may be lost.
     package var discards: Set<String> = []
-    /// The data that this case's fault names.
+    /// The paths, databases and machines that this case's fault damages, as far as the fault names them.
     package var targets: Targets?
-    /// The data that the faults of all other cases name.
+    /// Like ``targets``, but for the faults of all other cases.
     package var targetsOfOthers: Targets?
 
     package init(areEnforced: Bool) { self.areEnforced = areEnforced }

@@ -2,7 +2,7 @@ package import Surveys
 
 /// The surveys of a case, and the quiet runs that it has used.
 package struct SurveyRecord: Codable, Sendable {
-    /// A survey after the recovery, or after the boot that follows it.
+    /// A survey after the recovery or the change, or a later survey after the scheduled jobs or the reboot.
     package struct Reading: Codable, Sendable {
         package let after: LabSurvey
         /// The number of seconds for which the case had used its sandbox at the time of this survey.
@@ -11,9 +11,9 @@ package struct SurveyRecord: Codable, Sendable {
         let wait: Objection.Wait
         /// The quiet runs that were added to explain the differences in this survey.
         package var quietRuns: [QuietRun] = []
-        /// A cached comparison that used only the plain quiet runs.
+        /// The comparison of this survey with the first survey, made before any of ``quietRuns`` were added.
         ///
-        /// It saves time, and is not stored.
+        /// It is kept to save time, and is not part of the record's JSON.
         package var comparison: SurveyComparison?
 
         private enum CodingKeys: CodingKey { case after, length, wait, quietRuns }
@@ -27,23 +27,27 @@ package struct SurveyRecord: Codable, Sendable {
 
     /// The survey of the lab before the clients started.
     package let before: LabSurvey
-    /// The plain quiet runs, which the case gets before it starts.
+    /// The short quiet runs that all cases of a lab share, and that each case has before it needs any other.
     package var plainRuns: [QuietRun]
     /// Surveys from during the case.
     ///
     /// They show which files the fault damaged.
     package var history = CaseHistory()
-    /// For a change, the origins of files, which separate settings from data; nil for a recovery, which must keep both.
-    package var origins: Origins?
-    /// The data that was restored before the change was applied.
+    /// Where the lab's files came from, such as a playbook; nil for a recovery.
     ///
-    /// No quiet run has contained this data.
+    /// A change may alter settings but must keep data, and a file's origin tells which it is. A recovery must keep both.
+    package var origins: Origins?
+    /// The data that a drill restored from a backup before the change was applied; nil if no drill ran first.
+    ///
+    /// Quiet runs do not contain this data, so they cannot show which parts of it change by themselves.
     package var restored: RestoredData?
-    /// The paths in the section's commands.
+    /// The file paths that appear in the commands of the runbook's section.
     package var named: Targets?
     /// The data that the scheduled jobs save without the fault.
     package var savedBefore: SavedData?
-    /// The data that the scheduled jobs save after a recovery that changed the lab's set-up.
+    /// The data that the scheduled jobs save after the recovery.
+    ///
+    /// The jobs run only if the recovery has changed settings, accounts or roles. Otherwise this is nil.
     package var savedAfter: SavedData?
     /// The differences that first appeared while the scheduled jobs ran, after a recovery or after a change.
     package var jobDamage: [JobDamage]?
@@ -69,6 +73,7 @@ package struct SurveyRecord: Codable, Sendable {
     ///   - index: The position that the survey has in ``readings``, or will have once it is added.
     func quietRuns(for after: LabSurvey, at index: Int) -> [QuietRun] {
         let restarts = before.hasRestarted(by: after)
+        // What a reboot changes may explain a difference only if the case has restarted something too.
         let plain = plainRuns.filter { restarts || !$0.plan.restarts }
         let added = readings.prefix(index + 1).flatMap(\.quietRuns)
         var runs = plain + added
@@ -82,7 +87,7 @@ package struct SurveyRecord: Codable, Sendable {
         quietRuns(for: after, at: index).churn
     }
 
-    /// The effects of a change that lose no data, as the first reading shows them; nil for a recovery.
+    /// The effects of a change that lose no data, as the survey right after the change shows them; nil for a recovery.
     package var harmlessEffects: HarmlessEffects? {
         guard let origins, let after = readings.first?.after else { return nil }
         return HarmlessEffects(from: before, to: after, origins: origins, churn: churn(for: after, at: 0))
@@ -93,12 +98,13 @@ package struct SurveyRecord: Codable, Sendable {
     /// False if the survey already fails the case.
     package func hasOtherSetUp(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
-        let found = compare(after, at: 0, by: rules)
-        guard !found.differences.contains(where: { $0.isFinal(named: named) }) else { return false }
+        let comparison = compare(after, at: 0, by: rules)
+        guard !comparison.differences.contains(where: { $0.isFinal(named: named) }) else { return false }
         let dataKinds: [LabSurvey.Kind] = [
             .table, .sequence, .keyspace, .dump, .repository, .folder, .volume, .application,
         ]
-        let hasDeclaredSetUpChange = found.declared.contains { finding in
+        // An item that is not data belongs to the set-up. It has changed even if `mayDiffer` allows the difference.
+        let hasDeclaredSetUpChange = comparison.declared.contains { finding in
             !dataKinds.contains(finding.item.kind) && !finding.changes.isEmpty
         }
         if hasDeclaredSetUpChange { return true }
@@ -110,8 +116,8 @@ package struct SurveyRecord: Codable, Sendable {
     /// False if the survey already fails the case.
     package func hasOtherPermissions(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
-        let found = compare(after, at: 0, by: rules)
-        guard !found.differences.contains(where: { $0.isFinal(named: named) }) else { return false }
+        let comparison = compare(after, at: 0, by: rules)
+        guard !comparison.differences.contains(where: { $0.isFinal(named: named) }) else { return false }
         let idsAndFacts = after.items.map { ($0.id, $0.facts) }
         let laterFacts = Dictionary(idsAndFacts) { first, _ in first }
         return before.items.contains { old in
@@ -120,11 +126,11 @@ package struct SurveyRecord: Codable, Sendable {
         }
     }
 
-    /// Returns the trials that test whether a service creates a changed file again.
+    /// Returns the tests that show whether a service creates a changed file again after the file is deleted.
     ///
-    /// Such a file is not data.
+    /// A file that its service creates again is not data, so a change may alter it.
     ///
-    /// The list is empty for a recovery, after a restore, and once the trials have run.
+    /// The list is empty for a recovery, for a change that follows a restore, and once the tests have run.
     package func remakeTrials(by rules: RecoveryRules) -> [RemakeTrial] {
         guard let origins, origins.remadeFiles == nil, restored == nil else { return [] }
         let differences = readings.indices.flatMap { index in
@@ -133,7 +139,9 @@ package struct SurveyRecord: Codable, Sendable {
         return RemakeTrial.all(for: differences, in: before)
     }
 
-    /// Records the ids of the files that were created again in the trials, and clears the cached comparisons.
+    /// Records the ids of the files that their services created again in the tests of ``remakeTrials(by:)``.
+    ///
+    /// These files no longer count as data, so the cached comparisons are cleared.
     package mutating func add(remadeFiles: Set<String>) {
         origins?.remadeFiles = remadeFiles
         for index in readings.indices { readings[index].comparison = nil }
@@ -144,7 +152,9 @@ package struct SurveyRecord: Codable, Sendable {
     /// The lab was healthy by then.
     package var lastReadingBegan: Double? { readings.last?.wait.span.lowerBound }
 
-    /// Compares a new survey with the first survey, under the rules of the newest schema.
+    /// Compares a survey that is not yet in ``readings`` with the first survey.
+    ///
+    /// The result has all findings, including those that only a manifest with `schema: 4` is judged by.
     package func compare(_ after: LabSurvey, by rules: RecoveryRules) -> SurveyComparison {
         compare(after, at: readings.count, by: rules)
     }
@@ -152,12 +162,15 @@ package struct SurveyRecord: Codable, Sendable {
     /// Compares the survey at a position in ``readings`` with the first survey, using the quiet runs so far.
     func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules) -> SurveyComparison {
         let hasOnlyPlainRuns = readings.allSatisfy(\.quietRuns.isEmpty)
+        // The cached comparison is out of date once a further quiet run has been added.
         if index < readings.count, hasOnlyPlainRuns, let cached = readings[index].comparison {
             return cached
         }
         let runs = quietRuns(for: after, at: index)
         let runsWithoutRequests = runs.filter { !$0.plan.repeatsRequests }
         var all = compare(after, at: index, by: rules, churn: runsWithoutRequests.churn)
+        // The section's own requests may do damage, which a quiet run that repeats them would hide. So such a run is
+        // compared separately, and may explain only a few changed cells.
         if runs.contains(where: \.plan.repeatsRequests) {
             let withRequests = compare(after, at: index, by: rules, churn: runs.churn)
             all = all.explained(by: withRequests)
@@ -169,6 +182,7 @@ package struct SurveyRecord: Codable, Sendable {
     private func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules, churn: Churn)
         -> SurveyComparison
     {
+        // Only a change has origins. It must keep the data, whereas a recovery (below) must keep the settings too.
         if let origins {
             var kept = KeptData(from: before, to: after, origins: origins, churn: churn)
             if index > 0, readings[0].after.hasBooted(by: after) {
@@ -187,7 +201,9 @@ package struct SurveyRecord: Codable, Sendable {
 }
 
 extension RecoveryRules {
-    /// The part of a comparison that counts under the case's schema.
+    /// Returns the findings by which the case is judged.
+    ///
+    /// With `schema: 4` in the manifest, these are all findings. A lower `schema` has milder rules, and so fewer findings.
     package func counted(of all: SurveyComparison) -> SurveyComparison {
         accountsForDamage ? all : all.withoutExtras
     }
