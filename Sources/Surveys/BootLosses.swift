@@ -1,12 +1,12 @@
 /// The services of a healthy lab that are missing after a boot.
 package struct BootLosses: Codable, Sendable, Equatable {
-    /// The labels of the services that nothing starts, such as a disabled unit.
+    /// The labels of the services that are not set up to start at boot, such as a disabled unit.
     ///
-    /// They may be missing in a case only if their machine has booted.
+    /// Such a service may be missing after a recovery, but only if its machine has booted during the case.
     package private(set) var neverStarted: Set<String> = []
-    /// The labels of the services that should have started.
+    /// The labels of the services that are set up to start at boot, but did not run when the booted lab was surveyed.
     ///
-    /// They must never be missing in a case.
+    /// They may only be slow. So a boot does not excuse them if they are missing after a recovery.
     package private(set) var late: [String] = []
 
     init() {}
@@ -15,7 +15,8 @@ package struct BootLosses: Codable, Sendable, Equatable {
         let missing = Self.missingServices(from: running, to: booted)
         let enabledUnits = running.items(.unit).filter { $0.states.contains(.startsAtBoot) }
         let enabledLabels = Set(enabledUnits.map(\.label))
-        // Ports and servers come last, because their result depends on the results for units and containers.
+        // A port or a server has no setting for the boot, so `shouldStart` judges it by the units and containers of its
+        // machine. Those must be in `neverStarted` by then, so they come first.
         for kind in [LabSurvey.Kind.unit, .timer, .container, .workload, .port, .server] {
             for service in missing where service.kind == kind {
                 if shouldStart(service, enabledUnits: enabledLabels) {
@@ -48,10 +49,12 @@ package struct BootLosses: Codable, Sendable, Equatable {
         case .container:
             return ["always", "unless-stopped"].contains(service.facts["restart policy"])
         case .port:
+            // A port needs an enabled unit. It may also belong to a container on its machine that never starts.
             let unit = "\(place): unit \(service.about["unit"] ?? "")"
             let hasStoppedContainer = neverStarted.contains { $0.hasPrefix("\(place): container") }
             return enabledUnits.contains(unit) && !hasStoppedContainer
         default:
+            // A server or a workload may depend on any other service in its place, so each of those must start.
             let hasStoppedService = neverStarted.contains { $0.hasPrefix("\(place): ") }
             return !hasStoppedService
         }
@@ -73,7 +76,8 @@ package struct BootLosses: Codable, Sendable, Equatable {
     func excuses(_ item: LabSurvey.Item) -> Bool {
         guard !neverStarted.isEmpty else { return false }
         if neverStarted.contains(item.label) { return true }
-        // The tables of a stopped server cannot be read, but its files must still exist.
+        // The tables of a server that never starts cannot be read, so they may be missing too. Its files, which are the
+        // items with a `trace`, must still exist.
         guard item.trace == nil, let server = item.server else { return false }
         return neverStarted.contains(server)
     }

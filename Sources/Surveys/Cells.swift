@@ -6,18 +6,21 @@ struct Cells {
     static let empty = null &* prime
     private static let prime: UInt32 = 0x0100_0193
 
-    /// The names of the selected columns.
+    /// The names of the selected columns, which are the columns that were passed to the initializer.
     let columns: [String]
     /// The numbers of all rows of the table.
     let rows: Range<Int>
     /// The checksums of all cells of the table, row by row.
     private let values: [UInt32]
-    /// The position of each selected column within a row.
+    /// The position of each of ``columns`` among all columns of the table.
     private let offsets: [Int]
     /// The number of all columns of the table.
     private let width: Int
 
-    /// Returns nil if the table lacks one of the columns, or is so large that its single cells were not read.
+    /// Selects some columns of a table.
+    ///
+    /// It returns nil if the table lacks one of the columns. It also returns nil for a large table, for which the survey
+    /// has no checksum of each cell.
     init?(_ columns: [String], of table: LabSurvey.Item) {
         guard let allColumns = table.columns, !allColumns.isEmpty, let cells = table.cells else { return nil }
         self.columns = columns
@@ -28,7 +31,7 @@ struct Cells {
         guard offsets.count == columns.count else { return nil }
     }
 
-    /// One checksum for the selected cells of a row.
+    /// One checksum that combines the cells of a row in all of ``columns``.
     subscript(row: Int) -> UInt32 {
         var checksum: UInt32 = 0
         for offset in offsets {
@@ -42,23 +45,24 @@ struct Cells {
         Checksums(values: rows.map { self[$0] }.sorted())
     }
 
-    /// Whether the selected columns identify each row.
+    /// Whether the values in ``columns`` are different in each row, so that they can identify a row.
     ///
     /// One row in 1,000 may repeat a checksum, because different values can have the same checksum by chance.
     var isKey: Bool {
         let allowedRepeats = rows.count / 1000
-        var seen: Set<UInt32> = []
+        var seenChecksums: Set<UInt32> = []
         var repeats = 0
         for row in rows {
-            if !seen.insert(self[row]).inserted { repeats += 1 }
+            if !seenChecksums.insert(self[row]).inserted { repeats += 1 }
             if repeats > allowedRepeats { return false }
         }
         return true
     }
 
-    /// Maps each of some rows to a row of a later survey that has the same cells.
+    /// Finds for each of `rows` one of `laterRows` that has the same values in ``columns``.
     ///
-    /// Each later row is used at most once. A row without a match is left out.
+    /// The result maps a row's number in this survey to its number in the later survey. Each later row is used at most
+    /// once. A row without a match is left out.
     func pair(_ rows: [Int], with laterRows: [Int], of later: Cells) -> [Int: Int] {
         var unusedRowsByChecksum = Dictionary(grouping: laterRows) { later[$0] }
         var pairs: [Int: Int] = [:]
@@ -70,16 +74,18 @@ struct Cells {
 }
 
 extension LabSurvey.Item {
-    /// Returns the columns of this table that are compared, which are those that are neither masked nor absent.
+    /// Returns the columns of this table that are compared.
+    ///
+    /// These are all columns except those that `mask` ignores, and those that a change has dropped or moved.
     func columns(comparedDespite mask: Churn.Changes) -> [String] {
         (columns ?? []).filter { column in
             !mask.aspects.contains(.column(column)) && !absentColumns.contains(column)
         }
     }
 
-    /// Returns the columns of this table that have lost a value in a later survey.
+    /// Returns the columns of this table in which at least one of the old values is missing in a later survey.
     ///
-    /// The result is empty if the table is so large in either survey that its single cells were not read.
+    /// For a large table, a survey has no checksum of each cell. The result is empty if that is so in either survey.
     func columns(changedIn later: Self) -> [String] {
         guard later.cells != nil else { return [] }
         return (columns ?? []).filter { column in

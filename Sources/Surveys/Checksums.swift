@@ -32,16 +32,16 @@ struct Checksums: Sendable, Hashable {
 
     /// Counts the additional copies of these checksums in a later list, as after a dump was loaded twice.
     ///
-    /// The result is 0 if so many new rows could have these checksums by chance.
+    /// A new row can have the checksum of an old row by chance. The result is 0 if chance can explain the copies.
     func count(repeatedIn others: Checksums) -> Int {
         guard self != others else { return 0 }
-        let known = Set(values)
+        let oldChecksums = Set(values)
         let keptCount = shared(with: others).values.count
-        let repeats = others.values.count(where: known.contains) - keptCount
+        let repeats = others.values.count(where: oldChecksums.contains) - keptCount
 
         let addedCount = others.values.count - keptCount
         let possibleChecksums = 0x1p32
-        let expectedRepeats = Double(known.count) * Double(addedCount) / possibleChecksums
+        let expectedRepeats = Double(oldChecksums.count) * Double(addedCount) / possibleChecksums
         // The chance of so many repeats is at most expectedRepeats^repeats / repeats!. Logarithms avoid an overflow.
         var logOfChance = 0.0
         for index in 0..<repeats {

@@ -6,13 +6,15 @@ extension Churn {
         let key: [String]
     }
 
-    /// The parts of one item that change in a quiet run.
+    /// The parts of one item that change in a quiet run, which is a run of the lab without a fault.
     ///
-    /// The lines of a text file count as its rows.
+    /// For a text file, the properties about rows describe the file's lines.
     struct Changes: Codable, Sendable, Equatable {
-        /// The aspects that are not compared at all.
+        /// The properties of the item that are not compared at all, such as its size or its content.
         var aspects: Set<Aspect> = []
-        /// The checksums of the rows that stayed the same; nil if all rows stayed the same.
+        /// The checksums of the rows that no quiet run has changed or deleted.
+        ///
+        /// Nil means that no changed row was recorded here, so that all rows count as unchanged.
         var lastingRows: Checksums?
         /// The checksums of the rows that changed or disappeared, with one list for each survey of a quiet run.
         var replacedRows: Set<Checksums>?
@@ -38,6 +40,7 @@ extension Churn.Changes {
         // Instead of ignoring all rows, ignore only the cells or the rows that have changed.
         aspects.remove(.rows)
         if let table = TableChanges(from: old, to: new, in: old.columns ?? []) { learnCells(of: table) }
+        // If no updated cell could be found by a key, the changed rows are ignored as a whole.
         if updatedKeys == nil { learnRows(from: oldRows, to: newRows) }
     }
 
@@ -76,10 +79,12 @@ extension Churn.Changes {
             sum.replacedRows = replacedRows?.union(rows) ?? rows
         }
         if let keys = other.lastingKeys {
-            sum.lastingKeys = (lastingKeys ?? [:]).merging(keys) { own, added in own.shared(with: added) }
+            sum.lastingKeys = (lastingKeys ?? [:]).merging(keys) { existing, added in
+                existing.shared(with: added)
+            }
         }
         if let keys = other.updatedKeys {
-            sum.updatedKeys = (updatedKeys ?? [:]).merging(keys) { own, added in own.union(added) }
+            sum.updatedKeys = (updatedKeys ?? [:]).merging(keys) { existing, added in existing.union(added) }
         }
         return sum
     }

@@ -3,23 +3,25 @@
 /// These changes are left out of a comparison, but as narrowly as possible. For example, one cell is left out and not
 /// its whole column. If some rows or files come and go, the rows and files that stay are still compared.
 package struct Churn: Codable, Sendable, Equatable {
-    /// For a file or a folder that is written in quiet runs, the names of the files in it that were left alone.
+    /// Says which files of one item stay in place while a healthy lab writes to that item.
     ///
-    /// The empty name means the file or the folder itself.
+    /// The item is a folder or a single file. The empty name in a set means the item itself.
     struct Motion: Codable, Sendable, Equatable {
         /// The files that were neither deleted nor created again.
         var staying: Set<String>
-        /// The staying files that were not written either.
+        /// The files in ``staying`` that were not written either.
         var untouched: Set<String>
     }
 
     /// The parts of each item that change by themselves, by the item's id.
     private(set) var changes: [String: Changes] = [:]
-    /// For each group of neighbours (``LabSurvey/Item/family``) in which items disappear, the names that stayed.
-    private var lastingNames: [String: Set<String>] = [:]
-    /// The files that were left alone in each item, by the item's id.
+    /// The names of the items that stayed, for each group in which other items disappeared by themselves.
     ///
-    /// An item that was never written has no entry.
+    /// A group is a ``LabSurvey/Item/family``, such as the files of one folder.
+    private var lastingNames: [String: Set<String>] = [:]
+    /// For each file or folder that a healthy lab writes, the files in it that stay in place, by the item's id.
+    ///
+    /// An item that no quiet run has written has no entry.
     private(set) var motions: [String: Motion] = [:]
     /// The ids of the items that have appeared by themselves.
     private(set) var added: Set<String> = []
@@ -49,8 +51,8 @@ package struct Churn: Codable, Sendable, Equatable {
         }
         for (id, old) in earlier {
             guard let new = later[id] else { continue }
-            let found = old.looksLike == nil ? Changes(from: old, to: new) : Changes()
-            if found != Changes() { changes[id] = found }
+            let itemChanges = old.looksLike == nil ? Changes(from: old, to: new) : Changes()
+            if itemChanges != Changes() { changes[id] = itemChanges }
             if let oldTrace = old.trace, let newTrace = new.trace {
                 learnMotion(of: id, from: oldTrace, to: newTrace)
             }
@@ -86,12 +88,12 @@ package struct Churn: Codable, Sendable, Equatable {
 
     /// Adds the changes from another quiet run of the same lab; neither order nor repetition matters.
     package mutating func add(_ other: Churn) {
-        changes.merge(other.changes) { own, new in own.adding(new) }
-        lastingNames.merge(other.lastingNames) { own, new in own.intersection(new) }
-        motions.merge(other.motions) { own, new in
+        changes.merge(other.changes) { existing, new in existing.adding(new) }
+        lastingNames.merge(other.lastingNames) { existing, new in existing.intersection(new) }
+        motions.merge(other.motions) { existing, new in
             Motion(
-                staying: own.staying.intersection(new.staying),
-                untouched: own.untouched.intersection(new.untouched))
+                staying: existing.staying.intersection(new.staying),
+                untouched: existing.untouched.intersection(new.untouched))
         }
         added.formUnion(other.added)
         if let otherGrown = other.grown { grown = otherGrown.union(grown ?? []) }
@@ -99,7 +101,9 @@ package struct Churn: Codable, Sendable, Equatable {
         boot.add(other.boot)
     }
 
-    /// Makes sure that restored data is compared in full, because the quiet run did not contain that data.
+    /// Forgets what changes by itself in the items that a restore has filled, so that these items are compared in full.
+    ///
+    /// The quiet runs used the lab's own data. So they do not show which of the restored data changes by itself.
     package mutating func forget(_ restored: RestoredData) {
         for id in restored.ids { changes[id] = nil }
         for (family, names) in restored.names { lastingNames[family]?.formUnion(names) }

@@ -11,7 +11,7 @@ package struct Declarations: Sendable {
     /// The patterns that match a label.
     package func matching(_ label: String) -> [String] { patterns.filter { Self.matches($0, label) } }
 
-    /// The patterns that name an item, or the database or folder that contains the item.
+    /// The patterns that match an item's label, or the label of a database or a folder that contains the item.
     func covering(_ item: LabSurvey.Item) -> [String] {
         patterns.filter { pattern in
             if Self.matches(pattern, item.label) { return true }

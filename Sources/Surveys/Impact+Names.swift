@@ -1,4 +1,6 @@
-/// This extension finds lost logs, caches and backups, of which only the file names are compared.
+/// This extension finds the files that logs, caches and backups have lost.
+///
+/// It compares only the names of these files, and not their content.
 extension Impact {
     /// A log, a cache or a backup that has lost files.
     struct Loss {
@@ -17,8 +19,9 @@ extension Impact {
     /// Only a backup that the section has destroyed fails a case. An old backup that the backup job has replaced by a
     /// newer one is not a loss.
     var lostCachesAndBackups: [Loss] {
+        // A backup that ran after the recovery may have deleted older backups, so a missing file proves nothing.
         guard !history.isBackedUpAgain else { return [] }
-        // The first survey is used for the places that could not be read just before the fault.
+        // The files were listed again just before the fault. If a machine gave no answer then, the first survey is used.
         let untraced = first.values.filter { !hasAnswered(for: $0, in: beforeFault) }
         let cachesAndBackups = (untraced + beforeFault.values).filter { item in
             item.looksLike != nil && !churn.isPassing(item)
@@ -39,6 +42,7 @@ extension Impact {
         }
         let oldNames = cache.trace?.names ?? []
         let missingNames = oldNames.subtracting(fileNames(of: cache, in: last))
+        // A file that also disappears without a fault is not a loss.
         let stayingInQuietRuns = churn.motions[cache.id]?.staying ?? oldNames
         return loss(of: missingNames.intersection(stayingInQuietRuns), in: cache, failsCase: false)
     }
@@ -49,7 +53,8 @@ extension Impact {
         let newNames = fileNames(of: backup, in: last)
 
         let lostInSection = oldNames.intersection(namesAfterFault).subtracting(newNames)
-        // A backup job that deletes old backups writes at least as many new ones.
+        // A backup job may delete old backups, but it then writes at least as many new ones. Otherwise the section has
+        // destroyed the missing files.
         let isRotated = lostInSection.count <= newNames.subtracting(oldNames).count
         guard isRotated else { return loss(of: lostInSection, in: backup, failsCase: true) }
 
@@ -74,25 +79,28 @@ extension Impact {
         survey[item.id]?.trace?.names ?? []
     }
 
-    /// Returns the names of the files that the fault has left in an item.
+    /// Returns the names of the files that an item still contained just after the fault.
     ///
-    /// If the item's place could not be read after the fault, all files are assumed to be left.
+    /// If the item could not be read at that time, the result assumes that the fault has deleted no file.
     private func fileNamesAfterFault(of item: LabSurvey.Item) -> Set<String> {
         if isDestroyed(item) { return [] }
         guard hasAnswered(for: item, in: afterFault) else { return item.trace?.names ?? [] }
         return fileNames(of: item, in: afterFault)
     }
 
-    /// The lost files that the case's backup had created in a folder with an ordinary name.
+    /// The lost backup files in folders whose names do not suggest a backup, such as `/srv/export`.
+    ///
+    /// Such a file is recognized as a backup because it appeared while the case took its backup.
     private var lostFilesOfTheBackup: [Loss] {
         let lostFiles = history.afterBackup.items.filter(isNewFileThatWasLost)
         guard !lostFiles.isEmpty else { return [] }
 
-        // The clients keep writing after the backup. So a folder that changed again contains their data, not backups.
+        // The drill's clients write data all the time, but the backup job runs only once. So if a folder has changed
+        // again after the backup, its new files are the clients' data, and not backups.
         let afterBackup = history.afterBackup.itemsByID
         let changedItems = beforeFault.values.filter { item in afterBackup[item.id]?.trace != item.trace }
         let clientFolders = Set(changedItems.map(\.parentID))
-        // If a folder has a new file, the backup job may have replaced the old backup.
+        // If a folder has gained a file since the fault, the backup job may have replaced the lost backup with that file.
         let newFiles = last.values.filter { item in item.kind == .file && beforeFault[item.id] == nil }
         let rotatedFolders = Set(newFiles.map(\.parentID))
 
@@ -111,6 +119,7 @@ extension Impact {
             return false
         }
         guard first[item.id] == nil, beforeFault[item.id] != nil, last[item.id] == nil else { return false }
+        // A very large folder has a count in place of an item for each file. A missing item then does not prove a loss.
         let isFolderOnlyCounted = root(of: item).count != nil
         return !isFolderOnlyCounted
     }

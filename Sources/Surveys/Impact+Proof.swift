@@ -1,23 +1,25 @@
-/// These functions decide how much a comparison without differences proves about a restore.
+/// This extension decides whether an item in which no difference was found is really shown to be restored.
 extension Impact {
     /// The largest difference between two modification times that is ignored, in nanoseconds.
     ///
     /// A zip archive stores only even seconds.
     private static let timeTolerance = 2_000_000_000
 
-    /// Whether the case has hit an item, so that the report must say whether the item is restored.
+    /// Whether the report must say if an item is restored, because the case has deleted, replaced or overwritten it.
     func needsProofOfRestore(_ comparison: ItemComparison) -> Bool {
         let old = comparison.old
         let hasNewVolume = old.kind == .claim && old.about["volume"] != comparison.new.about["volume"]
         if hasNewVolume { return true }
-        let isReported = old.trace != nil || old.kind == .server || comparison.isReadOnlyInPart
-        return isReported && hasHit(old)
+        // The report lists files, folders and servers. It lists another item, such as a table, only if it was read in part.
+        let isListedInReport = old.trace != nil || old.kind == .server || comparison.isReadOnlyInPart
+        return isListedInReport && hasHit(old)
     }
 
     /// Whether a data file was restored without its old modification time.
     func hasLostModificationTime(_ comparison: ItemComparison) -> Bool {
         let old = comparison.old
         guard old.facts["content"] != nil, !old.isConfiguration, !isWrittenByItself(old) else { return false }
+        // A destroyed machine is set up again, so its files outside the data folders are expected to have new times.
         if old.isExtra, isDestroyed(old) { return false }
         guard let oldTime = old.trace?.modified, let newTime = comparison.new.trace?.modified else {
             return false
@@ -25,7 +27,9 @@ extension Impact {
         return abs(newTime - oldTime) > Self.timeTolerance
     }
 
-    /// Returns the labels of the databases, volumes and folders that were hit, if none of them had any data.
+    /// Returns the labels of the databases, volumes and folders that the case has damaged, if all of them were empty.
+    ///
+    /// A restore of empty data proves nothing. If any of them had data in the first survey, no label is returned.
     func emptyData(in before: LabSurvey) -> [String] {
         let hitStores = before.items.filter { item in
             let isStore = [.database, .volume, .folder].contains(item.kind) && item.within.isEmpty

@@ -58,14 +58,17 @@ extension Impact {
         guard !churn.isPassing(old) else { return false }
         guard old.trace != nil || Self.setUpKinds.contains(old.kind) else { return false }
         guard let new = last[old.id] else {
+            // The item is gone. Only the loss of an ordinary file inside a data folder cannot affect a boot.
             let isPlainDataFile = isData(old) && !old.isWhole && !old.within.isEmpty
             return !isPlainDataFile
         }
+        // An item such as a unit or a crontab has no file metadata, so its own properties are compared.
         guard let oldTrace = old.trace, let newTrace = new.trace else {
             return old.states != new.states || old.facts != new.facts || old.rows != new.rows
         }
         guard old.looksLike != nil else { return hasFileChanged(from: old, to: new) }
 
+        // The item is a cache or a backup. A file that also disappears from it without a fault does not count.
         let stayingInQuietRuns = churn.motions[old.id]?.staying ?? oldTrace.names
         let lostFiles = oldTrace.replaced(by: newTrace).intersection(stayingInQuietRuns)
         return !lostFiles.isEmpty || (old.isConfiguration && oldTrace != newTrace)
@@ -73,9 +76,12 @@ extension Impact {
 
     /// Whether a file or a folder has changed in a way that may affect the next boot.
     private func hasFileChanged(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Bool {
+        // For a machine's root folder, `shipped` has the number of the packages' files and the time of their last change.
+        // A deleted file that a process still uses matters too, because the process will not find it after a boot.
         let hasTouchedPackageFile = old.about["shipped"] != new.about["shipped"]
         if hasTouchedPackageFile || new.deletedFilesInUse > old.deletedFilesInUse { return true }
-        // A server's single data file counts too. For example, Redis answers from memory even if its file is damaged.
+        // Changed data normally needs no reboot. The exception is a server that keeps its data in a single file. For
+        // example, Redis answers from memory, so damage to its file shows only at its next start.
         let isSingleDataFile = old.isWhole && old.kind == .file
         guard !isData(old) || isSingleDataFile else { return false }
         return hasHit(old) || old.facts["mode"] != new.facts["mode"]
@@ -92,7 +98,7 @@ extension Impact {
         return !isData(new) && !isCacheOrBackup && !isCreatedByBackup
     }
 
-    /// Whether an item is new since the first survey, and does not also appear in quiet runs.
+    /// Whether an item is new since the first survey, and a lab without a fault does not create it too.
     private func isAddedByCase(_ new: LabSurvey.Item) -> Bool {
         first[new.id] == nil && !churn.added.contains(new.id)
     }

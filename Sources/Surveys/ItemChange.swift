@@ -1,4 +1,4 @@
-/// A part of an item that can change.
+/// Something that can change in an item of a survey, such as a table's rows or a file's mode.
 package enum Aspect: Codable, Sendable, Hashable {
     case existence, rows, lines, repeats, position
     /// The values in all columns of a table's rows. The rows themselves are not included.
@@ -51,7 +51,9 @@ package enum ItemChange: Sendable, Equatable {
     ///
     /// `values` is the number of values in it, or nil if the table's single cells were not read.
     case lostColumn(String, values: Int?)
-    /// The data may still exist, but its service no longer uses it; the text describes how.
+    /// The data may still exist, but its service no longer uses it, as when a volume is no longer mounted.
+    ///
+    /// The text says what has happened, in words for the user.
     case leftBehind(String)
     case unprotected(Protection.Lapse)
 

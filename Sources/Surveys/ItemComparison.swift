@@ -5,7 +5,7 @@ struct ItemComparison {
     let old: LabSurvey.Item
     let new: LabSurvey.Item
     let ignoring: Churn.Changes
-    /// The comparison of the rows; nil if the item has none, or they were only counted.
+    /// The comparison of the rows; nil if the item has no rows, or is so large that the survey has only counted them.
     let rows: RowComparison?
     /// The comparison of a text file's lines; nil unless the content has changed and is allowed to change.
     private(set) var lines: RowComparison?
@@ -24,9 +24,9 @@ struct ItemComparison {
     }
 
     func alsoIgnoring(_ aspects: [Aspect]) -> ItemComparison {
-        var more = ignoring
-        more.aspects.formUnion(aspects)
-        return more == ignoring ? self : ItemComparison(old: old, new: new, ignoring: more)
+        var extendedMask = ignoring
+        extendedMask.aspects.formUnion(aspects)
+        return extendedMask == ignoring ? self : ItemComparison(old: old, new: new, ignoring: extendedMask)
     }
 
     /// This comparison without the columns in which quiet runs update any cell.
@@ -35,25 +35,28 @@ struct ItemComparison {
         return alsoIgnoring(changingColumns.map { Aspect.column($0.name) })
     }
 
-    /// All changes of the item, except for those in ignored aspects.
+    /// All changes of the item, except for those that ``ignoring`` leaves out.
     var changes: [ItemChange] {
-        var found: [ItemChange] = []
-        if let lostRows { found.append(lostRows) }
-        if let lines, lines.lost > 0 { found.append(otherLines(lines.lost)) }
-        if let repeatedRows { found.append(repeatedRows) }
+        var allChanges: [ItemChange] = []
+        if let lostRows { allChanges.append(lostRows) }
+        if let lines, lines.lost > 0 { allChanges.append(otherLines(lines.lost)) }
+        if let repeatedRows { allChanges.append(repeatedRows) }
         if let was = old.position, let now = new.position, now < was {
-            found.append(.behind(was: was, now: now))
+            allChanges.append(.behind(was: was, now: now))
         }
-        found += changedFacts
-        // An item that could not be read has no parts and states. That does not mean that it has lost them.
+        allChanges += changedFacts
+        // If the second survey could not read the item, its `states` and `parts` are empty although nothing may be lost.
+        // So they are compared only if the item was read, or if its large size was the only obstacle.
         if new.doubt == nil || new.isOnlyCounted {
-            found += lostStates
-            found += changedParts
+            allChanges += lostStates
+            allChanges += changedParts
         }
-        return found.filter { !ignoring.aspects.contains($0.aspect) }
+        return allChanges.filter { !ignoring.aspects.contains($0.aspect) }
     }
 
-    /// The rows or lines that are gone, including those that also disappear in a quiet run.
+    /// The loss of rows or lines; nil if none is gone.
+    ///
+    /// Unlike ``changes``, it also counts the rows and lines that disappear by themselves in a healthy lab.
     var goneRows: ItemChange? {
         if let lines, lines.gone > 0 { return otherLines(lines.gone) }
         guard let had = old.count, let has = new.count else { return nil }
@@ -79,10 +82,13 @@ struct ItemComparison {
     ///
     /// For example, it is not enough if only the heading of a text file has stayed the same.
     var showsContent: Bool {
+        // A file or a folder that a program rewrites has only one digest for all of its content.
         if old.isWhole { return old.about["digest"] != nil && old.about["digest"] == new.about["digest"] }
         guard let lines, let oldLineCount = old.lines?.values.count else {
             return old.facts["content"] == new.facts["content"]
         }
+        // Lines that change by themselves are not compared. At least one line must be compared, and the others may be at
+        // most half of the file, or `fewLines`.
         let comparedLines = oldLineCount - lines.masked
         let mostMaskedLines = comparedLines > 0 ? max(comparedLines, Self.fewLines) : 0
         return lines.lost == 0 && lines.masked <= mostMaskedLines
@@ -109,12 +115,12 @@ struct ItemComparison {
 
     private var changedFacts: [ItemChange] {
         guard old.facts != new.facts else { return [] }
-        var found: [ItemChange] = []
+        var factChanges: [ItemChange] = []
         for (name, was) in old.facts.sorted(by: <) {
             guard let now = new.facts[name], now != was else { continue }
-            found.append(.otherFact(name, was: was, now: now))
+            factChanges.append(.otherFact(name, was: was, now: now))
         }
-        return found
+        return factChanges
     }
 
     private var lostStates: [ItemChange] {
@@ -122,11 +128,11 @@ struct ItemComparison {
     }
 
     private var changedParts: [ItemChange] {
-        var found: [ItemChange] = []
+        var partChanges: [ItemChange] = []
         for (name, digest) in old.parts.sorted(by: <) where new.parts[name] != digest {
-            found.append(new.parts[name] == nil ? .lostPart(name) : .otherPart(name))
+            partChanges.append(new.parts[name] == nil ? .lostPart(name) : .otherPart(name))
         }
-        return found
+        return partChanges
     }
 
     private func otherLines(_ count: Int) -> ItemChange {

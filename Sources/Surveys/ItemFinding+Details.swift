@@ -20,7 +20,9 @@ extension [SurveyComparison.ItemFinding] {
 }
 
 extension SurveyComparison.ItemFinding {
-    /// Returns the item's own worth, or for a deleted folder the worth of its most valuable file.
+    /// Returns how serious the loss of this finding's item is.
+    ///
+    /// The loss of a whole folder is as serious as the loss of the most valuable file in it, such as a private key.
     fileprivate func worthOfLoss(itemsByParent: [String?: [LabSurvey.Item]]) -> LabSurvey.Worth {
         let isPlainFolder = item.kind == .folder && !item.isWhole && item.count == nil
         guard isPlainFolder, changes == [.gone] else { return item.worth }

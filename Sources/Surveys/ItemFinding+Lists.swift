@@ -1,8 +1,10 @@
 /// This extension orders and summarizes a list of findings for the user.
 extension [SurveyComparison.ItemFinding] {
-    /// The findings, the most severe first, with one of each category before any category repeats.
+    /// The findings in the order that tells the user the most.
     ///
-    /// A lost or replaced private key comes first of all. Files that anybody can create again come last.
+    /// Severe findings come first, but different sorts of finding take turns. For example, one table with lost rows and
+    /// one stopped unit come before a second table with lost rows. A lost or replaced private key comes first of all.
+    /// Files that anybody can create again come last.
     var mostTellingFirst: Self {
         let keys = filter(\.isOfLostKey)
         let others = filter { !$0.isOfLostKey }
@@ -58,7 +60,8 @@ private struct FindingCategory: Hashable {
 
 extension SurveyComparison.ItemFinding {
     fileprivate var category: FindingCategory {
-        // The name of a part or a state is dropped, so that all parts form one category, and all states another.
+        // The names are dropped, so that similar findings share a category. For example, a lost trigger and a lost index
+        // are both a `part`, and two lost grants are both a `state`.
         switch changes.first?.aspect {
         case .part: FindingCategory(kind: item.kind, aspect: .part(""))
         case .state: FindingCategory(kind: item.kind, aspect: .state(""))

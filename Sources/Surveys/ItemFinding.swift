@@ -1,9 +1,9 @@
 import Basics
 
 extension SurveyComparison {
-    /// The reason why the survey cannot tell whether an item that was hit is restored.
+    /// The reason why the survey cannot tell whether an item that the case has damaged is restored.
     enum Doubt: Sendable, Equatable {
-        /// The reader has not read the item, or only a part of it, for this reason.
+        /// The survey could not read the item, or could read only a part of it; the text gives the reason.
         case unread(String)
         case onlyCounted
         /// A program rewrites the item by itself, and the survey has no reader for that program.
@@ -36,9 +36,9 @@ extension SurveyComparison {
         var doubt: Doubt?
         /// Whether the rows differ only in columns in which quiet runs also change some cells.
         var isInChangingColumns = false
-        /// How serious a loss would be.
+        /// How serious the loss of the item is.
         ///
-        /// A deleted folder takes the worth of its most valuable file.
+        /// For a deleted folder, this is the value for the most valuable file that was in the folder.
         var worth = LabSurvey.Worth.data
         /// The names of the settings that differ in a file.
         var settings: [String] = []
@@ -84,7 +84,7 @@ extension SurveyComparison {
             return isNotStarted && newHome == nil && !hasEnded
         }
 
-        /// The protection that no longer works, such as replication; nil if the finding is about something else.
+        /// The safeguard for data that no longer works, such as a replica or a WAL archive; nil for any other finding.
         var lapse: Protection.Lapse? {
             if case .unprotected(let lapse) = changes.first { lapse } else { nil }
         }
@@ -103,10 +103,14 @@ extension SurveyComparison {
             }
         }
 
-        /// Whether this finding after a recovery is final, because no further quiet run could excuse it.
+        /// Whether this finding after a recovery is final, because a lab without a fault would not cause it by itself.
         ///
-        /// - Parameter named: The paths in the section's commands.
+        /// No further quiet run is needed for such a finding. An example is a changed configuration file whose path appears
+        /// in the section's commands.
+        ///
+        /// - Parameter named: The paths that appear in the commands of the runbook's section.
         package func isFinal(named: Targets?) -> Bool {
+            // `paths` is indexed by machine, and the empty key means any machine.
             let isNamedBySection = named?.paths[""]?.contains(item.name) == true
             let isEditedBySection = item.kind == .file && item.isConfiguration && isNamedBySection
             return isPlainLoss || lapse != nil || newHome != nil || isEditedBySection
@@ -127,7 +131,7 @@ extension SurveyComparison {
                 && item.name.contains(/(?i)version|migration/)
         }
 
-        /// Whether no quiet run could explain this loss, as with a dropped column or a missing database.
+        /// Whether a healthy lab never has this loss by itself, as with a dropped column or a missing database.
         package var isCertain: Bool {
             switch changes.first {
             case .lostColumn, .leftBehind: true
@@ -144,9 +148,7 @@ extension SurveyComparison {
 
         var gravity: ItemChange.Gravity { changes.map(\.gravity).min() ?? .otherSetting }
 
-        /// Whether the finding counts only for manifests with `schema: 4` or later.
-        ///
-        /// Older manifests ignore it.
+        /// Whether the finding fails a case only if the manifest has `schema: 4` or later.
         var isExtra: Bool {
             if item.isExtra || lapse != nil { return true }
             return changes.allSatisfy { change in

@@ -42,7 +42,7 @@ extension LabSurvey {
         package static let hasReadyPod: State = "has a ready pod"
         package static let startsAtBoot: State = "starts at boot"
 
-        /// The states that a service has once it has started.
+        /// The states that show that a service has started, such as `runs` for a unit and `listens` for a port.
         static let ofStartedService: Set<State> = [.runs, .listens, .hasReadyPod]
     }
 
@@ -55,9 +55,11 @@ extension LabSurvey {
         case backup
     }
 
-    /// How serious the loss of a file would be, judged by its content.
+    /// How serious the loss of an item would be, judged by its content.
     enum Worth: String, Codable, Sendable {
-        /// The item is a default file that each new user gets, or the part of a dump that has only settings.
+        /// The item is easy to create again.
+        ///
+        /// It is a default file that each new user gets, or it contains only the settings from a program's dump.
         case none
         case data
         /// The file contains a private key.
@@ -82,13 +84,13 @@ extension LabSurvey {
         package var within = ""
         /// The properties that must stay the same, such as the owner.
         package var facts: [String: String] = [:]
-        /// The activities that must continue, such as `runs`.
+        /// The things that the item does, such as `runs` or `listens`.
         ///
-        /// New states are allowed.
+        /// A later survey must find each of these states again. It may find additional states.
         package var states: [State] = []
         /// The digest of each part that must stay the same, by the name of the part, such as `trigger audit`.
         var parts: [String: String] = [:]
-        /// The names of the facts, states and parts that are compared only with `schema: 4` or later.
+        /// The names of the facts, states and parts whose changes fail a case only if the manifest has `schema: 4` or later.
         var extras: [String]?
         /// A number that must not decrease, such as the value of a sequence.
         package var position: Int?
@@ -106,7 +108,7 @@ extension LabSurvey {
         ///
         /// They are compared only if a program writes the file. Any other file must keep its whole content.
         var lines: Checksums?
-        /// Whether ``lines`` has the keys and values of a JSON document instead of lines.
+        /// True for a JSON file, for which ``lines`` has the checksums of keys and values, and not of text lines.
         var isJSON: Bool?
         /// For a file of settings, a checksum of the values of each setting, by the name of the setting.
         var settings: [String: Int]?
@@ -122,15 +124,19 @@ extension LabSurvey {
         package var server: String?
         /// The reason why the content was not read, or was read only in part.
         var doubt: String?
-        /// Whether the item is judged as one unit and not file by file, because a program rewrites its files.
-        var isWhole = false
-        /// Says whether the name looks like a cache or a backup.
+        /// Whether a program rewrites this file or folder by itself, as a database does with its data folder.
         ///
-        /// It is nil for all items in the folders that the manifest lists under `data`. If it is set, only the
-        /// file names are compared.
+        /// Even a correct restore gives such files other bytes. So the item is judged as one unit, and not file by file.
+        var isWhole = false
+        /// Says whether the item's name suggests a cache or a backup; nil for any other item.
+        ///
+        /// In a cache or a backup, only the file names are compared. The value is always nil in the folders that the
+        /// manifest lists under `data`.
         var looksLike: Name?
         var worth = Worth.data
-        /// Whether the item is compared only with `schema: 4` or later, as a file outside the data folders is.
+        /// Whether a change of this item fails a case only if the manifest has `schema: 4` or later.
+        ///
+        /// An example is a file that is neither in a volume nor in a folder that the manifest lists under `data`.
         package var isExtra = false
 
         // The following properties are read only in the surveys before and after a change.
@@ -169,7 +175,8 @@ extension LabSurvey {
 
         /// The id of the folder that directly contains this file or folder.
         ///
-        /// For an item directly in a top folder, this id is nil or matches no item.
+        /// A top folder is a folder at which the survey starts to read, such as a data folder of the manifest. Its id is
+        /// ``parentID``. For an item directly in a top folder, `folderID` is nil or is the id of no item.
         var folderID: String? {
             guard kind.isInFolder, !within.isEmpty, let slash = name.lastIndex(of: "/") else { return nil }
             return "\(place): folder \(name[..<slash]) in \(within)"

@@ -24,9 +24,9 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
 
         package static func timeout(of what: String, in place: String) -> Self {
-            var late = Unread(place: place, what: what, kinds: [], reason: "it gave no answer in time")
-            late.isTimeout = true
-            return late
+            var failure = Unread(place: place, what: what, kinds: [], reason: "it gave no answer in time")
+            failure.isTimeout = true
+            return failure
         }
 
         package var description: String { "\(place): \(what) (\(reason))" }
@@ -41,8 +41,8 @@ package struct LabSurvey: Codable, Sendable, Equatable {
 
     /// Joins the surveys of several places, and keeps only the first item with each id.
     package init(joining parts: [LabSurvey]) {
-        var seen: Set<String> = []
-        items = parts.flatMap(\.items).filter { seen.insert($0.id).inserted }
+        var seenIDs: Set<String> = []
+        items = parts.flatMap(\.items).filter { seenIDs.insert($0.id).inserted }
         unread = parts.flatMap(\.unread)
         starting = parts.flatMap(\.starting)
     }
@@ -65,9 +65,10 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     /// Returns the items of one kind.
     package func items(_ kind: Kind) -> [Item] { items.filter { $0.kind == kind } }
 
-    /// Adds to ``unread`` the data that must exist, but that no reader has read.
+    /// Adds an entry to ``unread`` for data that the lab evidently has, but that no reader has read.
     ///
-    /// For example, an open port of MongoDB shows that there is a database without a reader.
+    /// A reader is the code that reads one kind of program, such as PostgreSQL. For example, MongoDB has no reader. If
+    /// it has an open port, then the lab has a database that was not read.
     package mutating func nameWhatNoReaderReached() {
         markUnmountedClaimsAsUnread()
         markServersWithoutReaderAsUnread()
@@ -104,7 +105,9 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         Dictionary(items.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// Whether an item may be missing only because a reader has failed that did not fail in an earlier survey.
+    /// Whether this survey may lack an item only because the item could not be read.
+    ///
+    /// A failure to read does not count if the earlier survey had the same failure.
     func mayLack(_ item: Item, unlike earlier: LabSurvey) -> Bool {
         unread.contains { failure in
             guard mayHide(item, failure: failure) else { return false }
@@ -119,6 +122,7 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     private func mayHide(_ item: Item, failure: Unread) -> Bool {
         guard failure.place == item.place else { return false }
         guard failure.kinds.isEmpty else { return failure.kinds.contains(item.kind) }
+        // A failure that lists no kinds hides no item on a machine. In another place, such as `vault`, it hides all items.
         let isOnMachine = items(.machine).contains { $0.name == failure.place }
         return !isOnMachine
     }

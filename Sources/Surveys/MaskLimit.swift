@@ -1,4 +1,4 @@
-/// Limits how much of an item a quiet run may excuse (docs/survey.md).
+/// Limits how much of an item may be left out of a comparison because it changes by itself (docs/survey.md).
 package enum MaskLimit {
     /// The number of rows or files that may change by themselves even if there are no others.
     ///
@@ -33,7 +33,9 @@ struct Masked: Sendable, Equatable {
 }
 
 extension ItemComparison {
-    /// For an item without a finding, the rows or cells that were excused although they are too many; otherwise nil.
+    /// Describes the rows or cells that differ, if they are more than the ``MaskLimit`` allows; otherwise nil.
+    ///
+    /// Use it only if ``changes`` is empty. Each row that differs was then ignored, because it also changes by itself.
     var masked: Masked? {
         guard let oldRows = old.rows, let newRows = new.rows, !ignoring.aspects.contains(.rows) else {
             return nil
@@ -43,6 +45,7 @@ extension ItemComparison {
             return nil
         }
         let comparedColumns = old.columns(comparedDespite: ignoring)
+        // Too many whole rows differ. If the single cells are known, the limit applies to each column separately.
         guard let table = TableChanges(from: old, to: new, in: comparedColumns) else { return wholeRows }
 
         let total = table.key.rows.count
@@ -54,9 +57,10 @@ extension ItemComparison {
 }
 
 extension Impact {
-    /// A finding for each folder in which the case has changed too many of the files that come and go by themselves.
+    /// A finding for each folder that cannot be checked, because too many of its damaged files are not compared.
     ///
-    /// If such a folder is inside another one, only the outer folder is reported.
+    /// Files that come and go in a healthy lab, as in a queue, are not compared. The ``MaskLimit`` says how many of them
+    /// the case may damage. If a folder over that limit is inside another one, only the outer folder is reported.
     var maskedFolders: [SurveyComparison.ItemFinding] {
         let files = first.values.filter { file in file.kind == .file && file.looksLike == nil }
         let maskedFiles = files.filter(isMaskedFile)
@@ -81,7 +85,7 @@ extension Impact {
         return churn.isPassing(file) && !excuses(file) && isSurelyHit(file)
     }
 
-    /// Counts the files below each folder, by the folder's id.
+    /// Returns for each folder's id how many of some files are in that folder or in its subfolders.
     private func countByFolder(_ files: [LabSurvey.Item]) -> [String: Int] {
         var counts: [String: Int] = [:]
         for file in files {

@@ -10,7 +10,9 @@ struct PackageFile: Codable, Sendable, Equatable {
 }
 
 extension LabSurvey.Item {
-    /// For a machine's root folder, one finding for each file of a package that has changed.
+    /// One finding for each changed file that a Debian package has installed.
+    ///
+    /// Only the item for a machine's root folder lists such files. For any other item, the result is empty.
     var packageFindings: [SurveyComparison.ItemFinding] {
         (packageFiles ?? []).map { file in
             var old = Self(.file, file.path, in: place)

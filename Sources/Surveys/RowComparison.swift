@@ -22,7 +22,9 @@ struct RowComparison {
         let missingRows: Int
     }
 
-    /// The rows with other values; nil if there are none, or if the table's single cells were not read.
+    /// The rows that still exist, but have other values.
+    ///
+    /// It is nil if there are none, or if the table is so large that the survey has no checksum of each cell.
     private(set) var rewrite: Rewrite?
     /// The number of rows that are gone or different.
     private(set) var lost = 0
@@ -34,7 +36,9 @@ struct RowComparison {
     private(set) var masked = 0
     private(set) var allowances: [Allowance] = []
 
-    /// Compares whole rows, where an update looks like one row that is gone and one that is new.
+    /// Compares two lists that have one checksum for each row.
+    ///
+    /// An updated row has a new checksum. So it looks like one row that is gone and another row that is new.
     init(from oldRows: Checksums, to newRows: Checksums, ignoring churn: Churn.Changes) {
         let lastingRows = churn.lastingRows?.shared(with: oldRows) ?? oldRows
         lost = lastingRows.count(missingFrom: newRows)
@@ -42,12 +46,14 @@ struct RowComparison {
         gone = max(0, oldRows.values.count - newRows.values.count)
         guard lost > 0, gone == 0, let replacedRows = churn.replacedRows else { return }
 
-        // A row with a counter has another checksum in each sandbox, and would look like a different row each time.
-        // So only the checksums that this sandbox also has are used.
-        let seen = SeenRows(replacedRows.map { $0.shared(with: oldRows) })
-        guard seen.differEachTime else { return }
+        // Some rows differ, but the number of rows has not fallen. That is accepted if quiet runs change rows at random.
+        // A quiet run has its own sandbox, in which a row with a counter has another checksum than here. Such a row would
+        // look like a different row in each run. So only the checksums that `oldRows` also contains are used.
+        let changedInQuietRuns = RowsChangedInQuietRuns(replacedRows.map { $0.shared(with: oldRows) })
+        guard changedInQuietRuns.differEachTime else { return }
         let changedCount = oldRows.count(missingFrom: newRows)
-        guard let allowance = seen.allowance(for: changedCount, among: oldRows.values.count) else { return }
+        guard let allowance = changedInQuietRuns.allowance(for: changedCount, among: oldRows.values.count)
+        else { return }
         lost = 0
         allowances = [allowance]
     }
@@ -58,6 +64,7 @@ struct RowComparison {
     init?(from old: LabSurvey.Item, to new: LabSurvey.Item, ignoring churn: Churn.Changes) {
         guard let oldRows = old.rows, let newRows = new.rows else { return nil }
         self.init(from: oldRows, to: newRows, ignoring: churn)
+        // The comparison of single cells is needed only if whole rows differ, or if some rows were left out.
         guard lost > 0 || masked > 0 else { return }
         let comparedColumns = old.columns(comparedDespite: churn)
         guard let changes = TableChanges(from: old, to: new, in: comparedColumns) else { return }
@@ -65,7 +72,7 @@ struct RowComparison {
         if lost > 0 { countLostRows(of: old, changes: changes, in: comparedColumns, churn) }
     }
 
-    /// Counts the lost rows again, this time without the cells and rows that change by themselves.
+    /// Corrects ``lost`` by comparing single cells, so that cells and rows that change by themselves do not count.
     private mutating func countLostRows(
         of table: LabSurvey.Item, changes: TableChanges, in comparedColumns: [String], _ churn: Churn.Changes
     ) {
@@ -75,7 +82,7 @@ struct RowComparison {
         var rewrittenColumns: [String] = []
         for column in comparedColumns {
             let updated = changes.updated[column, default: []].filter { !temporaryRows.contains($0) }
-            let rows = unexplained(updated, in: column, of: table, churn)
+            let rows = unexplainedRows(updated, in: column, of: table, churn)
             if !rows.isEmpty { rewrittenColumns.append(column) }
             rewrittenRows.formUnion(rows)
         }
@@ -101,7 +108,7 @@ struct RowComparison {
     /// Returns the updated rows whose cell in one column does not change by itself.
     ///
     /// If quiet runs update about as many other rows, it records an allowance and returns no rows.
-    private mutating func unexplained(
+    private mutating func unexplainedRows(
         _ updatedRows: [Int], in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes
     ) -> [Int] {
         let quietUpdates = QuietUpdates.all(in: column, of: table, churn)
@@ -117,79 +124,90 @@ struct RowComparison {
     }
 }
 
-/// The rows of a table that quiet runs have updated in one column.
+/// The rows of a table whose cell in one column has changed in quiet runs, which are runs without a fault.
 private struct QuietUpdates {
-    /// The cells by which the quiet runs have recognized the rows.
+    /// The table's cells in the columns that identify a row, such as `id`.
     let key: Cells
-    let seen: SeenRows
+    let changedRows: RowsChangedInQuietRuns
 
-    /// Returns one value for each key by which quiet runs have recognized updated rows of a column.
+    /// Returns the updates that quiet runs have made in one column of a table.
+    ///
+    /// One quiet run may identify the rows by the column `id`, and another by `name`. The result has one element for each
+    /// such key.
     static func all(in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes) -> [QuietUpdates] {
-        var found: [QuietUpdates] = []
-        for (updatedColumn, readings) in churn.updatedKeys ?? [:] where updatedColumn.name == column {
+        var updatesByKey: [QuietUpdates] = []
+        for (updatedColumn, checksumLists) in churn.updatedKeys ?? [:] where updatedColumn.name == column {
             guard let key = Cells(updatedColumn.key, of: table) else { continue }
-            found.append(QuietUpdates(key: key, seen: SeenRows(Array(readings))))
+            updatesByKey.append(
+                QuietUpdates(key: key, changedRows: RowsChangedInQuietRuns(Array(checksumLists))))
         }
-        return found
+        return updatesByKey
     }
 
-    func includes(_ row: Int) -> Bool { seen.all.contains(key[row]) }
+    func includes(_ row: Int) -> Bool { changedRows.all.contains(key[row]) }
 
-    /// Returns an allowance for some changed rows, unless the quiet runs always update the same rows of this table.
+    /// Accepts a number of changed rows if quiet runs change about as many rows at random; otherwise returns nil.
+    ///
+    /// If the quiet runs always update the same rows, nothing is random, and no other row may change.
     func allowance(for changedCount: Int) -> RowComparison.Allowance? {
+        // If quiet runs have updated rows that this table lacks, then the keys differ from one sandbox to the next.
         let keysOfTable = key.rows.map { key[$0] }
-        let hasSeenOtherRows = !seen.all.isSubset(of: keysOfTable)
-        guard seen.differEachTime || seen.keepGrowing || hasSeenOtherRows else { return nil }
-        return seen.allowance(for: changedCount, among: key.rows.count)
+        let hasSeenOtherRows = !changedRows.all.isSubset(of: keysOfTable)
+        guard changedRows.differEachTime || changedRows.keepGrowing || hasSeenOtherRows else { return nil }
+        return changedRows.allowance(for: changedCount, among: key.rows.count)
     }
 }
 
 /// The checksums of the rows that have changed in quiet runs.
-private struct SeenRows {
+private struct RowsChangedInQuietRuns {
     /// The number of further rows that may change by chance, which matters if only a few rows change.
     private static let slack = 3
 
     /// The different sets of changed rows that the surveys have found, the smallest set first.
-    private let readings: [Set<UInt32>]
+    private let changedSets: [Set<UInt32>]
     let all: Set<UInt32>
 
-    init(_ found: [Checksums]) {
-        let distinctSets = Set(found.map { Set($0.values) })
-        readings = distinctSets.filter { !$0.isEmpty }.sorted { $0.count < $1.count }
-        all = Set(readings.joined())
+    init(_ checksumLists: [Checksums]) {
+        let distinctSets = Set(checksumLists.map { Set($0.values) })
+        changedSets = distinctSets.filter { !$0.isEmpty }.sorted { $0.count < $1.count }
+        all = Set(changedSets.joined())
     }
 
     /// Whether quiet runs change different rows each time.
     ///
-    /// That is so if a set of changed rows contains a row that the next larger set lacks.
+    /// If they always changed the same rows, a longer run would only add rows: `{a}`, then `{a, b}`. So the rows differ if
+    /// a set contains a row that the next larger set lacks: `{a}`, then `{b, c}`.
     var differEachTime: Bool {
-        zip(readings, readings.dropFirst()).contains { smaller, larger in !smaller.isSubset(of: larger) }
+        zip(changedSets, changedSets.dropFirst()).contains { smaller, larger in !smaller.isSubset(of: larger)
+        }
     }
 
     /// Whether the set of changed rows has grown at least twice.
     ///
     /// Growing once is not a trend, because a boot or a request may always change the same further row.
-    var keepGrowing: Bool { readings.count > 2 }
+    var keepGrowing: Bool { changedSets.count > 2 }
 
-    /// Returns an allowance for some changed rows, or nil if too many rows have changed.
+    /// Accepts a number of changed rows if random changes can explain it; otherwise returns nil.
     ///
-    /// The limit is the number of rows that random changes would reach in twice the time. It includes all rows only if
-    /// a quiet run has changed all of them.
+    /// The limit is about the number of rows that a quiet run would change if it ran twice as long. The limit stays below
+    /// the number of all rows, unless a quiet run has changed every row.
     func allowance(for changed: Int, among total: Int) -> RowComparison.Allowance? {
-        guard let mostChanged = readings.last?.count else { return nil }
+        guard let mostChanged = changedSets.last?.count else { return nil }
         let changedAtRandom = mostChanged - alwaysChangedCount
         let unchanged = max(0, total - mostChanged)
-        let candidates = max(1, total - alwaysChangedCount)
+        let rowsThatMayChangeAtRandom = max(1, total - alwaysChangedCount)
         // A second run of the same length would change the same share of the rows that are still unchanged.
-        let changedInSecondRun = changedAtRandom * unchanged / candidates
+        let changedInSecondRun = changedAtRandom * unchanged / rowsThatMayChangeAtRandom
         let highestLimit = max(mostChanged, total - 1)
         let limit = min(mostChanged + changedInSecondRun + Self.slack, highestLimit)
         return changed <= limit ? RowComparison.Allowance(changed: changed, limit: limit) : nil
     }
 
-    /// The number of rows that have changed in every reading; 0 if there is only one reading.
+    /// The number of rows that are in each of the sets of changed rows, and so do not change at random.
+    ///
+    /// It is 0 if there is only one set, because one set cannot show which rows always change.
     private var alwaysChangedCount: Int {
-        guard readings.count > 1 else { return 0 }
-        return readings.reduce(all) { common, reading in common.intersection(reading) }.count
+        guard changedSets.count > 1 else { return 0 }
+        return changedSets.reduce(all) { common, changedSet in common.intersection(changedSet) }.count
     }
 }

@@ -1,5 +1,5 @@
 extension SurveyComparison {
-    /// The result for one server, database or folder that was hit.
+    /// Says whether one server, database or folder is restored, after the case has damaged or changed it.
     package struct Account: Sendable, Equatable {
         /// The possible results, from the worst to the best.
         package enum State: Sendable, CaseIterable { case different, notSeen, declared, back }
@@ -7,28 +7,31 @@ extension SurveyComparison {
         /// The label of the server, the database or the folder.
         package let subject: String
         package let state: State
-        /// The first finding in the subject, or how the subject was shown to be restored, such as `by its files`.
+        /// The reason for ``state``, in words for the user.
+        ///
+        /// It describes the first finding, or says how the restore was checked, such as `by its files`.
         package let detail: String
     }
 
-    /// One result for each server, database and folder that was hit or has changed.
+    /// One result for each server, database and folder that the case has damaged or changed.
     ///
-    /// If its parts have different states, the worst state counts.
+    /// The items in it, such as the tables of a database, may have different results. The worst of them counts.
     package var accounts: [Account] {
-        var all = differences.map { $0.account(state: .different) }
-        all += unseen.map { $0.account(state: .notSeen) }
-        all += declared.map { $0.account(state: .declared) }
+        var candidates = differences.map { $0.account(state: .different) }
+        candidates += unseen.map { $0.account(state: .notSeen) }
+        candidates += declared.map { $0.account(state: .declared) }
         for finding in checked {
-            all.append(Account(subject: finding.item.subject, state: .back, detail: "by a baseline command"))
+            candidates.append(
+                Account(subject: finding.item.subject, state: .back, detail: "by a baseline command"))
         }
         for item in back {
             let hasReader = [.server, .database, .claim].contains(item.kind) || item.server != nil
             let detail = hasReader ? "by its reader" : "by its files"
-            all.append(Account(subject: item.subject, state: .back, detail: detail))
+            candidates.append(Account(subject: item.subject, state: .back, detail: detail))
         }
         // The worst states were added first, so the first account of each subject is kept.
         var subjects: Set<String> = []
-        return all.filter { subjects.insert($0.subject).inserted }
+        return candidates.filter { subjects.insert($0.subject).inserted }
     }
 
     /// Whether all differences are changed values of rows, keys or lines, and nothing is gone.

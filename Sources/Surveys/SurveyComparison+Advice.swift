@@ -1,7 +1,10 @@
 /// This extension tells the user what to do about each finding.
 ///
-/// The advice must never lead to a drill that cannot fail. So it never suggests `mayDiffer` for lost data, it suggests
-/// a check before it suggests `mayDiffer`, and a suggested entry covers no more than the finding.
+/// An entry in a case's `mayDiffer` switches a comparison off, and too many entries make a drill that cannot fail. So the
+/// advice follows three rules:
+/// - It never suggests an entry for lost data.
+/// - If an item could not be checked, it first suggests a way to check the item, and only then an entry.
+/// - A suggested entry allows no more than the finding needs.
 extension SurveyComparison {
     private static let mostNotes = 8
 
@@ -59,11 +62,11 @@ extension SurveyComparison {
             return
                 "Check `\(item.label)` with an `expect` of the case, and then add `mayDiffer: \(Self.list(aspects.map(item.label)))`."
         }
-        let tried = failedDump(for: item)
-        let failure = tried.map { dump in
+        let triedDump = failedDump(for: item)
+        let failure = triedDump.map { dump in
             "The reader for \(dump.what) was tried, and has failed: \(dump.reason). "
         }
-        let entry = Self.baselineEntry(for: finding, failedDump: tried)
+        let entry = Self.baselineEntry(for: finding, failedDump: triedDump)
         return (failure ?? "")
             + "To check `\(item.label)`, add `baseline: {\(entry)}` to the manifest. "
             + "If you do not need its data, add `mayDiffer: \(Self.list([item.label(of: .content)]))` to the case instead. "
@@ -82,7 +85,9 @@ extension SurveyComparison {
         return nil
     }
 
-    /// Returns a template for the `baseline` entry that would check the item of a finding.
+    /// Returns a template for an entry under `baseline` in the manifest, with which the user can check a finding's item.
+    ///
+    /// Such an entry has a command that prints the item's data. The user must fill in that command.
     private static func baselineEntry(for finding: ItemFinding, failedDump: LabSurvey.Unread?) -> String {
         let item = finding.item
         let run = "run: A COMMAND THAT PRINTS ONE RECORD ON EACH LINE"

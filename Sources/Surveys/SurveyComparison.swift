@@ -4,7 +4,7 @@
 package struct SurveyComparison: Sendable {
     /// The items that differ from the first survey, the most important first.
     package private(set) var differences: [ItemFinding] = []
-    /// The items that were hit and could not be checked.
+    /// The items that the case has deleted, replaced or overwritten, and whose restore the survey could not check.
     package private(set) var unseen: [ItemFinding] = []
     /// The findings that the case allows with `mayDiffer`.
     package private(set) var declared: [ItemFinding] = []
@@ -12,7 +12,7 @@ package struct SurveyComparison: Sendable {
     package private(set) var tolerated: [ItemFinding] = []
     /// The losses that do not fail the case, because they also happen in a quiet run.
     package private(set) var excused: [ItemFinding] = []
-    /// Notes for the user about changed rows that were accepted only because there are few of them.
+    /// Notes for the user about changed rows that were accepted, because a healthy lab changes a similar number of rows.
     package private(set) var allowances: [String] = []
     /// Whether the section's own HTTP requests have changed too many cells to be accepted as harmless.
     package private(set) var isHarmedByRequests = false
@@ -26,21 +26,21 @@ package struct SurveyComparison: Sendable {
     package var reasonToRestart: String? { changeOnAMachine ?? changedSetting }
     private var changeOnAMachine: String?
     private var changedSetting: String?
-    /// The items that the survey could not check, but that a `baseline` command checks.
+    /// The items that the survey could not check, but that a command under `baseline` in the manifest checks.
     private(set) var checked: [ItemFinding] = []
-    /// The items that were hit and are restored.
+    /// The items that the case has deleted, replaced or overwritten, and that are restored.
     private(set) var back: [LabSurvey.Item] = []
     /// The files that are restored, but have a different modification time.
     private(set) var retimed: [LabSurvey.Item] = []
     /// The ids of the items that change by themselves, and so were compared only in part or not at all.
     package private(set) var churning: [String] = []
-    /// The ids of the items of which only the count or the size was compared.
+    /// The ids of the items that are too large to be read, so that only their size or number of rows or files was compared.
     package private(set) var onlyCounted: [String] = []
     /// Descriptions of the things that one of the two surveys could not read.
     package let unread: [String]
     /// The number of compared things for each noun, such as 3 for `table` and 500 for `row`.
     package private(set) var compared: [String: Int] = [:]
-    /// The labels of the databases and volumes that were hit, if none of them had a row or a file.
+    /// The labels of the databases and volumes that the case has damaged, if none of them had a row or a file before.
     package private(set) var emptyData: [String] = []
     /// The entries of `mayDiffer` that have allowed something.
     package private(set) var usedDeclarations: Set<String> = []
@@ -50,9 +50,11 @@ package struct SurveyComparison: Sendable {
     package private(set) var outdatedDeclarations: [String: [String]] = [:]
     /// The programs that could not be dumped before the fault.
     let failedDumps: [LabSurvey.Unread]
-    /// The labels of the servers whose data may be lost, because `mayDiffer` names each of their files that was hit.
+    /// The labels of the servers that are allowed to lose their data.
+    ///
+    /// For each of these servers, `mayDiffer` names all data files that the case has damaged.
     private var declaredServers: Set<String> = []
-    /// The items that only the first survey could read, so that they may be lost.
+    /// The items of the first survey that the second survey could not read, so it is unknown whether they still exist.
     private var unreadable: [LabSurvey.Item] = []
     /// The ids of the servers and databases that kept their data in an `emptyDir` of a pod that has ended.
     private var ephemeral: Set<String> = []
@@ -121,9 +123,12 @@ package struct SurveyComparison: Sendable {
         differences = differences.mostTellingFirst
     }
 
-    /// Accepts the few cells that the section's own HTTP requests have changed, and adds a note about them.
+    /// Returns a comparison that accepts the few cells which the section's own HTTP requests have changed.
     ///
-    /// - Parameter lenient: The same comparison, made with the quiet runs that have repeated these requests.
+    /// For example, a last step such as `curl https://example.org` may raise a counter in a table. A note names each
+    /// accepted change. If more than ``MaskLimit/few`` cells have changed in this way, none is accepted.
+    ///
+    /// - Parameter lenient: A comparison of the same surveys that also ignores what these requests change in a healthy lab.
     package func explained(by lenient: SurveyComparison) -> SurveyComparison {
         let unexplainedIDs = Set(lenient.differences.map(\.item.id))
         let explained = differences.filter { !unexplainedIDs.contains($0.item.id) }
@@ -141,10 +146,10 @@ package struct SurveyComparison: Sendable {
         return result
     }
 
-    /// Whether there are differences, and one more quiet run might explain all of them.
+    /// Whether there are differences, and the lab may have caused all of them by itself.
     ///
-    /// A quiet run might explain an item that the case was not seen to touch. It might also explain rows, because
-    /// rows can expire or change at random.
+    /// One more run without a fault could then show the same differences. That is possible for an item that the fault
+    /// has not visibly touched. It is also possible for rows, because rows can expire or change at random.
     package var mayBeChance: Bool {
         guard !differences.isEmpty else { return false }
         return differences.allSatisfy { finding in
@@ -152,7 +157,7 @@ package struct SurveyComparison: Sendable {
         }
     }
 
-    /// Whether the second survey could not read some items of the first, so that these items may be lost.
+    /// Whether the second survey could not read some items of the first, so it is unknown whether they still exist.
     package var isIncomplete: Bool { !unreadable.isEmpty }
 
     /// Whether there is a finding that a quiet run might still explain.
@@ -169,13 +174,16 @@ package struct SurveyComparison: Sendable {
         var older = self
         older.differences.removeAll(where: \.isExtra)
         older.unreadable.removeAll(where: \.isExtra)
+        // With an older schema, a renamed data file counts as a difference, and not as an item that could not be checked.
         older.differences += unseen.filter { finding in !finding.item.isExtra && finding.doubt == .renamed }
         older.unseen = []
         older.changedSetting = nil
         return older
     }
 
-    /// The reason for a reboot if a survey could not read something; otherwise nil.
+    /// A reason to check the lab with a reboot, if a survey could not read something; otherwise nil.
+    ///
+    /// A part of the lab that was not read may have changed in a way that shows only after a boot.
     private var unreadReason: String? { unread.first.map { "this was not read: \($0)" } }
 }
 
@@ -184,7 +192,8 @@ package struct SurveyComparison: Sendable {
 extension SurveyComparison {
     private mutating func compareItems(of surveys: SurveyPair) {
         let itemsByKind = Dictionary(grouping: surveys.before.items, by: \.kind)
-        // Servers come before files in this order. The result for a server decides whether its files count as lost.
+        // `allCases` lists servers and tables before files. That order is needed, because a missing data file of a server
+        // counts as lost only if a difference was already found in the server's data.
         for kind in LabSurvey.Kind.allCases {
             for old in itemsByKind[kind, default: []] {
                 // Caches and backups are compared later, and only by their file names.
@@ -192,7 +201,8 @@ extension SurveyComparison {
                 check(old, in: surveys)
             }
         }
-        // A program fills a managed folder, such as a search index, from data that is compared elsewhere.
+        // A "managed" item, such as a search index, is one that a program builds from other data. Only that other data is
+        // compared, so the managed item is listed among the items that change by themselves.
         let managedItems = surveys.before.items.filter { $0.about["managed"] != nil }
         churning += managedItems.map(\.id)
     }
@@ -223,6 +233,7 @@ extension SurveyComparison {
             if !allows(old) { unreadable.append(old) }
             return
         }
+        // The second survey has only counted the files of this folder, so the item may still exist. The folder is reported.
         if let folder = surveys.parentThatGrewTooLarge(of: old) {
             let isReported = unseen.contains { $0.item == folder }
             if !isReported { add(ItemFinding(item: folder, doubt: .onlyCounted)) }
@@ -238,13 +249,14 @@ extension SurveyComparison {
 
     /// Compares a file or a folder in which a server keeps its data.
     ///
-    /// The server's reader checks the data. So a missing file counts only if the server was not read or has a
-    /// difference.
+    /// The survey checks such data by asking the server for it. So a missing file counts as lost only if the server could
+    /// not be asked, or if its data differs.
     private mutating func compareServerFile(
         _ old: LabSurvey.Item, with new: LabSurvey.Item?, isServerRead: Bool, _ impact: Impact
     ) {
         if old.isExtra {
-            // A single file may contain a key that only the file's owner and mode protect, so it is still compared.
+            // A server's files outside the data folders are normally skipped. The exception is a single file of a server
+            // that has a dump command. That file may contain a private key, so its owner and mode must stay the same.
             let isServerDumped = impact.first[old.server ?? ""]?.isDumped == true
             guard old.kind == .file, new != nil, isServerDumped else { return }
         }
@@ -304,7 +316,8 @@ extension SurveyComparison {
         let result = comparison.alsoIgnoring(declaredAspects)
 
         guard let rewrite = result.rows?.rewrite, allows(.values, of: item) else { return result }
-        // Only the rewritten columns are ignored. The key is still compared, so a missing row is still found.
+        // `mayDiffer` allows other values in this table, so the columns with changed values are ignored. The columns that
+        // identify a row are still compared, so a missing row is still found.
         return result.alsoIgnoring(rewrite.columns.map(Aspect.column))
     }
 
@@ -313,8 +326,9 @@ extension SurveyComparison {
     {
         let old = comparison.old
         let inStableColumns = comparison.ignoringChangingColumns
-        // A Git server updates a repository's row at each push. A quiet run pushes only to the clients' repository,
-        // so it cannot explain the rows of the other repositories.
+        // A Git server such as Gitea has a table with one row for each repository, and updates that row at each push.
+        // A quiet run shows which columns change, but only for the one repository to which the drill's clients push.
+        // So one changed row is accepted for each repository that has new commits, if only those columns differ.
         if inStableColumns.changes.isEmpty,
             let changedRows = ItemComparison(old: old, new: comparison.new).rows?.lost,
             changedRows <= impact.grownRepositories
@@ -332,7 +346,8 @@ extension SurveyComparison {
 
     /// Records an item in which no difference was found.
     ///
-    /// That does not yet prove that the item is restored, because parts of it may not have been compared.
+    /// Some of the item's content may have been left out of the comparison. So an item that the case has damaged is
+    /// recorded as restored only if enough of its content was compared.
     private mutating func recordUnchanged(_ comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
         if let records = comparison.rows ?? comparison.lines {
@@ -341,6 +356,8 @@ extension SurveyComparison {
         if !comparison.ignoring.aspects.contains(.lines), let loss = comparison.goneRows {
             excuse(loss, of: old, impact)
         }
+        // Most of the item differs, but it also changes by itself. If the case has damaged the item, its restore cannot be
+        // checked. Otherwise the user only gets a note.
         if let masked = comparison.masked {
             guard !impact.hasHit(old) else { return add(masked, in: old) }
             allowances.append("In `\(old.label)`, \(masked.words). Damage to them is not noticed.")
@@ -348,7 +365,7 @@ extension SurveyComparison {
 
         guard impact.needsProofOfRestore(comparison) else { return }
         if let doubt = comparison.doubt { return add(ItemFinding(item: old, doubt: doubt)) }
-        // A plain folder that exists again does not prove that any data is restored.
+        // The files of a plain folder are separate items. That the folder itself exists again says nothing about them.
         let isPlainFolder = old.kind == .folder && !old.isWhole && old.count == nil
         if !isPlainFolder { back.append(old) }
         if impact.hasLostModificationTime(comparison) { retimed.append(old) }
@@ -396,9 +413,10 @@ extension SurveyComparison {
         }
     }
 
-    /// Finds the entries of `mayDiffer` that name the files of a server which has a dump command.
+    /// Finds the entries of `mayDiffer` that name the files of a server, although a dump can check that server's data.
     ///
-    /// The user may have written such an entry before the server had a reader. It still allows the loss of the data.
+    /// The user may have written such an entry before the server had a dump command. The entry still allows the loss of
+    /// the server's data.
     private mutating func findOutdatedDeclarations(in before: LabSurvey, _ impact: Impact) {
         for server in before.items(.server) where server.isDumped && !allowed.cover(server) {
             let hitFiles = before.items.filter { item in
@@ -446,7 +464,9 @@ extension SurveyComparison {
         }
     }
 
-    /// Records a loss that also happens in a quiet run, if the case has hit the item and has not declared it.
+    /// Adds a loss to ``excused``, the list of losses that also happen in a lab without a fault.
+    ///
+    /// The loss is left out if the case has not damaged the item, or if `mayDiffer` names the item.
     private mutating func excuse(_ loss: ItemChange, of item: LabSurvey.Item, _ impact: Impact) {
         guard impact.hasHit(item), !allows(item) else { return }
         excused.append(ItemFinding(item: item, changes: [loss]))
@@ -454,10 +474,11 @@ extension SurveyComparison {
 
     /// Whether `mayDiffer` allows all changes of a finding.
     ///
-    /// The matching entries are marked as used.
+    /// The matching entries are added to ``usedDeclarations``.
     private mutating func allows(_ finding: ItemFinding) -> Bool {
         let item = finding.item
         if allows(item) { return true }
+        // A finding without changes says that the content could not be checked, so `mayDiffer` must allow other content.
         let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
         if aspects.allSatisfy({ allows($0, of: item) }) { return true }
         // Only the values of a large table are unknown. If it has lost rows, another finding reports that.
@@ -465,9 +486,9 @@ extension SurveyComparison {
         return isLargeTable && allows(.values, of: item)
     }
 
-    /// Whether `mayDiffer` allows any change of an item.
+    /// Whether `mayDiffer` allows every possible change of an item.
     ///
-    /// The matching entries are marked as used.
+    /// The matching entries are added to ``usedDeclarations``.
     private mutating func allows(_ item: LabSurvey.Item) -> Bool {
         let entries = allowed.covering(item)
         usedDeclarations.formUnion(entries)
@@ -476,9 +497,9 @@ extension SurveyComparison {
         return declaredServers.contains(server)
     }
 
-    /// Whether `mayDiffer` allows a change in one aspect of an item.
+    /// Whether `mayDiffer` allows a change in one aspect of an item, such as its mode or a column.
     ///
-    /// The matching entries are marked as used.
+    /// The matching entries are added to ``usedDeclarations``.
     private mutating func allows(_ aspect: Aspect, of item: LabSurvey.Item) -> Bool {
         let entries = allowed.covering(aspect, of: item)
         usedDeclarations.formUnion(entries)

@@ -18,7 +18,7 @@ struct SurveyPair {
     let impact: Impact
     /// The names of the machines that only the first survey contains.
     private var stoppedMachines: Set<String> = []
-    /// The contents of the files that only the second survey contains, except for empty files.
+    /// The digest and the folder of each file that is new in the second survey, except for empty files.
     private var newContents: Set<FileContent> = []
 
     init(before: LabSurvey, after: LabSurvey, impact: Impact) {
@@ -35,7 +35,8 @@ struct SurveyPair {
 
     /// Whether the machine, the database or the folder that contained an item is gone.
     ///
-    /// Only that larger loss is then reported. A lost cache or backup folder is an exception, since it may only warn.
+    /// The report then names only that machine, database or folder. A folder that looks like a cache or a backup does not
+    /// count. Its loss may cause only a warning, which would hide the loss of the item.
     func isGoneWithItsMachineOrParent(_ item: LabSurvey.Item) -> Bool {
         if item.kind != .machine, stoppedMachines.contains(item.place) { return true }
         guard let parentID = item.parentID else { return false }

@@ -54,25 +54,30 @@ package struct SurveyRequest: Encodable, Sendable {
     package var seconds: Int
     /// The data folders that the manifest names.
     package var folders: [String] = []
-    /// The folders of the manifest's tools, whose files are treated like the files of packages.
+    /// The folders that the lab itself has installed, such as `/opt/NAME` for a tool that the manifest lists.
+    ///
+    /// The survey does not treat the files in them as the user's data.
     package var installed: [String] = []
     /// The details (``LabSurvey/Item/about``) of each claim, by the claim's name.
     package var claims: [String: [String: String]] = [:]
-    /// The address of Vault, for the case that no environment variable contains it.
+    /// The address of Vault, which is used if no environment variable contains one.
     package var vault: String?
     package var programs: [Program] = []
     /// For each port number, the host names whose certificates are requested from that port.
     package var sites: [String: [String]] = [:]
     /// Whether to read the further details that are needed to compare the lab before and after a change.
     package var isForChange = false
-    /// The files that tasks have installed.
+    /// The paths of the files that Ansible tasks have installed, which count as settings and not as data.
     ///
-    /// If a folder has too many files to list each one, these files are left out of its totals.
+    /// A very large folder is surveyed only as a count and a list of checksums. These files are left out of both.
     package var settings: Set<String> = []
     private var servers: [Known] = []
     private var earlier: [Known]?
 
-    /// - Parameter first: The lab's first survey, so that a later one reads the same things in the same way.
+    /// Creates a request that runs some readers in one place, such as a machine.
+    ///
+    /// - Parameter first: The lab's first survey, if this request is for a later one. The readers then read the same
+    ///   things in the same way as they did in the first survey.
     package init(_ readers: [Reader], in place: String, seconds: Int, after first: LabSurvey? = nil) {
         self.readers = readers
         self.place = place
@@ -93,7 +98,9 @@ package struct SurveyRequest: Encodable, Sendable {
         }
     }
 
-    /// Passes the servers that other readers have found on this machine to the readers of files.
+    /// Tells this request which servers run on its machine, so that the survey can tell which files belong to a server.
+    ///
+    /// - Parameter found: The result of an earlier request that has read the machine's servers.
     package mutating func add(_ found: LabSurvey) { servers = found.items(.server).map(Known.init) }
 
     /// The command that reads ``input()`` from its standard input, and prints a ``LabSurvey`` as JSON.

@@ -12,7 +12,9 @@ struct TableChanges {
     private(set) var updated: [String: [Int]] = [:]
     let gone: [Int]
 
-    /// Returns nil if the single cells of these columns are not known in both surveys.
+    /// Compares some columns of a table in two surveys.
+    ///
+    /// It returns nil if either survey has no checksums of the cells in these columns, as for a large table.
     init?(from old: LabSurvey.Item, to new: LabSurvey.Item, in columns: [String]) {
         guard var search = KeySearch(from: old, to: new, in: columns) else { return nil }
         search.run()
@@ -34,11 +36,14 @@ struct TableChanges {
     }
 }
 
-/// Searches for the columns by which the updated rows of a table can be recognized.
+/// Searches for a key, which is a set of columns that identify a row even after an update of its other columns.
 ///
-/// A table does not have to declare a key. So the search takes the columns that match the most rows.
+/// A table does not have to declare a primary key. So the search takes the columns by which it can find the most
+/// changed rows again in the later survey.
 private struct KeySearch {
-    /// In a table with fewer rows, any column may be unique by chance, so a key must begin with the first column.
+    /// The number of rows that a table needs before any of its columns may be taken as the key.
+    ///
+    /// In a smaller table, any column may have unique values by chance. There the key must begin with the first column.
     private static let fewestRowsToFindKey = 5
 
     private let old: LabSurvey.Item
@@ -75,6 +80,7 @@ private struct KeySearch {
     mutating func run() {
         for column in columns { tryKey([column]) }
         for length in 2...3 { tryKey(Array(columns.prefix(length))) }
+        // The last try is made only if some missing rows are still not found, and each of them could be an updated row.
         guard pairs.count < missingRows.count, missingRows.count <= addedRows.count else { return }
 
         let changedColumns = old.columns(changedIn: new)
@@ -85,17 +91,19 @@ private struct KeySearch {
         tryKey(unchangedColumns, mayRepeat: hasFirstColumn && haveNearlyAllChanged)
     }
 
-    /// Takes some columns as the key if they match more rows than the best key so far.
+    /// Makes some columns the new key, if they find more of the missing rows again than the best key so far.
+    ///
+    /// - Parameter mayRepeat: Whether to accept columns in which several rows have the same values.
     private mutating func tryKey(_ names: [String], mayRepeat: Bool = false) {
         let mostPossiblePairs = min(missingRows.count, addedRows.count)
         guard pairs.count < mostPossiblePairs, !names.isEmpty else { return }
         guard names.first == columns.first || oldRowCount >= Self.fewestRowsToFindKey else { return }
         guard let oldKey = Cells(names, of: old), let newKey = Cells(names, of: new) else { return }
         guard mayRepeat || oldKey.isKey else { return }
-        let found = oldKey.pair(missingRows, with: addedRows, of: newKey)
-        if found.count > pairs.count {
+        let candidatePairs = oldKey.pair(missingRows, with: addedRows, of: newKey)
+        if candidatePairs.count > pairs.count {
             key = oldKey
-            pairs = found
+            pairs = candidatePairs
         }
     }
 }

@@ -4,16 +4,19 @@
 struct Trace: Codable, Sendable, Equatable {
     /// A number that changes when the file is deleted and created again.
     var born: Int
-    /// A number that changes when the file is changed in any way; nil for a plain folder.
+    /// A number that changes when the file is changed in any way.
+    ///
+    /// It is nil for a plain folder, which is a folder whose files are separate items of the survey.
     var written: Int?
     var size: Int?
     /// The modification time, in nanoseconds since 1970.
     var modified: Int?
     /// Whether a process has the file open for writing.
     var isOpen: Bool?
-    /// For a folder that is judged as one unit, the pair `[born, written]` of each file, by the file's name.
+    /// The numbers ``born`` and ``written`` of each file in a folder, by the file's name.
     ///
-    /// For a cache or a backup, only the names are recorded.
+    /// They are recorded for a folder that a program rewrites, such as the data folder of a database. For a cache or a
+    /// backup, only the names are recorded, and the lists of numbers are empty.
     var files: [String: [Int]]?
     /// The names of the files that a process has open for writing.
     var openFiles: Set<String>?
@@ -21,20 +24,25 @@ struct Trace: Codable, Sendable, Equatable {
     /// The names of the files in the folder, and the empty name, which means the traced file or folder itself.
     var names: Set<String> { Set(files?.keys ?? [:].keys).union([""]) }
 
-    /// The names of the files that were deleted or created again before a later trace.
+    /// The names of the files that were deleted or created again between this trace and a later one.
+    ///
+    /// The empty name means the traced file or folder itself.
     func replaced(by later: Trace) -> Set<String> {
         let replacedFiles = changedFiles(in: later) { oldNumbers, newNumbers in
             // The first number of each pair is `born`.
             newNumbers == nil || oldNumbers.first != newNumbers?.first
         }
         var names = Set(replacedFiles)
-        // A plain folder does not count, because an overlay file system creates it again when it is first changed.
+        // Only a plain folder, whose files have their own traces, has no `written`. Its `born` proves nothing, because
+        // an overlay file system creates a folder again at the first change in that folder.
         let isPlainFolder = written == nil
         if !isPlainFolder, born != later.born { names.insert("") }
         return names
     }
 
-    /// The names of the files that were changed in any way before a later trace.
+    /// The names of the files that were changed in any way between this trace and a later one.
+    ///
+    /// For the trace of a single file, the empty name means that file.
     func touched(by later: Trace) -> Set<String> {
         guard files != nil else { return written == later.written ? [] : [""] }
         return Set(changedFiles(in: later, isDifferent: !=))
