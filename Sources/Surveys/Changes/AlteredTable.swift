@@ -10,7 +10,7 @@ struct AlteredTable: Sendable {
     let old: LabSurvey.Item
     /// The table after the change, prepared for a comparison with ``old``.
     ///
-    /// Renamed columns have their old names, and the rows that have moved to new partitions are included.
+    /// Each renamed column has its old name here. Rows that have moved to a partition are added back.
     private(set) var new: LabSurvey.Item
     /// The new name of each renamed column, by its old name.
     private(set) var renamed: [String: String] = [:]
@@ -26,6 +26,7 @@ struct AlteredTable: Sendable {
         self.old = old
         self.new = new
         added = new.columns(missingFrom: old)
+        // If the later survey has not read the columns, none of them is known to be missing.
         if new.columns != nil {
             for column in old.columns(missingFrom: new) { classify(missingColumn: column, beside: others) }
         }
@@ -35,16 +36,17 @@ struct AlteredTable: Sendable {
         }
     }
 
-    /// The columns that an insert could leave out before, and must fill now.
+    /// The columns that an `INSERT` must fill after the change, but did not have to fill before.
     var newlyRequired: [String] {
         let requiredBefore = (old.requiredColumns ?? []).map { renamed[$0] ?? $0 }
         return (new.requiredColumns ?? []).filter { !requiredBefore.contains($0) }
     }
 
-    /// Whether the rows can only be counted, and not compared.
+    /// Whether the change has altered the columns of a table that is too large for a comparison of its rows.
     ///
-    /// When the columns change, every row gets another checksum. The rows can then be compared only cell by
-    /// cell, but a survey does not record the cells of a large table.
+    /// A row's checksum covers all columns, so it changes when a column is added or dropped. Only single cells can then
+    /// be compared, but a survey records no cells of a large table. The exception is a table with `about["rows"]`: the
+    /// survey has then given each unchanged row its old checksum again.
     var isOnlyCounted: Bool {
         guard (old.count ?? 0) > 0, new.count != nil, old.columns != new.columns else { return false }
         let areCellsUnknown = old.cells == nil || new.cells == nil
@@ -55,8 +57,8 @@ struct AlteredTable: Sendable {
     private mutating func classify(missingColumn column: String, beside others: [GrownTable]) {
         if let index = added.firstIndex(where: { isRenamed(column, to: $0) }) {
             renamed[column] = added.remove(at: index)
-        } else if let values = MovedColumn(column, from: old, to: new),
-            let destination = others.first(where: { values.isAmong($0.newColumns, of: $0.table) })
+        } else if let search = MovedColumn(column, from: old, to: new),
+            let destination = others.first(where: { search.isAmong($0.newColumns, of: $0.table) })
         {
             moved[column] = destination.table.name
         } else {
@@ -70,7 +72,10 @@ struct AlteredTable: Sendable {
         new.columns = new.columns?.map { oldNames[$0] ?? $0 }
     }
 
-    /// Whether a new column is an old column under another name, judged by its id, its values or its position.
+    /// Whether the change has renamed the column `oldName` to `newName`.
+    ///
+    /// The best sign is that the server gives both columns the same id. The next is that most old values are in the new
+    /// column. The column's position decides only if there are no values to compare.
     private func isRenamed(_ oldName: String, to newName: String) -> Bool {
         guard let oldColumns = old.columns, let oldIndex = oldColumns.firstIndex(of: oldName),
             let newColumns = new.columns, let newIndex = newColumns.firstIndex(of: newName)
@@ -79,21 +84,23 @@ struct AlteredTable: Sendable {
 
         let hasSamePosition = oldIndex == newIndex
         guard let oldValues = old.values(of: oldName), let newValues = new.values(of: newName) else {
+            // The table is too large for single cells. If no row has changed, only the name can be new.
             return hasSamePosition && old.rows != nil && old.rows == new.rows
         }
         if !oldValues.values.isEmpty {
             let keptCount = oldValues.shared(with: newValues).values.count
             return 2 * keptCount > oldValues.values.count
         }
-        // An empty column can be recognized only by its position. That does not work at the end of the
-        // table, where the change may have dropped one column and added another.
+        // An empty column has no values to compare, so only its position is left. A column that is dropped from the end
+        // and a column that is appended also share a position. So an old column must follow the new one.
         let isBeforeOldColumn = newColumns[newIndex...].contains { oldColumns.contains($0) }
         return old.columnIDs == nil && hasSamePosition && isBeforeOldColumn
     }
 
-    /// Whether the other table is a partition, so that the app's old queries still find the rows in it.
+    /// Whether the other table is a partition of this table, or of the partitioned table that this table belongs to.
     ///
-    /// An archive table is not a partition: those queries do not find the rows that have moved to an archive.
+    /// Rows that move to a partition are not lost, because the app's queries still find them. That is not true for rows
+    /// that move to a separate table, such as an archive.
     private func isPartition(_ other: LabSurvey.Item) -> Bool {
         let topmostTable = new.partitionOf?.last ?? new.name
         return other.parentID == new.parentID && other.partitionOf?.contains(topmostTable) == true
@@ -111,8 +118,8 @@ struct AlteredTable: Sendable {
         movedRows[partition.name] = movedCount
         new.count = (new.count ?? 0) + movedCount
         new.rows = Checksums(values: (remainingRows.values + partitionRows.values).sorted())
-        if let ownCells = new.cells, let partitionCells = partition.cells {
-            new.cells = Checksums(values: ownCells.values + partitionCells.values)
+        if let remainingCells = new.cells, let partitionCells = partition.cells {
+            new.cells = Checksums(values: remainingCells.values + partitionCells.values)
         } else {
             new.cells = nil
         }

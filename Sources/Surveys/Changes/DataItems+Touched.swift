@@ -1,5 +1,5 @@
 extension DataItems {
-    /// Returns the parts of the data that a change has touched, either directly or through their service.
+    /// Returns the databases, volumes and data folders that a change has touched, or whose service it has touched.
     package func parts(touchedBy effects: [Effect], in survey: LabSurvey) -> [LabData.Part] {
         let reach = ReachOfChange(changedItems: effects.map(\.item), in: survey)
         return parts.filter(reach.includes)
@@ -12,12 +12,14 @@ private struct ReachOfChange {
 
     /// The ids of the changed items, and of the items that contain them.
     private let ids: Set<String>
-    /// The ids of the servers in which something outside any one database has changed, such as a role.
+    /// The ids of the database servers with a change that belongs to no single database, such as a new role.
     ///
     /// Such a change affects all databases of the server.
     private let serverIDs: Set<String>
     private let services: Set<String>
-    /// The Kubernetes namespaces of the changed objects, since the objects of one app share a namespace.
+    /// The namespaces of the changed Kubernetes objects.
+    ///
+    /// The objects of one app share a namespace. So all volume claims in these namespaces count as touched.
     private let namespaces: Set<Substring>
     /// The names that the databases of the touched services probably have.
     ///
@@ -52,21 +54,21 @@ private struct ReachOfChange {
         return namespaces.contains(namespace)
     }
 
-    /// Returns the units and containers that have changed, or whose name is in the name of a changed item.
+    /// Returns the units and containers that a change has touched, either directly or through a file or a package.
     ///
-    /// A service may reload its settings without a restart. So an edit of `/etc/nginx/nginx.conf`, or an
-    /// upgrade of the package `nginx`, also counts as touching the unit `nginx`.
+    /// A service may reload its settings without a restart, and its unit then looks unchanged. So the unit `nginx` also
+    /// counts as touched if a changed item has the word `nginx` in its name, as `/etc/nginx/nginx.conf` does.
     private static func unitsAndContainers(
         touchedBy items: [Item], withIDs ids: Set<String>, in survey: LabSurvey
     ) -> [Item] {
-        var placedWords: Set<String> = []
+        var placesWithWords: Set<String> = []
         for item in items {
             let words = item.name.split { "/ .".contains($0) }
-            for word in words { placedWords.insert("\(item.place) \(word)") }
+            for word in words { placesWithWords.insert("\(item.place) \(word)") }
         }
         return survey.items.filter { item in
             guard [.unit, .container].contains(item.kind) else { return false }
-            return ids.contains(item.id) || placedWords.contains("\(item.place) \(item.shortName)")
+            return ids.contains(item.id) || placesWithWords.contains("\(item.place) \(item.shortName)")
         }
     }
 }

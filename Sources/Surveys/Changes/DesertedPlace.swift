@@ -1,6 +1,7 @@
-/// A volume, a claim or a data folder that its service no longer uses after a change.
+/// A volume, a Kubernetes claim or a data folder that its service no longer uses after a change.
 ///
-/// The service has lost that data even if it is still on the disk, unless it was copied to the new place.
+/// The data may still be on the disk, but the service no longer finds it. So the data counts as lost, unless the change
+/// has copied it to a new place.
 struct DesertedPlace {
     let item: LabSurvey.Item
     let change: ItemChange
@@ -48,7 +49,7 @@ private struct Search {
         return readableClaims.compactMap { desertedPlace(ofClaim: $0) }
     }
 
-    /// The volumes and top folders that the later survey no longer has.
+    /// The volumes and data folders that are missing in the survey after the change.
     var volumes: [DesertedPlace] {
         let filesByRoot = Dictionary(grouping: data.files.filter { $0.claim == nil }, by: \.root.id)
         var places: [DesertedPlace] = []
@@ -63,7 +64,7 @@ private struct Search {
         return places
     }
 
-    /// The data folders that are left behind, because a settings file now names a new folder instead.
+    /// The data folders that still exist, but whose path a settings file has replaced by the path of a new folder.
     var folders: [DesertedPlace] {
         var placesByID: [String: DesertedPlace] = [:]
         for setting in before.items(.file) where !data.ids.contains(setting.id) {
@@ -74,13 +75,13 @@ private struct Search {
 
     private func desertedPlace(ofClaim claim: Item) -> DesertedPlace? {
         let files = data.files.filter { $0.claim == claim.name }
-        // A claim that could not be read may have data too.
+        // A claim without data files has nothing to lose. But if the survey could not read it, it may have some.
         guard !files.isEmpty || claim.doubt != nil else { return nil }
         guard let laterClaim = later[claim.id] else {
             return DesertedPlace(item: claim, change: .gone, files: files)
         }
-        // A change may rename a workload or remove one of its jobs. So the claim is deserted only if no
-        // workload at all mounts it.
+        // The workloads are not compared by name, because a change may rename one or remove one of several. The claim is
+        // deserted only if some workload mounted it before, and none mounts it now.
         guard let workload = claim.list("workloads").first, laterClaim.list("workloads").isEmpty else {
             return nil
         }
@@ -94,6 +95,7 @@ private struct Search {
         }
         let machine = setting.place
         let addedPaths = newPaths.subtracting(oldPaths).sorted()
+        // The old folders count as deserted only if the file names a new folder that could replace them.
         guard let successor = addedPaths.first(where: { isNewDataFolder($0, on: machine) }) else { return [] }
         let change = ItemChange.leftBehind("is left behind, since \(setting.name) now names \(successor)")
 
@@ -107,14 +109,17 @@ private struct Search {
         return places
     }
 
-    /// Whether the folder is new, and the change's tasks have installed no files in it.
+    /// Whether the change has created this folder, and no Ansible task of the change has installed a file in it.
     private func isNewDataFolder(_ path: String, on machine: String) -> Bool {
         let label = "\(machine): folder \(path)"
         guard oldFolders[label] == nil, presentFolders.contains(label) else { return false }
         return !origins.newlyInstalled.contains { $0.isAt(path) }
     }
 
-    /// Returns the data files in a folder that belong to a service, except for those in a subfolder that is still named.
+    /// Returns the data files in `folder` that some service owns.
+    ///
+    /// `namedPaths` are the folders that the settings file names after the change. If one of them is a subfolder of
+    /// `folder`, it is still in use, so its files are left out.
     private func filesOfServices(in folder: String, on machine: String, outside namedPaths: Set<String>)
         -> [LabFile]
     {

@@ -1,14 +1,15 @@
 import Basics
 
 extension [Effect] {
-    /// The most entries for overwritten values that are listed without being shortened.
+    /// If overwritten values need more `--may-differ` entries than this, the entries are shortened.
     private static let mostPlainEntries = 3
-    /// The fewest tables with the same prefix that share one entry.
+    /// If at least this many tables have the same prefix, such as `ir_`, one `--may-differ` entry covers them all.
     private static let fewestSimilarTables = 3
 
-    /// The entries of `--may-differ` that allow all these losses, shortened so that a person can read them.
+    /// The arguments for `--may-differ` with which a user can allow all these losses.
     ///
-    /// An entry for overwritten values may name several tables, but it never allows a row to be deleted.
+    /// If many values were overwritten, one entry may cover the values of several tables, so that the list stays short.
+    /// Such an entry never allows a row to be deleted.
     package var entries: [String] {
         let rewrites = filter(\.isRewrite)
         guard rewrites.flatMap(\.entries).count > Self.mostPlainEntries else {
@@ -18,7 +19,9 @@ extension [Effect] {
         return (otherEntries + Self.shortenedEntries(for: rewrites)).distinct
     }
 
-    /// Returns one entry for each table with overwritten values, where similar tables get the same entry.
+    /// Returns one `--may-differ` entry for each table with overwritten values.
+    ///
+    /// Tables whose names have the same prefix get the same entry, if there are at least ``fewestSimilarTables`` of them.
     private static func shortenedEntries(for rewrites: [Effect]) -> [String] {
         let similarTables = Dictionary(grouping: rewrites.map(\.item), by: \.entryForSimilarTables)
         return rewrites.map { rewrite in
@@ -33,9 +36,9 @@ extension [Effect] {
 }
 
 extension LabSurvey.Item {
-    /// An entry that covers the values of all tables with this table's prefix, such as `ir_*`.
+    /// A `--may-differ` entry that allows other values in all tables with this table's prefix.
     ///
-    /// It is nil if the table's name has no prefix.
+    /// For the table `ir_model`, it covers `ir_*`. It is nil if the table's name has no prefix.
     fileprivate var entryForSimilarTables: String? {
         guard let prefix = name.prefixMatch(of: /[A-Za-z0-9]+[_.]/) else { return nil }
         var similar = self

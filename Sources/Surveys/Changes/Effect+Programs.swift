@@ -1,31 +1,32 @@
 import Basics
 
 extension Effect {
-    /// The most effects that are listed one by one for the folder of one program.
+    /// If the folder of one program has more effects than this, they are joined into one effect.
     private static let mostEffectsOfAProgram = 8
 
     /// Joins the effects on all files of an upgraded program, so that they do not hide the other effects.
     ///
-    /// A folder counts as a program if it is outside `/etc`, had no data before the change, and has edited files.
+    /// A folder is taken for a program's folder if it is outside `/etc` and had no data before the change. The change
+    /// must also have edited something in it, and not only added or removed files.
     package static func joiningPrograms(_ effects: [Effect], besides data: DataItems) -> [Effect] {
         var dataFolders: Set<String> = []
         for file in data.files {
             for folder in folders(around: file.path) { dataFolders.insert("\(file.machine):\(folder)") }
         }
         let effectsByFolder = Dictionary(grouping: effects) { $0.programFolder(outside: dataFolders) }
-        let programs = effectsByFolder.filter { folder, effectsInFolder in
+        let effectsByProgram = effectsByFolder.filter { folder, effectsInFolder in
             guard folder != nil, effectsInFolder.count > mostEffectsOfAProgram else { return false }
             return effectsInFolder.contains { $0.kind == .changed }
         }
-        let others = effects.filter { programs[$0.programFolder(outside: dataFolders)] == nil }
-        let joined = programs.values.map(Effect.init(joining:)).sorted { $0.what < $1.what }
+        let others = effects.filter { effectsByProgram[$0.programFolder(outside: dataFolders)] == nil }
+        let joined = effectsByProgram.values.map(Effect.init(joining:)).sorted { $0.what < $1.what }
         return others + joined
     }
 
-    /// Returns the outermost folder around this effect's file that has no data, such as `app:/opt/wiki`.
+    /// Returns the outermost folder that contains this effect's file and contains no data, such as `app:/opt/wiki`.
     private func programFolder(outside dataFolders: Set<String>) -> String? {
         guard item.kind.isInFolder, item.name.hasPrefix("/"), !item.name.isAt("/etc") else { return nil }
-        // The top folder is skipped, because a folder such as /opt contains many programs.
+        // The first folder of the path is skipped, because a folder such as /opt contains many programs.
         let candidates = Self.folders(around: item.name).dropFirst().map { "\(item.place):\($0)" }
         return candidates.first { !dataFolders.contains($0) }
     }

@@ -1,14 +1,18 @@
 import Basics
 
 extension Effect {
-    /// The kinds of item whose names come from a schema or a playbook, and never from production's data.
+    /// The kinds of item whose names may be shown, because they come from a database schema or a playbook.
+    ///
+    /// Other names may be private data of production, such as the name of an uploaded file.
     private static let kindsWithSafeNames: Set<LabSurvey.Kind> = [
         .machine, .table, .view, .sequence, .unit, .timer, .container, .workload, .application, .port,
     ]
 
-    /// Rewrites effects on production's data so that they show no value and no name of a user's file.
+    /// Removes private data from effects, for a lab into which a backup of production was restored.
     ///
-    /// - Parameter installed: The paths that tasks have installed. These paths may be shown.
+    /// The result shows no stored value, and no name of a user's file.
+    ///
+    /// - Parameter installed: The paths that Ansible tasks have installed. These paths may be shown.
     package static func withheld(_ effects: [Effect], installed: Set<String>) -> [Effect] {
         let named = effects.filter { $0.hasSafeName(installed: installed) }
         let unnamed = effects.filter { !$0.hasSafeName(installed: installed) }
@@ -27,8 +31,10 @@ extension Effect {
     /// A copy that still names the item, but has no text that could contain a user's path or value.
     private var withoutPrivateDetails: Effect {
         var safe = self
-        // A database without a server is named after its file, so the name in parentheses is removed.
+        // `what` may end with the item's database in parentheses. A database without a server, such as SQLite, is named
+        // after its file, and that name may be private.
         if item.server == nil { safe.what = what.replacing(/(?s) \(.*/, with: "") }
+        // These details may quote a path, so a general word such as "changed" replaces them.
         if kind == .notSeen || item.kind.isInFolder || detail.contains(/\/|moved to/) {
             safe.detail = kind.verb
         }

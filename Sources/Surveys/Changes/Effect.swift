@@ -10,7 +10,7 @@ package struct Effect: Sendable {
     package var detail: String
     /// The affected item, or the first one if the effect covers several items.
     package let item: LabSurvey.Item
-    /// For a loss, the narrowest entries of `--may-differ` that would allow it.
+    /// For a loss, the arguments for `--may-differ` that would allow this loss and as little else as possible.
     package var entries: [String] = []
     /// The number of items that the effect covers.
     package internal(set) var count = 1
@@ -35,9 +35,9 @@ package struct Effect: Sendable {
     /// The most files of one folder that are listed one by one; more files are joined into one effect.
     static let mostFiles = 3
 
-    /// Turns the findings of a comparison into effects.
+    /// Turns the findings of a survey comparison into effects of the given kind.
     ///
-    /// The files of a folder are joined, and overwritten values come last.
+    /// Many equal effects on the files of one folder become one effect. Effects about overwritten values come last.
     package static func all(_ kind: Kind, of findings: [SurveyComparison.ItemFinding]) -> [Effect] {
         let all = joiningFiles(findings.flatMap { effects(kind, of: $0) })
         return all.filter { !$0.isRewrite } + all.filter(\.isRewrite)
@@ -80,16 +80,16 @@ package struct Effect: Sendable {
 
     /// Turns this effect on one file into an effect on the file's folder, such as `12 files deleted`.
     private func forFolder(fileCount: Int) -> Effect {
-        var folder = self
-        folder.count = fileCount
+        var joined = self
+        joined.count = fileCount
         if let lastSlash = item.name.lastIndex(of: "/") {
-            folder.what = "\(item.place): folder \(item.name[..<lastSlash])"
+            joined.what = "\(item.place): folder \(item.name[..<lastSlash])"
         } else {
-            folder.what = item.parentID ?? what
+            joined.what = item.parentID ?? what
         }
-        folder.detail = "\(fileCount.counting("file")) \(detail.isEmpty ? "added" : detail)"
-        folder.entries = entries.isEmpty ? [] : [folder.what]
-        return folder
+        joined.detail = "\(fileCount.counting("file")) \(detail.isEmpty ? "added" : detail)"
+        joined.entries = entries.isEmpty ? [] : [joined.what]
+        return joined
     }
 
     /// Returns one effect for a finding, or two for a table that has both lost rows and overwritten values.
@@ -106,6 +106,7 @@ package struct Effect: Sendable {
             let lostRows = effect(.fewer(had: count, has: count - rewrite.missingRows))
             return [lostRows, overwrittenValues]
         }
+        // A table that has fewer rows than before is never shown as only overwritten.
         return finding.hasShrunk ? [Effect(kind, of: finding)] : [overwrittenValues]
     }
 
@@ -114,12 +115,16 @@ package struct Effect: Sendable {
         if let doubt = finding.doubt { details.append(doubt.words) }
         self.init(kind, finding.item, details.distinct.prefix(3).joined(separator: ", "))
         entries = Self.entries(allowing: finding)
+        // For a dropped column, the report names the column and not its table.
         if case .lostColumn = finding.changes.first { what = entries[0] }
     }
 
-    /// Returns the narrowest entries of `--may-differ` that allow a finding; there is always at least one.
+    /// Returns the arguments for `--may-differ` that allow this finding and as little else as possible.
+    ///
+    /// The result is never empty.
     private static func entries(allowing finding: SurveyComparison.ItemFinding) -> [String] {
         let item = finding.item
+        // A finding without changes means that the item could not be compared.
         guard !finding.changes.isEmpty else {
             let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
             return [isLargeTable ? item.label(of: .values) : item.label]

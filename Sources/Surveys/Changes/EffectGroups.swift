@@ -18,16 +18,18 @@ package struct EffectGroups {
         let allItems = change.first.items + change.last.items
         let programs = allItems.filter { [.unit, .container].contains($0.kind) }
         var services: [String: Set<String>] = [:]
-        var stems: [String: String] = [:]
+        var stemsByService: [String: String] = [:]
         for program in programs {
             services[program.place, default: []].insert(program.serviceStem)
-            if stems[program.service] == nil { stems[program.service] = program.serviceStem }
+            if stemsByService[program.service] == nil {
+                stemsByService[program.service] = program.serviceStem
+            }
         }
         self.services = services
 
         var owners: [String: String] = [:]
         for file in LabFile.all(in: change.first) + LabFile.all(in: change.last) {
-            owners[file.item.id] = file.services.min().flatMap { stems[$0] }
+            owners[file.item.id] = file.services.min().flatMap { stemsByService[$0] }
         }
         self.owners = owners
     }
@@ -44,12 +46,14 @@ package struct EffectGroups {
     package func noun(for effect: Effect) -> String {
         if effect.isOfColumn { return "column" }
         if effect.item.isPackage { return "package" }
+        // An effect covers several items if the effects on many files were joined.
         return effect.count > 1 ? "file" : effect.item.kind.rawValue
     }
 
-    /// Returns each database that had tables before the change, sorted by name.
+    /// Counts all tables and the unchanged tables of each database that had tables before the change.
     ///
-    /// A table counts as unchanged if it was compared, and none of the effects concerns it.
+    /// A table counts as unchanged if both surveys have it, and none of the effects concerns it. The result is sorted by
+    /// the names of the databases.
     package func databases(after effects: [Effect]) -> [Database] {
         let unchangedIDs = Set(kept.after.items.map(\.id)).subtracting(effects.map(\.item.id))
         let tables = kept.data.contents.filter(\.isTableOfTheUser)
@@ -65,7 +69,8 @@ package struct EffectGroups {
         if item.place == "kubernetes" { return item.kubernetesNamespace.map { "namespace \($0)" } }
         if [.unit, .timer, .container].contains(item.kind) { return item.serviceStem }
         if let owner = owners[item.id] { return owner }
-        // A path such as /etc/nginx/nginx.conf names its service, and a port has the name of its unit.
+        // Look for the name of a service in the item's path, such as `nginx` in /etc/nginx/nginx.conf. A port has no
+        // path, so the name of the unit that listens on it is used.
         let path = item.kind == .port ? item.about["unit", default: ""] : item.name
         let names = path.split(separator: "/").map(LabSurvey.Item.stem)
         return names.first { services[item.place]?.contains($0) == true }
@@ -76,7 +81,10 @@ extension LabSurvey.Item {
     /// The beginning of the name of an item that stands for a Debian package.
     static let packagePrefix = "package "
 
-    /// Whether this is a table, but not the ledger's own table or an empty list of large objects.
+    /// Whether this item is a table of the user's apps.
+    ///
+    /// Two tables are not: the table into which a drill writes its test records, and an empty table `of large objects`.
+    /// The survey lists that table for every PostgreSQL database.
     fileprivate var isTableOfTheUser: Bool {
         guard kind == .table, !name.contains(/drill.ledger/) else { return false }
         return name != "of large objects" || count != 0

@@ -4,12 +4,15 @@ package struct EmptyTables {
     package let database: String
     /// The names of the empty tables, beginning with the tables that the change has altered.
     package let names: [String]
-    /// Whether the change has altered something in the database, or has touched an SQL file.
+    /// Whether the change may have run a migration on this database.
     ///
-    /// The SQL file counts because a `DELETE` or an `UPDATE` leaves no trace in an empty table.
+    /// That is so if the change has altered something in the database, or has touched any `.sql` file. Such a file may
+    /// contain a `DELETE` or an `UPDATE`, whose effect cannot be seen in an empty table.
     package let isMigrated: Bool
 
-    /// Returns the empty tables of each database, without the tables that the clients fill.
+    /// Returns the empty tables of each database.
+    ///
+    /// A table that gains rows in a quiet run is left out, because it does not stay empty.
     package static func all(in data: DataItems, after effects: [Effect], churn: Churn) -> [EmptyTables] {
         let alteredIDs = Set(effects.map(\.item.id))
         let alteredDatabases = Set(effects.compactMap(\.item.parentID))

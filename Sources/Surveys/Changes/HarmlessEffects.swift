@@ -38,7 +38,7 @@ package struct HarmlessEffects {
         return onTables + packageEffects + onOldItems + onPackageFiles + otherAdditions
     }
 
-    /// The labels of the units that have exited by themselves, and not because of the change.
+    /// The labels of the systemd units that exited by themselves while the change was applied.
     package var endedUnits: [String] { kept.endedUnits.sorted() }
 
     /// The paths of the settings files that the change has written, by their machines.
@@ -50,15 +50,17 @@ package struct HarmlessEffects {
         return paths
     }
 
-    /// Orders effects for display.
+    /// Prepares effects for the report.
     ///
-    /// The files of a folder are joined, and files come last.
+    /// Many equal effects on the files of one folder become one effect. Effects on files and folders come last.
     package static func listing(_ effects: [Effect]) -> [Effect] {
         let joined = Effect.joiningFiles(effects)
         return joined.filter { !$0.item.kind.isInFolder } + joined.filter(\.item.kind.isInFolder)
     }
 
-    /// The labels of the columns of old tables that an insert could leave out before, and must fill now.
+    /// The labels of the columns that the change has made mandatory in existing tables.
+    ///
+    /// An `INSERT` without such a column worked before the change, and fails now.
     package var newlyRequiredColumns: [String] {
         kept.tables.flatMap { table in
             table.newlyRequired.map { column in table.old.label(of: .column(column)) }
@@ -73,7 +75,8 @@ package struct HarmlessEffects {
 
     /// Whether the effects on an item are worth showing to the user.
     ///
-    /// Caches, backups, short-lived items, a server's own files and the programs of a built-in base are not shown.
+    /// These items are not shown: caches, backups, items that come and go in a quiet run, the files in which a database
+    /// server stores its data, and the programs of the built-in cluster.
     private func isListed(_ item: Item) -> Bool {
         guard item.looksLike == nil, !churn.isPassing(item) else { return false }
         let isStorageOfServer = item.isWhole && item.server != nil
@@ -123,7 +126,7 @@ package struct HarmlessEffects {
         return Effect(.changed, item, "was \(oldVersion), is \(newVersion)")
     }
 
-    /// One effect for each file of a package that the change has edited or removed.
+    /// One effect for each file that belongs to a Debian package, and that the change has edited or removed.
     private var packageFileEffects: [Effect] {
         let findings = last.items.flatMap(\.packageFindings).filter { churn.changes[$0.item.id] == nil }
         return findings.map { finding in
@@ -150,6 +153,7 @@ package struct HarmlessEffects {
     ///
     /// The result is also nil if the item may be missing only because the later survey could not read it.
     private func removal(of old: Item) -> Effect? {
+        // Missing data is a loss, and not a harmless effect. The volume of a claim is reported as that claim.
         if kept.data.ids.contains(old.id) || old.claim != nil { return nil }
         if kept.findings.contains(where: { $0.item.id == old.id }) { return nil }
         let isInRemovedParent = old.surroundings.contains { earlier[$0] != nil && later[$0] == nil }
@@ -159,7 +163,8 @@ package struct HarmlessEffects {
 
     private func move(of old: Item, to new: Item) -> Effect? {
         if old.label == new.label {
-            // The item has not moved by itself if it went along with its parent, or kept its absolute path.
+            // The item has the same name as before, so only its parent differs. That is no move of its own if the old
+            // parent is gone, as after a database was renamed. Nor has a file moved if its absolute path is the same.
             guard let parentID = old.parentID, later[parentID] != nil, !old.name.hasPrefix("/") else {
                 return nil
             }
@@ -182,8 +187,8 @@ package struct HarmlessEffects {
     private var additions: [Effect] {
         let newItems = itemsAddedByTheChange
         let movedIDs = Set(kept.moves.values.map(\.id))
-        // A survey lists a package's top folder only when the user has a file in it. So such a folder may
-        // be old, although the first survey does not have it.
+        // A folder of a Debian package, such as /etc/nginx, is in a survey only if it contains a file that is not from
+        // the package. So the folder looks new when it gets its first such file. Then the file is listed, not the folder.
         let filesInTopFolders = newItems.filter { $0.kind.isInFolder && $0.isExtra }
         let possiblyOldFolders = Set(filesInTopFolders.compactMap(\.parentID))
         let newIDs = Set(newItems.map(\.id)).subtracting(possiblyOldFolders)
@@ -194,21 +199,22 @@ package struct HarmlessEffects {
         return outermost.map { Effect(.added, $0, Self.size(of: $0, among: newItems)) }
     }
 
-    /// The items that only the later survey has, without those that the lab or its clients add by themselves.
+    /// The items that are new after the change, except for those that also appear in a quiet run.
     private var itemsAddedByTheChange: [Item] {
-        // In each sandbox the clients write secrets and files with other names, but to the same places.
-        let placesOfClients = Set(churn.added.compactMap(\.neighbourhood))
+        // The clients that write test data choose other names for their secrets and files in each sandbox. So these items
+        // are recognized by their folders, which are the same as in the quiet run.
+        let foldersOfClients = Set(churn.added.compactMap(\.neighbourhood))
         func isWrittenByClients(_ item: Item) -> Bool {
             let isSecretOfServer = item.kind == .secret && item.server != nil
             guard isSecretOfServer || item.within.hasPrefix("volume ") else { return false }
-            guard let place = item.id.neighbourhood else { return false }
-            return placesOfClients.contains(place)
+            guard let folder = item.id.neighbourhood else { return false }
+            return foldersOfClients.contains(folder)
         }
         return last.items.filter { item in
             guard earlier[item.id] == nil, !churn.added.contains(item.id), !isWrittenByClients(item) else {
                 return false
             }
-            // A file that a task has installed is listed even if it is among short-lived files.
+            // A file that an Ansible task has installed is always listed, even if it looks like a cache.
             return isListed(item) || origins.newlyInstalled.contains(item.name)
         }
     }
@@ -230,10 +236,10 @@ extension LabSurvey.Item {
 }
 
 extension String {
-    /// This item id, shortened so that nearby items share it; nil if the item is not inside another item.
+    /// This item id without the end of its path, so that items in nearby folders have the same value.
     ///
-    /// At most the first two folders of the path remain. For example, `vault: secret kv/app/a/7 in mount kv/`
-    /// becomes `vault: secret kv/app in mount kv/`.
+    /// At most the first two folders of the path remain. For example, `vault: secret kv/app/a/7 in mount kv/` becomes
+    /// `vault: secret kv/app in mount kv/`. The value is nil if the id names no parent after the word `in`.
     fileprivate var neighbourhood: String? {
         guard let endOfPath = firstRange(of: " in ")?.lowerBound else { return nil }
         let folders = self[..<endOfPath].split(separator: "/").dropLast()

@@ -29,12 +29,12 @@ struct ItemEdit {
     // MARK: Settings
 
     private var editedSettings: [String] {
-        let mask = ignoredChanges
-        let hidden = partsOfAddedOrDroppedColumns
-        let changes = ItemComparison(old: oldSettings, new: new, ignoring: mask).changes
-        let changed = changes.compactMap { phrase(for: $0, hiding: hidden) }
-        let all = changed + addedParts(hiding: hidden) + addedStates
-        return all.isEmpty ? [] : showingValues(in: all.distinct, ignoring: mask)
+        let ignored = ignoredChanges
+        let hiddenParts = partsOfAddedOrDroppedColumns
+        let changes = ItemComparison(old: oldSettings, new: new, ignoring: ignored).changes
+        let changed = changes.compactMap { phrase(for: $0, hiding: hiddenParts) }
+        let allPhrases = changed + addedParts(hiding: hiddenParts) + addedStates
+        return allPhrases.isEmpty ? [] : showingValues(in: allPhrases.distinct, ignoring: ignored)
     }
 
     /// The old item without its data, so that a comparison finds only the differences in its settings.
@@ -46,21 +46,27 @@ struct ItemEdit {
         settings.rows = nil
         settings.position = nil
         settings.facts = old.facts.filter { name, _ in content.facts[name] == nil }
+        // Only a Kubernetes Secret has `words`. It keeps all its fields here, because they may be settings too.
         if old.words == nil {
             settings.parts = old.parts.filter { name, _ in content.parts[name] == nil }
         }
         return settings
     }
 
-    /// The differences that are not described: those of a quiet run, single lines, and a unit's own exit.
+    /// The differences that get no phrase.
+    ///
+    /// These are differences that also occur in a quiet run, differences in single lines of a file, and the exit of a
+    /// unit that has ended by itself.
     private var ignoredChanges: Churn.Changes {
-        var mask = churn.changes[old.id] ?? Churn.Changes()
-        mask.aspects.insert(.lines)
-        if kept.endedUnits.contains(old.id) { mask.aspects.insert(.state(LabSurvey.State.runs.rawValue)) }
-        return mask
+        var ignored = churn.changes[old.id] ?? Churn.Changes()
+        ignored.aspects.insert(.lines)
+        if kept.endedUnits.contains(old.id) { ignored.aspects.insert(.state(LabSurvey.State.runs.rawValue)) }
+        return ignored
     }
 
-    /// The names of parts such as `column fax`, which are hidden because such a column has its own effect.
+    /// The name of each added or dropped column as a key of the item's `parts`, such as `column fax`.
+    ///
+    /// These columns get no phrase, because the report already has a separate effect for each of them.
     private var partsOfAddedOrDroppedColumns: [String] {
         let columns = old.columns(missingFrom: new) + new.columns(missingFrom: old)
         return columns.map { "column \($0)" }
@@ -83,7 +89,8 @@ struct ItemEdit {
         guard old.kind != .repository else { return [] }
         let names = new.parts.keys.filter { name in
             guard old.parts[name] == nil, isShown(part: name, hiding: hidden) else { return false }
-            // Only a later survey reports the values that Kubernetes has chosen, so they merely look new.
+            // Kubernetes often fills in these fields itself. The first survey then leaves them out, but the later survey
+            // always has them. So they look new although the change has not added them.
             return !name.contains(/^(spec\.clusterIP|the node port|its caBundle)/)
         }
         return names.sorted().map { "\($0) added" }
@@ -98,9 +105,9 @@ struct ItemEdit {
     /// Adds the old and the new value for each changed number, duration or schedule.
     ///
     /// For example, `replicas changed` is replaced by `replicas changed from 2 to 3`.
-    private func showingValues(in phrases: [String], ignoring mask: Churn.Changes) -> [String] {
+    private func showingValues(in phrases: [String], ignoring ignored: Churn.Changes) -> [String] {
         let changedValues = (new.plainValues ?? [:]).filter { name, value in
-            old.plainValues?[name] != value && !mask.aspects.contains(.part(name))
+            old.plainValues?[name] != value && !ignored.aspects.contains(.part(name))
         }
         let replacedPhrases = changedValues.keys.flatMap { ["\($0) changed", "\($0) added"] }
         var result = phrases.filter { !replacedPhrases.contains($0) }
@@ -116,7 +123,7 @@ struct ItemEdit {
 
     // MARK: Added data
 
-    /// Phrases for the rows, lines or cells that were added; empty if the item also grows without a change.
+    /// Phrases for the rows, lines or cells that were added; empty if the item also grows in a quiet run.
     private var growth: [String] {
         guard !churn.hasGrown(old), !old.name.contains(/drill.ledger/) else { return [] }
         if let oldCount = old.count, let newCount = new.count, newCount > oldCount {

@@ -1,17 +1,18 @@
 extension KeptData {
-    /// Returns a warning for each folder that still has data, but that an edited setting no longer names.
+    /// Returns a warning for each data folder whose path the change has removed from a settings file.
     ///
-    /// This is only a warning, because the program may still use the folder by default.
+    /// This does not count as a loss, because the program may still use the folder by default.
     package func warningsOfForgottenFolders(from first: LabSurvey, to last: LabSurvey) -> [String] {
         let later = last.itemsByID
-        let reported = Set(findings.map(\.item.label))
+        let reportedLabels = Set(findings.map(\.item.label))
         var warnings: [String] = []
         for setting in first.items(.file) where !data.ids.contains(setting.id) {
-            guard let named = setting.namedFolders, let stillNamed = later[setting.id]?.namedFolders else {
+            guard let namedBefore = setting.namedFolders, let stillNamed = later[setting.id]?.namedFolders
+            else {
                 continue
             }
-            for path in named.subtracting(stillNamed).sorted()
-            where !reported.contains("\(setting.place): folder \(path)") {
+            for path in namedBefore.subtracting(stillNamed).sorted()
+            where !reportedLabels.contains("\(setting.place): folder \(path)") {
                 let hasForgottenData = data.files.contains { file in
                     file.machine == setting.place && file.path.isAt(path) && later[file.item.id] != nil
                         && !stillNamed.contains(where: file.path.isAt)

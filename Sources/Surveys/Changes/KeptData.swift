@@ -1,17 +1,19 @@
 /// The surveys before and after a change, reduced to the data that the change must keep.
 ///
-/// Settings and programs are left out, and each renamed or moved item has its old name again. So
-/// ``SurveyComparison`` can judge the two surveys in the same way as it judges a recovery.
+/// Settings and programs are left out. In ``after``, each renamed or moved item has its old name, so that it does not
+/// look lost. ``SurveyComparison`` can then compare ``before`` and ``after`` as it does after a recovery.
 package struct KeptData: Sendable {
     private typealias Item = LabSurvey.Item
 
     private(set) var before = LabSurvey()
     private(set) var after = LabSurvey()
-    /// The losses that comparing two items cannot find, such as a volume that is no longer mounted.
+    /// The losses that a comparison of ``before`` and ``after`` would miss, such as a volume that is no longer mounted.
     private(set) var findings: [SurveyComparison.ItemFinding] = []
-    /// Describes a change on a machine that may not survive a reboot; nil if there is none.
+    /// Describes something that the change has done to a machine, so that a reboot must be tested; nil if there is nothing.
     let changeOnAMachine: String?
-    /// Describes an edited setting that may not survive a reboot; nil if there is none.
+    /// Describes a setting that the change has edited, so that a reboot must be tested; nil if there is none.
+    ///
+    /// A running program may keep the old value, so that a mistake shows only at its next start.
     let changedSetting: String?
     package let data: DataItems
     /// The items that were renamed or moved, by their old ids.
@@ -19,7 +21,7 @@ package struct KeptData: Sendable {
     private(set) var tables: [AlteredTable] = []
     /// The ids of the units that exited by themselves during the change, and that the change did not restart.
     let endedUnits: Set<String>
-    /// The checksums of all commits, old and new, in the repositories that have received a push.
+    /// The checksums of all commits, old and new, of the Git repositories that have gained commits during the change.
     private let commits: Set<UInt32>
 
     package init(from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
@@ -34,7 +36,7 @@ package struct KeptData: Sendable {
 
         data = DataItems(in: first, origins: origins)
         let located = LocatedData(data, from: first, to: last, origins: origins, churn: churn)
-        moves = located.moves.found
+        moves = located.moves.newItemsByOldID
         findings = located.findings
 
         let grownTables = tablesWithNewColumns(in: last, since: earlier)
@@ -52,25 +54,31 @@ package struct KeptData: Sendable {
         after.unread = last.unread
     }
 
-    /// Adds the services that must run after a reboot.
+    /// Adds services to ``before`` and ``after``, so that the comparison reports those that are missing after a reboot.
     ///
-    /// These are all services that ran after the change, and all units that ran before it and are still enabled.
+    /// Each service that ran after the change must run after the reboot. So must a unit that the change has stopped but
+    /// not disabled. The three surveys are from before the change (`base`), after it (`changed`), and after the reboot.
     package mutating func addServices(of changed: LabSurvey, base: LabSurvey, booted: LabSurvey, churn: Churn)
     {
         let kinds: Set<LabSurvey.Kind> = [.unit, .timer, .container, .workload, .port, .firewall]
-        let ran = Set(base.items(.unit).filter { $0.states.contains(.runs) }.map(\.id))
+        let ranBefore = Set(base.items(.unit).filter { $0.states.contains(.runs) }.map(\.id))
         let wereEnabled = Set(base.items.filter { $0.states.contains(.startsAtBoot) }.map(\.id))
         let endedUnits = changed.unitsThatEnded(since: base)
         for var item in changed.items where kinds.contains(item.kind) {
+            // A service that also fails to start when the healthy lab boots says nothing about the change.
             guard !churn.boot.late.contains(item.label) else { continue }
-            let isStopped = item.states == [.startsAtBoot] && !endedUnits.contains(item.id)
-            if isStopped, ran.contains(item.id), wereEnabled.contains(item.id) { item.states.append(.runs) }
+            let isStoppedByChange = item.states == [.startsAtBoot] && !endedUnits.contains(item.id)
+            if isStoppedByChange, ranBefore.contains(item.id), wereEnabled.contains(item.id) {
+                item.states.append(.runs)
+            }
             before.items.append(item)
         }
         after.items += booted.items.filter { kinds.contains($0.kind) }
     }
 
-    /// Returns the new tables and the tables with new columns, but not the tables that were renamed or moved.
+    /// Returns the new tables and the tables with new columns.
+    ///
+    /// A table that is only an old table under another name, or in another database, is left out.
     private func tablesWithNewColumns(in last: LabSurvey, since earlier: [String: Item]) -> [GrownTable] {
         let movedIDs = Set(moves.values.map(\.id))
         var grownTables: [GrownTable] = []
@@ -83,9 +91,9 @@ package struct KeptData: Sendable {
 
     /// Adds an item that is gone to ``before`` only, so that the comparison reports it as lost.
     private mutating func addMissing(_ old: Item, earlier: [String: Item]) {
-        // A sequence is dropped together with its column, so it is not a loss of its own.
+        // A database drops a sequence together with the column that uses it. Only the column is reported as lost.
         guard old.kind != .sequence else { return }
-        // The files of a server may disappear, because the server's data is read and compared directly.
+        // The files in which a database server stores its data may disappear. Its tables are compared instead.
         if old.isWhole, let serverID = old.server, earlier[serverID] != nil { return }
         before.items.append(old.onlyContent)
     }
@@ -114,16 +122,17 @@ package struct KeptData: Sendable {
 
     /// Returns the fields of a secret that the change may have lost.
     ///
-    /// A field of a Kubernetes Secret counts only if one of its generated words, such as a password, is gone.
-    /// A field of any other secret counts unless it was renamed.
+    /// For a Kubernetes Secret, these are the fields that had a generated word, such as a password, which is now in no
+    /// field of the Secret. For any other secret, they are all fields except those that were only renamed.
     private static func fieldsToCompare(ofSecret old: Item, with new: Item, origins: Origins)
         -> [String: String]
     {
+        // Only a Kubernetes Secret has `words`.
         if old.words != nil {
-            let lostWords = origins.generatedWords(of: old).filter { _, words in
+            let fieldsWithLostWords = origins.generatedWords(of: old).filter { _, words in
                 !words.isSubset(of: new.plainWords)
             }
-            return old.parts.filter { field, _ in lostWords[field] != nil }
+            return old.parts.filter { field, _ in fieldsWithLostWords[field] != nil }
         }
         let newFields = new.parts.filter { field, _ in old.parts[field] == nil }
         let digestsOfNewFields = Set(newFields.values)
@@ -137,20 +146,22 @@ package struct KeptData: Sendable {
     private mutating func addTable(_ first: Item, as last: Item, grownTables: [GrownTable]) {
         let table = AlteredTable(from: first, to: last, beside: grownTables)
         tables.append(table)
-        checkAttachment(of: first, as: last)
+        reportIfDetached(first, as: last)
         var old = first
         var new = table.new
+        // PostgreSQL empties an unlogged table after a crash. So the whole table is reported, and no row is compared.
         if new.about["unlogged"] != nil, old.about["unlogged"] == nil {
             report(.leftBehind("is unlogged now, so a crash empties it"), of: old)
             return
         }
-        // A table that has become partitioned shows no rows of its own.
+        // For a partitioned table, the survey counts the rows of each partition, and has no count for the table.
         let hasLostRowCount = (old.count ?? 0) > 0 && new.count == nil
         if table.isOnlyCounted || hasLostRowCount {
             findings.append(.init(item: old, doubt: .onlyCounted))
             new.rows = nil
         }
         old.emptyRows(thatFollow: commits, in: new)
+        // The comparison skips these columns. A moved column is no loss, and a dropped column is reported here.
         old.absentColumns = Set(table.dropped + table.moved.keys)
         for column in table.dropped {
             report(.lostColumn(column, values: old.values(of: column)?.values.count), of: old)
@@ -162,7 +173,7 @@ package struct KeptData: Sendable {
     /// Reports a partition that was detached from its table.
     ///
     /// A detached partition keeps its rows, but the app no longer finds them.
-    private mutating func checkAttachment(of old: Item, as new: Item) {
+    private mutating func reportIfDetached(_ old: Item, as new: Item) {
         guard let parentName = old.partitionOf?.last else { return }
         var parent = old
         parent.name = parentName

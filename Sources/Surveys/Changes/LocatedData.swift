@@ -7,7 +7,7 @@ struct LocatedData {
     /// The data in a ``DesertedPlace`` is left out, because its service can no longer reach it.
     private var later: [String: Item]
     private(set) var moves: Moves
-    /// One finding for each deserted place that has lost at least half of its data.
+    /// One finding for each ``DesertedPlace`` of which at most half of the data was found in a new place.
     private(set) var findings: [SurveyComparison.ItemFinding] = []
     /// The ids of the items that ``findings`` already covers, so that they are not reported twice.
     private(set) var reportedIDs: Set<String> = []
@@ -22,9 +22,10 @@ struct LocatedData {
         let missing = data.contents.filter { reachable[$0.id] == nil && !churn.isPassing($0) }
         let newItems = last.items.filter { !oldIDs.contains($0.id) && $0.looksLike == nil }
         moves = Moves(of: missing, among: newItems)
+        // A parent such as a database has not moved if it still exists, even if some of its tables have moved.
         moves.remove { oldID in reachable[oldID] != nil }
 
-        for place in deserted { judge(place, contents: data.contents(of: place.files)) }
+        for place in deserted { reportIfMostlyLost(place, contents: data.contents(of: place.files)) }
         moves.remove(where: reportedIDs.contains)
     }
 
@@ -32,39 +33,44 @@ struct LocatedData {
     ///
     /// An item that was renamed or moved gets its old name back, so that the two versions can be compared.
     func laterVersion(of old: LabSurvey.Item) -> LabSurvey.Item? {
-        later[old.id] ?? moves.found[old.id]?.named(like: old)
+        later[old.id] ?? moves.newItemsByOldID[old.id]?.named(like: old)
     }
 
-    /// Reports a deserted place as one finding, unless most of its data was found again.
+    /// Reports a volume or a folder that is no longer used as one loss, unless most of its data has moved elsewhere.
     ///
-    /// If most data was found, the comparison later names each lost item, and does not name the place.
-    private mutating func judge(_ place: DesertedPlace, contents: [Item]) {
+    /// If most data has moved, the place itself is not reported. The comparison of the surveys then reports each item
+    /// that did not arrive.
+    private mutating func reportIfMostlyLost(_ place: DesertedPlace, contents: [Item]) {
         let missingRoots = place.files.map(\.root).filter { later[$0.id] == nil }
         guard isMostlyKept(contents) else {
             findings.append(.init(item: place.item, changes: [place.change]))
             reportedIDs.formUnion((contents + missingRoots).map(\.id))
             return
         }
-        for root in missingRoots where moves.found[root.id] == nil && !root.hasOwnContent {
+        // The data has moved, so its old volume or folder may be gone. Treat it as present, so that it is no loss.
+        for root in missingRoots where moves.newItemsByOldID[root.id] == nil && !root.hasOwnContent {
             later[root.id] = root
         }
     }
 
-    /// Whether more than half of the rows, keys and files in these items still exist.
+    /// Whether more than half of the rows, keys and files in these items were found in a new place.
+    ///
+    /// An item of a database server also counts if that server can still be read.
     private func isMostlyKept(_ contents: [Item]) -> Bool {
-        var kept = 0
-        var total = 0
+        var keptCount = 0
+        var totalCount = 0
         for item in contents where ![.database, .sequence].contains(item.kind) {
             let size = item.count ?? 1
-            total += size
-            if moves.found[item.id] != nil || hasReadableServer(item) { kept += size }
+            totalCount += size
+            if moves.newItemsByOldID[item.id] != nil || hasReadableServer(item) { keptCount += size }
         }
-        return 2 * kept > total
+        return 2 * keptCount > totalCount
     }
 
     /// Whether the item belongs to a server that still exists, and that the later survey has read in full.
     private func hasReadableServer(_ item: Item) -> Bool {
-        guard let serverID = item.server, let server = later[serverID] ?? moves.found[serverID] else {
+        guard let serverID = item.server, let server = later[serverID] ?? moves.newItemsByOldID[serverID]
+        else {
             return false
         }
         return server.doubt == nil

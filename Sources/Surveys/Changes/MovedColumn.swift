@@ -2,31 +2,33 @@
 ///
 /// The column counts as moved only if a join of the two tables gives each row its old value again.
 struct MovedColumn {
-    /// One way to join the two tables.
+    /// The columns by which a row of one table is matched with a row of another table, as in an SQL `JOIN`.
     private struct Join {
         /// The join columns in the table that has lost the column.
-        let own: Cells
+        let sourceKey: Cells
         /// The join columns in the other table.
-        let foreign: Cells
+        let targetKey: Cells
     }
 
-    /// The column's own table before the change.
+    /// The table that has lost the column, as it was before the change.
     private let old: LabSurvey.Item
-    /// The column's own table after the change.
+    /// The table that has lost the column, as it is after the change.
     private let new: LabSurvey.Item
     private let column: String
-    /// The checksum of each old value, by the number that its row has after the change.
+    /// The checksum of each non-empty value of the dropped column, by the number of its row in ``new``.
     private var valuesByRow: [Int: UInt32] = [:]
 
-    /// Returns nil if the cells are not known, or if the column has fewer than three different values.
+    /// Collects the values of the dropped column, and finds the row of each value in the table after the change.
     ///
-    /// Any column may contain so few values by chance.
+    /// Returns nil if the survey has not recorded the cells. It also returns nil if the column has fewer than three
+    /// different values, because an unrelated column could contain one or two values by chance.
     init?(_ column: String, from old: LabSurvey.Item, to new: LabSurvey.Item) {
         let keptColumns = (old.columns ?? []).filter { new.columns?.contains($0) == true }
-        // A change may fill empty cells, so a column with empty cells does not help to find a row again.
-        let fullColumns = keptColumns.filter { old.values(of: $0)?.values.count == old.count }
-        guard let cells = Cells([column], of: old), let oldKeys = Cells(fullColumns, of: old),
-            let newKeys = Cells(fullColumns, of: new)
+        // An old row is recognized in the new table by the cells that it has kept. A change may fill empty cells, so only
+        // the columns without empty cells are used for that.
+        let alwaysFilledColumns = keptColumns.filter { old.values(of: $0)?.values.count == old.count }
+        guard let cells = Cells([column], of: old), let oldKeys = Cells(alwaysFilledColumns, of: old),
+            let newKeys = Cells(alwaysFilledColumns, of: new)
         else { return nil }
         self.old = old
         self.new = new
@@ -40,10 +42,11 @@ struct MovedColumn {
 
     /// Whether one of the given new columns of another table now contains the dropped column's values.
     func isAmong(_ columns: [String], of other: LabSurvey.Item) -> Bool {
-        // A table with all the old columns is only a spare copy of the old table.
+        // If the other table has all columns of the old table, it is a spare copy, and the app does not use it.
         let isSpareCopy = old.columns(missingFrom: other).isEmpty
         guard !isSpareCopy else { return false }
-        // The first column is usually a new id. It contains all small numbers, so it could match by chance.
+        // The first column of a table is usually an id with the values 1, 2, 3 and so on. It could contain the old values
+        // by chance. So it is tried only if it has the name of the dropped column.
         let candidates = columns.filter { $0 != other.columns?.first || $0 == column }
         for name in candidates {
             guard let candidate = Cells([name], of: other), hasAllValues(candidate) else { continue }
@@ -58,23 +61,26 @@ struct MovedColumn {
         Set(valuesByRow.values).isSubset(of: candidate.rows.map { candidate[$0] })
     }
 
-    /// Returns the ways to join the tables: on any one column of each, or on all columns with the same names.
+    /// Returns the joins to try between the table that has lost the column and the other table.
+    ///
+    /// Each side of a join is either a single column, or all columns whose names occur in both tables.
     private func joins(with other: LabSurvey.Item) -> [Join] {
         let sharedColumns = (new.columns ?? []).filter { other.columns?.contains($0) == true }
         func possibleKeys(of table: LabSurvey.Item) -> [Cells] {
             let singleColumns = (table.columns ?? []).map { [$0] }
             return (singleColumns + [sharedColumns]).compactMap { Cells($0, of: table) }
         }
-        let foreignKeys = possibleKeys(of: other)
-        return possibleKeys(of: new).flatMap { own in
-            foreignKeys.map { foreign in Join(own: own, foreign: foreign) }
+        let targetKeys = possibleKeys(of: other)
+        return possibleKeys(of: new).flatMap { sourceKey in
+            targetKeys.map { targetKey in Join(sourceKey: sourceKey, targetKey: targetKey) }
         }
     }
 
-    /// Whether the join leads from each row to a row of the other table that has the old value.
+    /// Whether the join matches each row with a row of the other table that has the row's old value in `candidate`.
     private func findsEachValue(in candidate: Cells, through join: Join) -> Bool {
-        guard join.own.isKey || join.foreign.isKey else { return false }
-        let keysWithValues = Set(candidate.rows.map { row in [join.foreign[row], candidate[row]] })
-        return valuesByRow.allSatisfy { row, value in keysWithValues.contains([join.own[row], value]) }
+        // If the join columns repeat their values in both tables, rows could match by chance.
+        guard join.sourceKey.isKey || join.targetKey.isKey else { return false }
+        let keysWithValues = Set(candidate.rows.map { row in [join.targetKey[row], candidate[row]] })
+        return valuesByRow.allSatisfy { row, value in keysWithValues.contains([join.sourceKey[row], value]) }
     }
 }

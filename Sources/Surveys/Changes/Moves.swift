@@ -3,7 +3,7 @@ struct Moves {
     private typealias Item = LabSurvey.Item
 
     /// The new version of each renamed or moved item, by the item's old id.
-    private(set) var found: [String: LabSurvey.Item] = [:]
+    private(set) var newItemsByOldID: [String: LabSurvey.Item] = [:]
 
     /// - Parameters:
     ///   - missing: The items of data that are no longer in their old place.
@@ -16,12 +16,13 @@ struct Moves {
 
     /// Forgets the moves of some items, which are chosen by their old ids.
     mutating func remove(where isWrong: (_ oldID: String) -> Bool) {
-        found = found.filter { !isWrong($0.key) }
+        newItemsByOldID = newItemsByOldID.filter { !isWrong($0.key) }
     }
 
-    /// Pairs missing files with new files, and tries the most reliable sign first.
+    /// Pairs missing files with new files: first by their path, then by content and file name, and then by content alone.
     private mutating func findFiles(_ missing: [Item], among new: [Item]) {
-        // A file keeps its path but gets another id when a container begins to mount its folder.
+        // A file's id includes its parent, which changes when a container begins to mount the file's folder. The file
+        // then looks missing, although its path is the same.
         pairFiles(missing, with: new) { file in file.name.hasPrefix("/") ? [file.label] : nil }
         pairFiles(missing, with: new) { file in [file.facts["content"], file.facts["size"], file.lastName] }
         pairFiles(missing, with: new) { file in
@@ -34,11 +35,11 @@ struct Moves {
     ///
     /// A file whose key is nil is not paired.
     private mutating func pairFiles(_ missing: [Item], with new: [Item], by key: (Item) -> [String?]?) {
-        let usedIDs = Set(found.values.map(\.id))
+        let usedIDs = Set(newItemsByOldID.values.map(\.id))
         var unusedByKey = Dictionary(grouping: new.filter { !usedIDs.contains($0.id) }, by: key)
         unusedByKey[nil] = nil
-        for old in missing where found[old.id] == nil {
-            found[old.id] = unusedByKey[key(old)]?.popLast()
+        for old in missing where newItemsByOldID[old.id] == nil {
+            newItemsByOldID[old.id] = unusedByKey[key(old)]?.popLast()
         }
     }
 
@@ -49,29 +50,32 @@ struct Moves {
             let kind = old.kindForPairing
             let scores = unusedByKind[kind, default: []].map { Self.score(of: $0, asNewVersionOf: old) }
             guard let best = scores.max(), best > 0, let index = scores.firstIndex(of: best) else { continue }
-            found[old.id] = unusedByKind[kind]?.remove(at: index)
+            newItemsByOldID[old.id] = unusedByKind[kind]?.remove(at: index)
         }
     }
 
-    /// Assumes that a database, a server or a folder has moved together with the largest moved item in it.
+    /// Records the moves of databases, servers and folders, from the moves of the items in them.
+    ///
+    /// For example, a database has moved to the database that now contains its largest moved table.
     private mutating func findParents(of missing: [Item], among new: [Item]) {
-        let newItemsByID = LabSurvey(items: new).itemsByID
+        let addedItemsByID = LabSurvey(items: new).itemsByID
         let largestFirst = missing.sorted { ($0.count ?? 1) > ($1.count ?? 1) }
         for old in largestFirst {
-            guard let moved = found[old.id] else { continue }
-            recordMove(from: old.parentID, to: moved.parentID, among: newItemsByID)
-            recordMove(from: old.server, to: moved.server, among: newItemsByID)
+            guard let moved = newItemsByOldID[old.id] else { continue }
+            recordMove(from: old.parentID, to: moved.parentID, among: addedItemsByID)
+            recordMove(from: old.server, to: moved.server, among: addedItemsByID)
         }
     }
 
     private mutating func recordMove(from oldID: String?, to newID: String?, among newItems: [String: Item]) {
-        guard let oldID, let newID, found[oldID] == nil else { return }
-        found[oldID] = newItems[newID]
+        guard let oldID, let newID, newItemsByOldID[oldID] == nil else { return }
+        newItemsByOldID[oldID] = newItems[newID]
     }
 
-    /// Rates how likely it is that the candidate is the old item, where 0 means that it is not.
+    /// Rates how likely it is that `candidate` is the item `old` after a move.
     ///
-    /// The candidate needs more than half of the old content. The same name and the same database each add a point.
+    /// The score is 0 unless the candidate has more than half of the old content. Otherwise it is that share, plus 1 if
+    /// the name is the same, plus 1 if the database's name is the same.
     private static func score(of candidate: Item, asNewVersionOf old: Item) -> Double {
         let share = Self.share(of: old, in: candidate)
         guard share > 0.5 else { return 0 }
@@ -83,27 +87,30 @@ struct Moves {
 
     /// Returns the share of the old item's content that the new item has, from 0 to 1.
     private static func share(of old: Item, in new: Item) -> Double {
-        // Inside one database, a renamed table keeps the ids of its columns.
+        // The server gives each column an id, which stays when the table is renamed within its database.
         if old.parentID == new.parentID, let columnIDs = old.columnIDs {
             if new.columnIDs?.contains(where: columnIDs.contains) == true { return 1 }
+            // The ids differ, and an empty table has no rows that could show a copy.
             if old.count == 0 { return 0 }
         }
+        // An item without a count, such as a secret, is compared as a whole.
         guard let oldCount = old.count else { return hasSameContent(old, new) ? 1 : 0 }
         guard oldCount > 0, let oldRows = old.rows, let newRows = new.rows else {
-            // No rows can be compared, so the name, the columns and the count decide.
+            // The old item is empty, or its rows were only counted. So its name, its columns and its count decide.
             let hasSameColumns = old.columns != nil && old.columns == new.columns
             let isAlike = old.name == new.name || hasSameColumns
             let isLargeEnough = (new.count ?? 0) >= oldCount
             return isAlike && isLargeEnough ? 1 : 0
         }
         var keptCount = oldRows.shared(with: newRows).values.count
+        // A row gets another checksum when a column is added or dropped. So try again without such columns.
         if keptCount < oldCount, let count = countRowsEqualInCommonColumns(old, new) { keptCount = count }
         return Double(keptCount) / Double(max(1, oldRows.values.count))
     }
 
-    /// Counts the old rows that the new table has too, comparing only the columns that both tables have.
+    /// Counts the old rows that are also in the new table, if only the columns of both tables are compared.
     ///
-    /// Returns nil if the cells are not known, or if at most half of the old columns remain.
+    /// Returns nil if the survey has not recorded the cells, or if the new table lacks at least half of the old columns.
     private static func countRowsEqualInCommonColumns(_ old: Item, _ new: Item) -> Int? {
         let oldColumns = old.columns ?? []
         let commonColumns = oldColumns.filter { new.columns?.contains($0) == true }
@@ -117,6 +124,7 @@ struct Moves {
 
     private static func hasSameContent(_ old: Item, _ new: Item) -> Bool {
         if old.isWhole { return old.about["digest"] != nil && old.about["digest"] == new.about["digest"] }
+        // Only a Kubernetes Secret has `words`.
         if old.words != nil { return old.plainWords.isSubset(of: new.plainWords) }
         let digests = Set(old.onlyContent.parts.values)
         return !digests.isEmpty && digests.isSubset(of: new.parts.values)
@@ -126,13 +134,15 @@ struct Moves {
 extension LabSurvey.Item {
     fileprivate var isPlainFile: Bool { kind == .file && !isWhole }
 
-    /// The item's kind, where a volume counts as a folder, because data may move between the two.
+    /// The item's kind, except that a volume counts as a folder.
+    ///
+    /// Only items of the same kind are paired, and data may move from a folder to a volume or back.
     fileprivate var kindForPairing: LabSurvey.Kind { kind == .volume ? .folder : kind }
 
     /// The part of the name after the last slash.
     fileprivate var lastName: String { String(name.split(separator: "/").last ?? "") }
 
-    /// The name of the item's database, without the container or the pod.
+    /// The name of the item's database, such as `shop` if `within` is `database shop in container db`.
     fileprivate var databaseName: Substring? { within.split(separator: " ").dropFirst().first }
 
     /// The digests of the words in all fields of a Kubernetes Secret.

@@ -1,38 +1,40 @@
 /// Records where the files and the Secrets of a lab came from, in order to tell settings from data.
 package struct Origins: Codable, Sendable {
-    /// The paths that tasks had installed before the change.
+    /// The paths that Ansible tasks had installed before the change.
     package var installed: Set<String> = []
-    /// The paths that the change's tasks have installed, and that are not in ``installed``.
+    /// The paths that Ansible tasks have installed during the change, and that are not in ``installed``.
     package var newlyInstalled: Set<String> = []
-    /// The digests of the lab's files and secret words that also occur in the base's repositories.
+    /// The digests of the file contents and Secret words that are both in the lab and in a repository before the change.
     ///
-    /// They are a subset of ``LabSurvey/contentDigests`` and ``LabSurvey/wordDigests``.
+    /// Such content is not data, because it can be deployed again. The digests are a subset of
+    /// ``LabSurvey/contentDigests`` and ``LabSurvey/wordDigests``.
     package var inRepository: Set<String> = []
-    /// The top folders that contain the programs of a built-in base, and none of the user's data.
+    /// The folders of the built-in cluster's own programs, such as `/opt/gitops`, which contain none of the user's data.
     package var ofTheBase: [String] = []
-    /// The files that the base's backup jobs have written, by their machines.
+    /// The files that the backup jobs wrote before the change, by their machines.
     package var backups: [String: Set<String>] = [:]
-    /// The data that is named in the faults of the project's drills.
+    /// The paths, databases, claims and machines that the faults of the project's drills name.
     package var drilled = Targets()
-    /// The ids of the files that their service creates again when it starts, as a ``RemakeTrial`` has shown.
+    /// The ids of the files that a service creates again at its start if they are missing (see ``RemakeTrial``).
     package var remadeFiles: Set<String>?
 
     package init() {}
 
-    /// The origins for a survey after the change, where the files that the change installed are settings too.
+    /// A copy in which ``installed`` also has the paths that the change has installed, so that they count as settings.
     package var afterTheChange: Origins {
         var later = self
         later.installed.formUnion(newlyInstalled)
         return later
     }
 
-    /// Whether a file is a setting, which means that the base's repository or a program can create it again.
+    /// Whether a file is a setting, which means that a repository or a program can create it again.
     ///
-    /// A change cannot turn data into a setting by writing to it.
+    /// The paths in ``newlyInstalled`` are not considered. So a data file stays data if the change overwrites it.
     func isSetting(_ file: LabFile) -> Bool {
-        // A checkout is recognized by its HEAD file, which every clone writes.
+        // A Git repository is a setting if a task has cloned it. Every clone writes the file HEAD.
         guard file.item.kind != .repository else { return installed.contains("\(file.path)/HEAD") }
         guard file.item.kind == .file, !file.item.isWhole else { return false }
+        // `isCopy` means that an installed program has a file with the same content.
         if file.item.isCopy == true || remadeFiles?.contains(file.item.id) == true { return true }
         if installed.contains(file.path) { return true }
         guard let digest = file.item.facts["content"] else { return false }

@@ -16,10 +16,10 @@ extension LabSurvey {
 }
 
 extension LabSurvey.Item {
-    /// Empties each row of this table in which the later table has replaced one of the commits by another.
+    /// Empties the rows of this table that a Git server has updated after a push, so that they are not reported.
     ///
-    /// A change may fill an empty cell, so any new value in such a row is then allowed. The first cell
-    /// identifies the row, and is kept.
+    /// Such a row has one of `commits` in a cell, and another of `commits` in the same cell of the `later` table. A
+    /// comparison allows any new value in a cell that was empty. The first cell is kept, because it identifies the row.
     mutating func emptyRows(thatFollow commits: Set<UInt32>, in later: Self) {
         guard !commits.isEmpty, columns == later.columns, let width = columns?.count, width > 1 else {
             return

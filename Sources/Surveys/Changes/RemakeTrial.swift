@@ -1,10 +1,11 @@
-/// A test of whether a service creates some of its files again, in which case they do not count as data.
+/// A test of whether a service creates some of its files again when they are missing.
 ///
-/// The service is stopped in the base's lab, the files are deleted, and the service is started again.
+/// Such files do not count as data. The test uses the lab as it was before the change. It stops the service, deletes the
+/// files, and starts the service again.
 package struct RemakeTrial: Encodable, Sendable {
-    /// The most changed files that are tested.
+    /// If a change has overwritten or deleted more files than this, no trial is made.
     ///
-    /// A change that touches more files has done more than replace a program's own state.
+    /// So many files are unlikely to be only the files that a program creates for itself.
     private static let mostFiles = 200
 
     package let machine: String
@@ -15,9 +16,10 @@ package struct RemakeTrial: Encodable, Sendable {
 
     /// Returns one trial for each service whose files a change has overwritten or deleted.
     package static func all(for differences: [SurveyComparison.ItemFinding], in base: LabSurvey) -> [Self] {
-        let changed = Set(differences.map(\.item.id))
+        let changedIDs = Set(differences.map(\.item.id))
         let files = LabFile.all(in: base).filter { file in
-            changed.contains(file.item.id) && file.item.facts["content"] != nil && file.item.worth != .key
+            // A private key always counts as data, because a key that is created again is another key.
+            changedIDs.contains(file.item.id) && file.item.facts["content"] != nil && file.item.worth != .key
         }
         guard files.count <= mostFiles else { return [] }
         let filesByServices = Dictionary(grouping: files, by: \.services)
@@ -27,7 +29,7 @@ package struct RemakeTrial: Encodable, Sendable {
         return trials.sorted { $0.sortedIDs.lexicographicallyPrecedes($1.sortedIDs) }
     }
 
-    /// Returns nil if the services have no unit and no container that could be restarted.
+    /// Returns a trial for the files, or nil if their services have no unit and no container that could be restarted.
     private static func trial(of files: [LabFile], ownedBy services: Set<String>, in base: LabSurvey) -> Self?
     {
         let units = base.items(.unit).filter { services.contains($0.service) }

@@ -1,12 +1,14 @@
-/// The data that a restore has brought into a lab before a change.
+/// The data that was restored from a backup into the lab before a change was applied.
 ///
-/// The quiet runs used the lab's own data. So they do not show which of the restored data changes by itself.
+/// A comparison normally ignores what also changes in a quiet run. But the quiet runs had only the lab's own data, so
+/// they say nothing about the restored data.
 package struct RestoredData: Codable, Sendable {
     /// The ids of the items in which most rows came from the restore.
     let ids: Set<String>
-    /// The names of the items that the restore has added, by ``LabSurvey/Item/family``.
+    /// The names of the items that the restore has added, grouped by ``LabSurvey/Item/family``.
     ///
-    /// A family with only a few new items is left out.
+    /// A family is a group of neighbours, such as the files of one folder. It is left out if it has gained at most
+    /// ``MaskLimit/few`` items.
     let names: [String: Set<String>]
 
     package init(from built: LabSurvey, to restored: LabSurvey) {

@@ -14,7 +14,7 @@ package struct SavedData: Codable, Sendable {
         package var longestPause: Double?
         /// The reason why ``longestPause`` is not known.
         package var unreadSchedule: String?
-        /// The labels of the parts whose folders the job has searched.
+        /// The labels of the volumes and data folders in which the job has listed a folder.
         package var visitedParts: [String]?
         /// The end of the job's output, if the job has failed.
         package var failure: String?
@@ -37,25 +37,27 @@ package struct SavedData: Codable, Sendable {
         package let label: String
         /// The ids of the jobs that save this part, and of the jobs that copy those backups elsewhere.
         package var jobs: [String] = []
-        /// The ids of the files that a job has saved, or the part's own id for a database or a server.
+        /// The ids of the files of this part that a job has saved.
         ///
-        /// For a large folder, this is only a sample.
+        /// For a large folder, this is only a sample. A database or a server is saved as a whole, so the set then has
+        /// only the id of that database or server.
         package var saved: Set<String> = []
-        /// The ids of the items that no job has saved, in the same form as ``saved``.
+        /// The ids of the files that no job has saved, or the id of the database or the server if no job has saved it.
         package var unsaved: Set<String> = []
-        /// Whether it is possible to observe that a job saves this part.
+        /// Whether the lab can see if a job saves this database, volume or folder.
         ///
-        /// That is not always possible, because a server may send its data without reading a file.
+        /// The lab watches which files are read. But a database server may send its data from memory, and read no file.
         package var isWatched = true
-        /// The job that probably saves this part, if no job was seen to save it.
+        /// The id of the job that probably saves this part, if no job was seen to save it.
         ///
-        /// This job has read most files of the part's server, as an incremental backup does.
+        /// It is the job that has read more files of the part's database server than any other job. An incremental backup
+        /// is found in this way, because it reads only some of the files.
         package var likelyJob: String?
         /// The ids of the ``jobs`` that read the data itself, and not just a backup of it.
         package var savers: [String]?
         /// The longest time in which none of the ``savers`` starts, in seconds.
         package var longestPause: Double?
-        /// Whether a job sends a copy of this part away from the part's machine.
+        /// Whether a job sends a backup of this data away from the machine that has the data.
         package var isElsewhere = false
 
         package init(label: String) { self.label = label }

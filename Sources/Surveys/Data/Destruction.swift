@@ -1,24 +1,28 @@
-/// The data that the fault of a case has destroyed, and the other data of the same services that no drill destroys.
+/// The data that the fault of one case has destroyed.
+///
+/// It also lists the data that belongs to the same services, but that no drill destroys.
 package struct Destruction: Sendable {
-    /// The files of one part of the data that no fault destroys.
+    /// The files of one database, volume or data folder that the fault of no case destroys.
     private struct SparedFiles {
         let part: LabData.Part
         let files: [LabFile]
     }
 
-    /// The labels of the parts of the data that were destroyed completely.
+    /// The labels of the databases, volumes and data folders that were destroyed completely.
     package private(set) var whole: [String] = []
-    /// The labels of the parts that have lost only some files, or that the case allows to differ.
+    /// The labels of the databases, volumes and data folders that have lost only some files, or that `mayDiffer` names.
     package private(set) var partial: [String] = []
-    /// For each service that has lost data, the places of its other data, which no fault destroys.
+    /// For each service that has lost data in this case, the labels or paths of its data that no case destroys.
     package private(set) var neverDestroyed: [String: [String]] = [:]
 
     /// Finds the data that one case has destroyed.
     ///
     /// - Parameters:
-    ///   - own: The data that the case's fault names. Only these names show which database of a server was emptied.
+    ///   - own: The data that this case's fault names. The databases of one server share their files, so only these
+    ///     names show which database was destroyed.
     ///   - others: The data that the faults of all other cases name.
-    ///   - comparison: The case's result. Declared data is not known to be restored, so it counts only as ``partial``.
+    ///   - comparison: The comparison of the case's two surveys. If `mayDiffer` allows data to differ, the case does
+    ///     not show that this data is restored. So such data counts only as ``partial``.
     package init(
         in before: LabSurvey, history: CaseHistory, own: Targets, others: Targets,
         comparison: SurveyComparison
@@ -26,16 +30,17 @@ package struct Destruction: Sendable {
         let destroyedIDs = comparison.destroyed
         guard !destroyedIDs.isEmpty || !own.databases.isEmpty else { return }
         let data = LabData(in: before, newBackups: Self.backupFiles(in: history))
-        let declaredIDs = Self.declaredIDs(in: comparison)
+        let allowedIDs = Self.idsAllowedToDiffer(in: comparison)
 
         var affectedServices: Set<String> = []
         for part in data.parts {
-            let isNamed = own.names(part)
-            let lostFiles = isNamed ? part.files : part.files.filter { destroyedIDs.contains($0.item.id) }
-            guard isNamed || !lostFiles.isEmpty else { continue }
+            let isNamedByFault = own.names(part)
+            let lostFiles =
+                isNamedByFault ? part.files : part.files.filter { destroyedIDs.contains($0.item.id) }
+            guard isNamedByFault || !lostFiles.isEmpty else { continue }
             affectedServices.formUnion(lostFiles.flatMap(\.services))
-            let isDeclared = !declaredIDs.isDisjoint(with: [part.label] + part.files.map(\.item.id))
-            if lostFiles.count == part.files.count, !isDeclared {
+            let isAllowedToDiffer = !allowedIDs.isDisjoint(with: [part.label] + part.files.map(\.item.id))
+            if lostFiles.count == part.files.count, !isAllowedToDiffer {
                 whole.append(part.label)
             } else {
                 partial.append(part.label)
@@ -50,7 +55,9 @@ package struct Destruction: Sendable {
         }
     }
 
-    /// Returns the paths of the files outside the data folders just after the backup, by their machines.
+    /// Returns the paths of the backup files, by their machines.
+    ///
+    /// A file counts as a backup if the survey after the backup lists it outside the data folders.
     private static func backupFiles(in history: CaseHistory) -> [String: Set<String>] {
         var paths: [String: Set<String>] = [:]
         for file in history.afterBackup.items(.file) where file.isExtra {
@@ -59,8 +66,8 @@ package struct Destruction: Sendable {
         return paths
     }
 
-    /// Returns the ids of the declared items, and of the parents and servers that contain them.
-    private static func declaredIDs(in comparison: SurveyComparison) -> Set<String> {
+    /// Returns the ids of the items that differ as `mayDiffer` allows, and the ids of their parents and servers.
+    private static func idsAllowedToDiffer(in comparison: SurveyComparison) -> Set<String> {
         var ids: Set<String> = []
         for item in comparison.declared.map(\.item) {
             ids.insert(item.id)
@@ -82,7 +89,9 @@ package struct Destruction: Sendable {
         return spared
     }
 
-    /// Names the spared files of one service, by the part's label if they are the whole part, and otherwise by paths.
+    /// Returns names for the files in `spared` that belong to one service.
+    ///
+    /// If these are all files of a database, a volume or a data folder, the result is its label. Otherwise it is paths.
     private static func places(of service: String, among spared: SparedFiles, in data: LabData) -> [String] {
         let files = spared.files.filter { $0.services.contains(service) }
         guard !files.isEmpty else { return [] }

@@ -1,6 +1,6 @@
 /// All data of a lab: each database, volume and data folder, with the services that it belongs to.
 package struct LabData: Sendable {
-    /// One database, volume or data folder, which is one row in the table of all data.
+    /// One database, volume or data folder of the lab.
     package struct Part: Sendable {
         /// The name of the part, such as `app: /srv/uploads` or `app: database shop`.
         package let label: String
@@ -9,12 +9,14 @@ package struct LabData: Sendable {
         package var server: LabSurvey.Item?
         /// The name of the database in ``server``.
         package var database: String?
-        /// Whether the part is a program's folder, for example in /opt, that no service was seen to use.
+        /// Whether this looks like the folder of an unused program.
+        ///
+        /// It is in `/opt`, `/var/lib` or `/var/spool`, root owns all its files, and no service was seen to use them.
         package var isUnused = false
 
-        /// Whether the part is one of the given top folders.
+        /// Whether this part is one of the given folders.
         ///
-        /// A server without databases also counts if all its files are in these folders.
+        /// A server without named databases, such as Redis, counts if all its files are inside these folders.
         package func isAmong(_ folders: [String]) -> Bool {
             if folders.contains(where: { label.hasSuffix(": \($0)") }) { return true }
             guard server != nil, database == nil else { return false }
@@ -58,7 +60,9 @@ package struct LabData: Sendable {
         emptyDatabases = Set(databases.map(\.label)).subtracting(parts.map(\.label)).sorted()
     }
 
-    /// Returns the files that are data, without backups and without the single files inside a server's folder.
+    /// Returns the files that are data, without backups.
+    ///
+    /// The data folder of a database server is returned as one entry, so the files inside it are left out.
     private static func dataFiles(among all: [LabFile], backups: [String: Set<String>]) -> [LabFile] {
         let serverFolders = all.filter { file in file.isFolder && file.server != nil }
         return all.filter { file in
@@ -80,14 +84,17 @@ package struct LabData: Sendable {
         }
         // The survey lists the large objects of every database as a table, even if the database is empty.
         let tables = survey.items(.table).filter { $0.name != "of large objects" }
-        let idsWithTables = Set(tables.map(\.parentID))
-        let usedDatabases = databases.filter { idsWithTables.contains($0.id) }
+        let databaseIDsWithTables = Set(tables.map(\.parentID))
+        let usedDatabases = databases.filter { databaseIDsWithTables.contains($0.id) }
         return usedDatabases.map { database in
             Part(label: database.label, files: files, server: server, database: database.about["database"])
         }
     }
 
-    /// Returns one part for each SQLite database, and one for each volume or top folder with other files.
+    /// Groups the files that belong to no database server into parts.
+    ///
+    /// Each SQLite database is one part. All other files are grouped by their ``LabFile/root``, which is a volume or a
+    /// folder such as `/srv/album`.
     private static func parts(withoutServer files: [LabFile]) -> [Part] {
         var parts: [Part] = []
         for database in files where database.item.kind == .database {
@@ -107,18 +114,20 @@ package struct LabData: Sendable {
         } else {
             name = root.kind == .volume ? "volume \(root.name)" : root.name
         }
-        let hasNoUser = files.allSatisfy { file in
+        let isUsedByNobody = files.allSatisfy { file in
             file.services.isEmpty && file.item.facts["owner"] == "root:root"
         }
         let isAmongPrograms =
             root.isExtra && ["/opt", "/var/lib", "/var/spool"].contains(where: root.path.isAt)
-        return Part(label: "\(root.place): \(name)", files: files, isUnused: hasNoUser && isAmongPrograms)
+        return Part(
+            label: "\(root.place): \(name)", files: files, isUnused: isUsedByNobody && isAmongPrograms)
     }
 
     /// Guesses the folders that contain the backups, from the files that backup jobs have created.
     ///
-    /// For each new file, it takes the highest folder that is below a top folder and contains no file in use. If there
-    /// is no such folder, it takes the file itself.
+    /// From each new file, the search goes up one folder at a time. It stops below a folder that is a ``LabFile/root``,
+    /// or that contains a database or a file that is open for writing. For example, `/srv/app/dumps/may/1.sql` gives
+    /// `/srv/app/dumps` if `/srv/app` is a root. If the search cannot go up at all, it gives the file itself.
     private static func backupPlaces(
         of newFiles: [String: Set<String>], among all: [LabFile]
     ) -> [String: Set<String>] {
@@ -159,30 +168,33 @@ package struct LabData: Sendable {
         return result
     }
 
-    /// Returns the folders of a machine that contain no content and no backup besides the chosen files, by their paths.
+    /// Returns the folders of a machine in which only the chosen files have content, by their paths.
+    ///
+    /// A folder that contains a backup is left out.
     private func folders(on machine: String, containingOnly chosenIDs: Set<String>) -> [String: LabFile] {
         let files = everything.filter { $0.machine == machine }
         let otherFiles = files.filter { file in
             (file.hasContent || file.item.looksLike == .backup) && !chosenIDs.contains(file.item.id)
         }
-        var pathsInUse: Set<String> = []
+        var pathsWithOtherContent: Set<String> = []
         for path in otherFiles.map(\.path) + backups[machine, default: []] {
-            pathsInUse.insert(path)
-            pathsInUse.formUnion(path.foldersAbove)
+            pathsWithOtherContent.insert(path)
+            pathsWithOtherContent.formUnion(path.foldersAbove)
         }
 
         var folders: [String: LabFile] = [:]
-        for folder in files where folder.isFolder && !pathsInUse.contains(folder.path) {
-            // A top folder may also contain files of packages, which the survey does not list.
+        for folder in files where folder.isFolder && !pathsWithOtherContent.contains(folder.path) {
+            // A root such as /etc/nginx may also contain files of Debian packages, which the survey does not list.
             let mayContainPackages = folder.item == folder.root && folder.root.isExtra
             if !mayContainPackages { folders[folder.path] = folder }
         }
         return folders
     }
 
-    /// Returns the name of a part in the table of all data.
+    /// Returns the name under which a report lists a database, a volume or a data folder.
     ///
-    /// If the part shares its top folder with other parts, the name is the part's own subfolder where possible.
+    /// That is normally the part's label. But a folder such as `/srv/app` may also contain another part, such as the
+    /// files of a database server. If one path then covers just this part, such as `/srv/app/uploads`, that path is used.
     package func title(of part: Part) -> String {
         guard !neighbours(of: part).isEmpty else { return part.label }
         let ownPaths = paths(around: part.files)
@@ -190,30 +202,33 @@ package struct LabData: Sendable {
         return "\(ownPaths[0].machine): \(ownPaths[0].path)"
     }
 
-    /// Whether a part is an unused data folder next to the data folder of a server.
+    /// Whether a part is an unused data folder next to the data folder of a database server.
     ///
-    /// The first start of a package can leave such a folder. No process has a file in it open.
+    /// A package may create such a folder at its first start, before the server is set to use another one. The folder
+    /// counts as unused if no process has a file in it open for writing.
     package func isLeftOver(_ part: Part) -> Bool {
-        let isUnusedStore = part.files.allSatisfy { file in
+        let isUnusedDataFolder = part.files.allSatisfy { file in
             let openFiles = file.item.trace?.openFiles ?? []
             return file.item.isWhole && file.isFolder && openFiles.isEmpty
         }
-        return isUnusedStore && neighbours(of: part).contains { $0.server != nil }
+        return isUnusedDataFolder && neighbours(of: part).contains { $0.server != nil }
     }
 
-    /// Returns the files inside a part's top folder that belong to a server or to another top folder.
+    /// Returns the data files that are inside this part's folder, but belong to a database server or to another root.
+    ///
+    /// The result is empty if the part is a database, a server or a volume.
     private func neighbours(of part: Part) -> [LabFile] {
-        guard part.server == nil, let own = part.files.first else { return [] }
-        guard own.root.kind == .folder, own.item.kind != .database else { return [] }
+        guard part.server == nil, let firstFile = part.files.first else { return [] }
+        guard firstFile.root.kind == .folder, firstFile.item.kind != .database else { return [] }
         return files.filter { file in
-            guard file.machine == own.machine, file.path.isAt(own.root.path) else { return false }
-            return file.server != nil || file.root.id != own.root.id
+            guard file.machine == firstFile.machine, file.path.isAt(firstFile.root.path) else { return false }
+            return file.server != nil || file.root.id != firstFile.root.id
         }
     }
 
     /// Whether a path is in the live data of a service, and so is not a backup.
     ///
-    /// A backup job can make a service write its own files, which must not be mistaken for the job's copies.
+    /// A service may write to its own data files while a backup job runs. Those files must not count as the backup.
     package func isNoCopy(_ path: String, on machine: String) -> Bool {
         let isBackup = backups[machine, default: []].contains(where: path.isAt)
         guard !isBackup else { return false }

@@ -1,7 +1,10 @@
 /// A file or a folder of a survey, with its path on its machine and the services that it belongs to.
 package struct LabFile: Sendable {
     package let item: LabSurvey.Item
-    /// The volume, claim or top folder that contains the file.
+    /// The volume or the top folder that contains the file.
+    ///
+    /// A survey divides the files of a machine into trees, and a top folder is the root of one tree. Examples are
+    /// `/srv/album`, `/etc/nginx`, and a folder that the manifest lists under `data`.
     package let root: LabSurvey.Item
     package let machine: String
     package let path: String
@@ -19,7 +22,9 @@ package struct LabFile: Sendable {
     package var server: String? { item.server }
     package var isFolder: Bool { ![.file, .database].contains(item.kind) }
 
-    /// Whether the item has content of its own, unlike a plain folder, a link, an empty file or a cache.
+    /// Whether the item has content that could be lost.
+    ///
+    /// A link, an empty file, a cache and a backup have none. Nor does a folder whose files are separate items.
     var hasContent: Bool {
         guard item.looksLike == nil else { return false }
         if item.isWhole { return item.trace?.files?.isEmpty != true }
@@ -33,6 +38,8 @@ package struct LabFile: Sendable {
     var isData: Bool {
         let isForSSH = "\(path)/".contains("/.ssh/")
         guard hasContent, item.worth != .none, !isForSSH else { return false }
+        // In a database server, a volume or a known data folder, any content is data. The rules below are for other
+        // places.
         if item.server != nil || !root.isExtra { return true }
 
         // The survey records the size of a program, but no digest of its content.
@@ -42,7 +49,9 @@ package struct LabFile: Sendable {
         return !isProgram && !isLooseSystemFile && !isInSystemFolder
     }
 
-    /// The paths of the plain files that a backup of this item must read.
+    /// The paths of the files that a job must read to back up this item.
+    ///
+    /// For a Git repository, only its file `HEAD` is listed.
     package var members: [String] {
         if item.kind == .repository { return ["\(path)/HEAD"] }
         guard isFolder else { return [path] }
@@ -68,7 +77,7 @@ package struct LabFile: Sendable {
         return files
     }
 
-    /// Returns the innermost volume or top folder that contains the file of a database.
+    /// Returns the innermost of `roots` that contains the file of a database, such as a SQLite file.
     private static func nearestRoot(
         of database: LabSurvey.Item, among roots: [LabSurvey.Item]
     ) -> LabSurvey.Item? {
@@ -81,7 +90,8 @@ package struct LabFile: Sendable {
 
 /// Finds the services that own a file.
 ///
-/// It looks first for workloads that use the file's claim, then for containers that mount the file, and then for units.
+/// A file in a Kubernetes claim belongs to the workloads that mount the claim. Any other file belongs to the containers
+/// that mount it. If there are none, it belongs to the units that write in its folder or run as its owner.
 private struct Owners {
     /// A folder or a user account that a service uses on a machine.
     private struct Usage {
@@ -123,9 +133,10 @@ private struct Owners {
         return services(withFolderOf: file, among: writtenFolders).union(owningUsers.map(\.service))
     }
 
-    /// Returns the services that use a folder which contains a file.
+    /// Returns the services that use one of the folders around a file.
     ///
-    /// A folder above the file's top folder does not count. A container that mounts all of /var does not own its files.
+    /// Only the file's ``LabFile/root`` and the folders inside that root count. For example, a container that mounts all
+    /// of `/var` does not own the files in `/var/lib/shop`.
     private func services(withFolderOf file: LabFile, among folders: [Usage]) -> Set<String> {
         let matches = folders.filter { folder in
             folder.machine == file.machine && file.path.isAt(folder.name) && folder.name.isAt(file.root.path)

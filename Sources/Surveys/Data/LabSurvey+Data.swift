@@ -1,6 +1,8 @@
 /// This extension answers simple questions about the data and the settings in a survey.
 extension LabSurvey {
-    /// Whether some servers had rows or keys, and none of their filled tables is empty in a later survey.
+    /// Whether each table or keyspace of `servers` that has data in this survey also has some data in `later`.
+    ///
+    /// The result is false if the servers have no data at all in this survey.
     package func hasData(of servers: [Item], in later: LabSurvey) -> Bool {
         let serverLabels: Set<String?> = Set(servers.map(\.label))
         let laterItems = later.itemsByID
@@ -11,13 +13,15 @@ extension LabSurvey {
 
     /// Whether a later survey lacks any data, or shows data with another owner or mode.
     ///
-    /// The ledger's own test records do not count.
+    /// The test records that a drill writes do not count.
     package func hasLostData(in later: LabSurvey) -> Bool {
         SurveyComparison(from: self, to: later).differences.contains { finding in
             let item = finding.item
+            // A service is no data, and a sequence is only a counter.
             if item.kind.starts || item.kind == .sequence || item.name.contains(/drill.ledger/) {
                 return false
             }
+            // Rows or content with other values are no loss, because a running app changes them too.
             let hasOnlyChangedRecords = finding.isOfRecords && !finding.hasShrunk
             return finding.gravity != .otherContent && !hasOnlyChangedRecords
         }
@@ -39,7 +43,9 @@ extension LabSurvey {
         return caches.map(\.path)
     }
 
-    /// Returns the paths of the folders and files that servers on a machine or in Kubernetes rewrite by themselves.
+    /// Returns the paths of the folders and files in which database servers store their data.
+    ///
+    /// The result covers the servers on the given machine, and all servers in Kubernetes.
     package func rewrittenPaths(on machine: String) -> [String] {
         let rewritten = items.filter { item in
             item.isWhole && item.server != nil && [machine, "kubernetes"].contains(item.place)

@@ -1,4 +1,4 @@
-/// The data that a section has restored when it ran just after a backup.
+/// The data that a section of the runbook has restored, in a trial that ran the section just after a backup.
 package struct Restoration: Sendable {
     /// A file, or a folder with all its contents.
     package struct Path: Sendable, Hashable {
@@ -9,12 +9,16 @@ package struct Restoration: Sendable {
 
     /// The units and containers that the section has restarted.
     package let restarted: [LabSurvey.Item]
-    /// The servers whose files the section has replaced; ``paths`` includes all their data.
+    /// The database servers whose files the section has replaced.
+    ///
+    /// All files of these servers count as restored.
     package let servers: [LabSurvey.Item]
     package private(set) var paths: [Path] = []
-    /// The claims in which the section has replaced files.
+    /// The Kubernetes volume claims in which the section has replaced files.
     package private(set) var claims: [String] = []
-    /// Whether a mere restart of a server could also have caused all these changes.
+    /// Whether the section may only have restarted servers, and restored nothing.
+    ///
+    /// This is true if only the files of database servers have changed, because a restart changes those files too.
     package let mayBeARestart: Bool
     /// Whether the section has replaced the files of replicas, and of no other server.
     package let isOfReplicas: Bool
@@ -43,14 +47,15 @@ package struct Restoration: Sendable {
         restarted =
             files.restarted(before.items(.unit), judgedBy: "start")
             + files.restarted(before.items(.container), judgedBy: "pid")
-        // A restore may replace only the few files that differ. So if nothing else was found, each restart counts.
+        // A restore may replace only a few files of a server, and then looks like a restart. So if no other sign of a
+        // restore was found, each restarted server counts as restored.
         servers = files.putBack.isEmpty && replacedServers.isEmpty ? restartedServers : replacedServers
         mayBeARestart = files.putBack.isEmpty
         isOfReplicas = !replacedServers.isEmpty && replacedServers.allSatisfy(\.isReplica)
         addPathsAndClaims(of: files, in: before, backups: backups)
     }
 
-    /// Fills ``paths`` and ``claims`` from each volume and top folder that contains restored data.
+    /// Adds the restored files to ``paths``, or their claim to ``claims`` if they are in a Kubernetes volume.
     private mutating func addPathsAndClaims(
         of files: RestoredFiles, in survey: LabSurvey, backups: [String: Set<String>]
     ) {
@@ -64,14 +69,14 @@ package struct Restoration: Sendable {
                 claims.append(claim)
                 continue
             }
-            let plainPaths = Self.widen(
+            let pathsOutsideServers = Self.widen(
                 Self.paths(of: files.putBack, in: root, survey), below: root.path,
                 among: Self.paths(of: files.all, in: root, survey), sparing: backups[machine] ?? [])
-            paths += Self.outermost(of: Self.paths(of: serverFiles, in: root, survey) + plainPaths)
+            paths += Self.outermost(of: Self.paths(of: serverFiles, in: root, survey) + pathsOutsideServers)
         }
     }
 
-    /// Returns the paths of those items that are in one volume or top folder.
+    /// Returns the paths of those `items` that are inside `root`, which is a volume or a folder such as `/srv/album`.
     private static func paths(of items: [LabSurvey.Item], in root: LabSurvey.Item, _ survey: LabSurvey)
         -> [Path]
     {
@@ -86,13 +91,15 @@ package struct Restoration: Sendable {
         }
     }
 
-    /// Replaces restored files by their whole folder if at least half of that folder was restored.
+    /// Returns a folder in place of its restored files, if at least half of the folder's files were restored.
     ///
-    /// A drill then destroys the whole folder, and so notices the files that the restore leaves out. A folder that
-    /// contains backups, or that many programs share, is never taken as a whole.
+    /// The fault of a drafted drill destroys the returned paths. If it destroys the whole folder, the drill notices the
+    /// files that the restore leaves out. A folder that contains backups, or that many programs share, is never returned.
+    /// If `folder` does not qualify, its subfolders are tried.
     private static func widen(
         _ restored: [Path], below folder: String, among all: [Path], sparing backups: Set<String>
     ) -> [Path] {
+        // A single restored file is too little to show that the section restores its whole folder.
         guard restored.count > 1 else { return restored }
         let prefix = folder == "/" ? folder : "\(folder)/"
         if !isShared(folder) {
@@ -121,9 +128,9 @@ package struct Restoration: Sendable {
 
 /// Finds the files that a section has restored, from the surveys before and after the section.
 private struct RestoredFiles {
-    /// All files and server folders of the first survey, except for caches and backups.
+    /// All files before the section, and the data folders of database servers, except for caches and backups.
     let all: [LabSurvey.Item]
-    /// The files that belong to no server, and that the section has restored.
+    /// The restored files, without the files of database servers.
     let putBack: [LabSurvey.Item]
     private let laterItems: [String: LabSurvey.Item]
 
@@ -149,7 +156,10 @@ private struct RestoredFiles {
         }
     }
 
-    /// Whether most files of a server are new and its latest writes are gone, or a file in its folder was restored.
+    /// Whether the section has replaced the data of a database server.
+    ///
+    /// There are two signs. One is that most files of the server have changed, and the writes after the backup are gone.
+    /// The other is that a restored file is inside the server's data folder.
     func hasReplacedData(of server: LabSurvey.Item, hasKeptWrites: (LabSurvey.Item) -> Bool) -> Bool {
         for data in all where data.server == server.label {
             if !hasKeptWrites(server), data.isMostlyNew(in: laterItems[data.id]) { return true }
@@ -171,7 +181,7 @@ extension Restoration.Path {
 extension LabSurvey.Item {
     fileprivate var isData: Bool { trace?.written != nil && looksLike == nil }
 
-    /// Whether this item is in a volume or a top folder.
+    /// Whether this item belongs to `root`, which is a volume or a folder such as `/srv/album`.
     ///
     /// A SQLite database has no parent item, so it belongs to the nearest folder that contains its file.
     fileprivate func isIn(_ root: Self, of survey: LabSurvey) -> Bool {
@@ -183,10 +193,11 @@ extension LabSurvey.Item {
         return nearestFolder?.id == root.id
     }
 
-    /// Whether a restore has written this item, and not the item's own program.
+    /// Whether a restore has written this item, as opposed to the program that uses the item.
     ///
-    /// A program writes new content, but the restore of a fresh backup writes the same content again. A database or a
-    /// folder that a program rewrites counts as restored if it was deleted and created again.
+    /// The backup was made just before the restore. So a restored file was written again but has the same content, while
+    /// a program would write new content. That test does not work for a database, or for a folder whose files a program
+    /// keeps rewriting. Such an item counts as restored if it was deleted and created again.
     fileprivate func isPutBack(as new: Self) -> Bool {
         guard let oldTrace = trace, let newTrace = new.trace else { return false }
         if isWhole || kind == .database { return oldTrace.born != newTrace.born }

@@ -2,17 +2,18 @@
 package struct ServiceFile: Encodable, Sendable {
     package let machine: String
     let path: String
-    /// The top folder or the claim that contains the file, by which messages group the files.
+    /// The name under which messages group this file with others, such as `/srv/album` or `claim shop/uploads`.
     let top: String
     let services: Set<String>
-    /// Whether the item must stay writable.
+    /// Whether the services must be able to write to this path.
     ///
-    /// A plain file that is not open for writing, such as a key, may become read-only without harm.
+    /// That is true for a folder, a database, and a file that a process has open for writing. Any other file, such as a
+    /// key, may become read-only without harm.
     let isWritten: Bool
 
-    /// Returns a lab's data files, the folders that directly contain them, and the folders that are still empty.
+    /// Returns a lab's data files, the folders that directly contain them, and the empty folders outside `/etc`.
     ///
-    /// - Parameter installed: The files that tasks have installed, which are settings and programs.
+    /// - Parameter installed: The files that Ansible tasks have installed. They are settings and programs, and not data.
     package static func all(in survey: LabSurvey, besides installed: Set<String>) -> [ServiceFile] {
         let files = LabFile.all(in: survey)
         func isData(_ file: LabFile) -> Bool { file.isData && !installed.contains(file.path) }

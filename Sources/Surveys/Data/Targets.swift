@@ -1,4 +1,4 @@
-/// The data that some faults name, or that some sections restore.
+/// A set of paths, databases, Kubernetes claims and machines, such as those that a fault destroys or a section restores.
 package struct Targets: Codable, Sendable {
     /// The absolute paths, by their machines; the empty key means any machine.
     package var paths: [String: Set<String>] = [:]
@@ -14,8 +14,8 @@ package struct Targets: Codable, Sendable {
 
     package init(joining all: [Targets]) {
         for targets in all {
-            paths.merge(targets.paths) { own, added in own.union(added) }
-            databases.merge(targets.databases) { own, added in own.union(added) }
+            paths.merge(targets.paths) { existing, added in existing.union(added) }
+            databases.merge(targets.databases) { existing, added in existing.union(added) }
             claims.formUnion(targets.claims)
             machines.formUnion(targets.machines)
         }
@@ -64,13 +64,13 @@ package struct Targets: Codable, Sendable {
         databases[machine, default: []].contains(name) || databases["", default: []].contains(name)
     }
 
-    /// Whether these targets contain the name of the database or the server of a part.
+    /// Whether ``databases`` lists this part: a database by its name, or a server without databases by its program.
     func names(_ part: LabData.Part) -> Bool {
         guard let server = part.server else { return false }
         let program = server.name.prefix { $0 != " " }.lowercased()
         return has(database: part.database ?? program, on: server.place)
     }
 
-    /// Whether these targets include a part, or at least one of its files.
+    /// Whether these targets name the database of a part, or include at least one file of the part.
     package func touches(_ part: LabData.Part) -> Bool { names(part) || part.files.contains(where: has) }
 }

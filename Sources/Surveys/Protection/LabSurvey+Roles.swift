@@ -41,7 +41,9 @@ extension LabSurvey {
         return primaryCount == 1 ? group.filter(\.isReplica) : []
     }
 
-    /// For each database or server that has replicas, the ids of all its copies.
+    /// For each replicated server or database, the ids of the primary and of all replicas.
+    ///
+    /// The id of each member of such a group is a key, and the set includes that id.
     package var copies: [String: Set<String>] {
         let replicated = items.filter { $0.replicationGroup != nil }
         let groups = Dictionary(grouping: replicated) { item in
@@ -55,7 +57,7 @@ extension LabSurvey {
         return copiesByID
     }
 
-    /// Returns a finding for each former standby that is a second primary in a later survey.
+    /// Returns a finding for each replica that has become a primary, while another server is a primary too.
     ///
     /// After a failover, the old primary must not come back as a primary, because both servers would accept writes.
     func secondPrimaries(in later: LabSurvey) -> [SurveyComparison.ItemFinding] {
@@ -66,6 +68,7 @@ extension LabSurvey {
             let oldPrimaryCount = oldServers.count { $0.about["primaryOf"] == cluster }
             let primaries = later.items(.server).filter { $0.about["primaryOf"] == cluster }
             let isPromoted = primaries.contains { $0.id == standby.id }
+            // A group may have had several primaries from the start. Only an additional one is a problem.
             guard isPromoted, primaries.count > max(1, oldPrimaryCount) else { continue }
             let otherPlaces = primaries.filter { $0.id != standby.id }.map(\.place)
             findings.append(.init(item: standby, changes: [.secondPrimary(beside: otherPlaces)]))
@@ -73,12 +76,14 @@ extension LabSurvey {
         return findings
     }
 
-    /// Returns the machine to which a service has moved together with all files of a folder; nil if there is none.
+    /// Returns the machine to which a folder has moved; nil if it has not moved.
+    ///
+    /// A service must have moved from `machine` to that machine, and all files of the folder must have arrived there.
     package func newHome(of folder: String, on machine: String, in later: LabSurvey) -> String? {
         let oldFiles = LabFile.all(in: self).filter { file in
             file.hasContent && file.machine == machine && file.path.isAt(folder)
         }
-        // Only the digest of a file proves that all of the file has arrived.
+        // Files are recognized by the digest of their content. Without a digest, a move cannot be proved.
         let haveDigests = oldFiles.allSatisfy { $0.item.facts["content"] != nil }
         guard !oldFiles.isEmpty, haveDigests else { return nil }
         let oldContents = Set(oldFiles.map(NamedContent.init))

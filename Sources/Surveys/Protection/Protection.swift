@@ -2,12 +2,12 @@
 ///
 /// A failover swaps the roles of servers. So a primary and its replicas are compared as one group.
 package struct Protection {
-    /// One protection that no longer works.
+    /// A protection that worked before and no longer works, such as a replica that has stopped following its primary.
     package struct Lapse: Sendable, Equatable {
-        /// The name of the protection in `mayDiffer` after the word `only`, such as `replication`.
+        /// The name of this protection in `mayDiffer`, such as `replication` in `db: only replication of …`.
         let aspect: String
         let words: String
-        /// Whether waiting may help.
+        /// Whether the problem may go away by itself, so that the check should wait and try again.
         var mayPass = false
     }
 
@@ -20,31 +20,37 @@ package struct Protection {
 
     var findings: [Finding] {
         let groups = Dictionary(grouping: before.items(.server), by: \.replicationGroup)
-        var found: [Finding] = []
+        var groupFindings: [Finding] = []
         for name in groups.keys.compactMap(\.self).sorted() {
-            found += findings(ofGroup: name, oldServers: groups[name, default: []])
+            groupFindings += findings(ofGroup: name, oldServers: groups[name, default: []])
         }
-        return found + certificateFindings
+        return groupFindings + certificateFindings
     }
 
     /// Checks one primary and its replicas.
     private func findings(ofGroup name: String, oldServers: [LabSurvey.Item]) -> [Finding] {
         let oldIDs = Set(oldServers.map(\.id))
         let servers = after.items(.server)
-        let sameServers = servers.filter { oldIDs.contains($0.id) }
-        let stuck = sameServers.first { server in server.doubt != nil && server.about["awaits WAL"] != nil }
-        if let stuck {
-            return [replicationFinding(stuck, "does not follow its primary, and cannot finish its start")]
+        let survivingServers = servers.filter { oldIDs.contains($0.id) }
+        // A replica that waits for its first WAL accepts no login, so it cannot be read. It is reported here.
+        let stuckReplica = survivingServers.first { server in
+            server.doubt != nil && server.about["awaits WAL"] != nil
+        }
+        if let stuckReplica {
+            return [
+                replicationFinding(stuckReplica, "does not follow its primary, and cannot finish its start")
+            ]
         }
 
-        // A server that is set up again from a dump starts a new group, so that group is included.
-        let groupNames = Set(sameServers.compactMap(\.replicationGroup) + [name])
+        // A PostgreSQL server that is set up again from a dump gets a new system identifier, which is the name of its
+        // group. So the groups that the old servers have now are checked together with the old group.
+        let groupNames = Set(survivingServers.compactMap(\.replicationGroup) + [name])
         let newServers = servers.filter { server in
             guard let group = server.replicationGroup else { return false }
             return groupNames.contains(group)
         }
         // A server that is gone or cannot be read is already reported by another finding.
-        guard !newServers.isEmpty, sameServers.allSatisfy({ $0.doubt == nil }) else { return [] }
+        guard !newServers.isEmpty, survivingServers.allSatisfy({ $0.doubt == nil }) else { return [] }
 
         let primaries = newServers.filter { !$0.isReplica }
         return replicaFindings(from: oldServers, to: newServers)
@@ -63,6 +69,7 @@ package struct Protection {
             return [replicationFinding(firstServer, "is a replica, and there is no primary any more")]
         }
 
+        // Each machine that may stay off lowers the number of replicas that must follow.
         let retiredCount = oldServers.count { retired.contains($0.place) }
         let had = oldServers.count(where: \.follows) - retiredCount
         let has = newServers.count(where: \.follows)
@@ -92,9 +99,9 @@ package struct Protection {
         }
     }
 
-    /// Checks that each database has as many subscribed tables as before.
+    /// Checks that PostgreSQL's logical replication fills as many tables in each database as before.
     ///
-    /// Tables are counted instead of subscriptions, because a subscription that is created again may have another name.
+    /// The subscriptions are not compared by name, because one that is created again may have another name.
     private func subscriptionFindings(from oldServers: [LabSurvey.Item], to primaries: [LabSurvey.Item])
         -> [Finding]
     {
@@ -122,7 +129,9 @@ package struct Protection {
         }
     }
 
-    /// Describes the first certificate of a port that was valid, and is now missing or would be refused by a client.
+    /// Checks that a port still serves an acceptable certificate for each host name that had a valid one before.
+    ///
+    /// Returns the first problem, or nil if there is none.
     private func certificateLapse(from oldPort: LabSurvey.Item, to newPort: LabSurvey.Item) -> Lapse? {
         let program = oldPort.about["program"].map { "of \($0) " } ?? ""
         let oldCertificates = (oldPort.certificates ?? [:]).sorted { $0.key < $1.key }

@@ -1,6 +1,6 @@
 import Basics
 
-/// The certificate that a port has served (`tls.py`).
+/// The TLS certificate that a port has sent to a client, as `tls.py` reports it.
 struct ServedCertificate: Codable, Sendable, Equatable {
     /// The certificate's alternative names; if it has none, `CN=` followed by its common name.
     var names: [String]
@@ -10,11 +10,14 @@ struct ServedCertificate: Codable, Sendable, Equatable {
     var isTrusted = true
     var signsItself = false
 
-    /// Returns the reason why a client that accepted an earlier certificate would refuse this one, or else nil.
+    /// Returns the reason why a client would refuse this certificate, although it has accepted `earlier`.
+    ///
+    /// The result is nil if the client would accept this certificate too.
     func flaw(after earlier: Self) -> String? {
         guard isCurrent else { return "has expired, or is not valid yet" }
         let lostNames = earlier.names.filter { !covers($0) }
         guard lostNames.isEmpty else { return "is no longer for \(lostNames.inWords)" }
+        // A client that has accepted a self-signed certificate does not need the signature of an authority.
         guard !earlier.signsItself else { return nil }
         if signsItself { return "no authority has signed" }
         if earlier.isTrusted, !isTrusted { return "its own machine no longer trusts" }

@@ -1,4 +1,6 @@
-/// The changes to a lab's settings, accounts and roles, on which its backups may depend.
+/// The changes to a lab's settings files, database logins and primary servers between two surveys.
+///
+/// Backup jobs may depend on each of these.
 package struct SetUpChange: Sendable {
     /// The files of settings whose content has changed, each as `MACHINE: PATH`.
     package let editedSettings: [String]
