@@ -9,14 +9,14 @@ struct Attempt: Sendable {
     private let lab: CaseLab
     private(set) var record: CaseRecord
     var verdict: Verdict
-    /// The logs that may explain a verdict other than a pass.
+    /// The machines' logs, which are only read if the case has not passed.
     private var logs: [JournalEntry.Logged] = []
 
     var evidence: EvidenceCase { lab.evidence }
 
     /// Runs the phases, completes the record even if they throw, and computes the verdict.
     ///
-    /// If the lab's draft was refused, no phase runs.
+    /// No phase runs if a check before the case has refused the sandbox, for example because it is not isolated.
     init(with runner: PhaseRunner, phases: () async throws -> Void) async throws {
         lab = runner.lab
         var endingError = lab.draft.refusal
@@ -26,24 +26,27 @@ struct Attempt: Sendable {
         record = await runner.record
         try await WindUp(error: endingError).run(in: lab, &record)
         verdict = Ruling.verdict(on: record)
+        // An interrupted case says nothing about the runbook, so nothing more is read or tested.
         guard record.cutOff == nil else { return }
         let wantsLogs = !record.withholdsOutput || lab.backupOutput.isWanted
         if verdict.result != .passed, lab.draft.refusal == nil, wantsLogs {
             logs = await lab.system.lastLogs()
         }
-        // A pass without a warning has nothing to explain.
+        // The steps below test whether differences between the surveys are harmless. They may need another sandbox, so
+        // they are skipped if the case has passed without a warning.
         guard verdict.result != .passed || verdict.warnings != nil else { return }
         do {
             try await TryRemakingFiles().run(in: lab, &record)
             try await AskQuietRuns().run(in: lab, &record)
         } catch {
+            // All sandboxes are closed when the run is interrupted. An error during that time says nothing about the lab.
             let reportedError: any Error = OpenSandboxes.areClosing ? CancellationError() : error
             record.ending = Objection(reportedError, cause: .survey)
         }
         verdict = Ruling.verdict(on: record)
     }
 
-    /// Runs the body of a drill.
+    /// Runs one attempt at a drill's case; `body` calls the phases.
     init(
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft, after earlier: Attempt? = nil,
         _ body: @Sendable (CaseRun) async throws -> Void
@@ -58,6 +61,7 @@ struct Attempt: Sendable {
 
     /// Saves the case's record in a folder, so that this project's own tests can judge it again.
     func saveRecord(in folder: String?) throws {
+        // A record that may quote a backup of production is never saved.
         guard let folder, verdict.backups == nil else { return }
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let name = "\(verdict.drill), \(verdict.case)".replacing("/", with: "-")
@@ -72,17 +76,17 @@ struct Attempt: Sendable {
         var verdict = verdict
         if verdict.result != .passed, lab.draft.refusal == nil, !record.withholdsOutput { explain(&verdict) }
         lab.backupOutput.end(with: record, logs: logs)
-        // Plays and scripts are read from the checkout while the drill runs, so an edit since the run began may have
-        // been part of what was tested.
+        // Playbooks and scripts are read from the Git checkout while the drill runs. If the checkout was edited since the
+        // run began, the drill may have tested that edit. The verdict is then marked as `dirty`.
         let commit = await Commit(of: lab.draft.checkout)
         if commit.dirty || commit.id != verdict.commit { verdict.dirty = true }
         return (try evidence.finish(verdict), evidence)
     }
 
-    /// Saves the record and the logs, and shortens the verdict's reason.
+    /// Saves the record and the logs as evidence, and shortens the verdict's reason.
     ///
-    /// An error here does not prevent the verdict. Texts are redacted before they are shortened, because half a secret
-    /// would not be recognised.
+    /// An error here does not prevent the verdict. Secrets are removed from a text before it is shortened, because a secret
+    /// that is cut in half would no longer be recognised.
     private func explain(_ verdict: inout Verdict) {
         if verdict.backups == nil, verdict.mutation == nil, record.cutOff == nil {
             do { try evidence.keep(record: record) } catch {
@@ -120,8 +124,11 @@ extension CaseRun {
     /// Runs one case of a drill and writes its verdict, whatever happens on the way.
     ///
     /// `body` calls the drill's methods in their order. An unproven verdict is written first, so that an interrupted
-    /// case also has a verdict; the final verdict replaces it. If the draft was refused, `body` is not called and the
-    /// case is unproven. If the case does not pass, its journal gets the logs that may explain why.
+    /// case also has a verdict; the final verdict replaces it. If the case does not pass, its journal gets the
+    /// machines' logs.
+    ///
+    /// `draft` may say that the sandbox is unfit for a drill, for example because it is not isolated. Then `body` is not
+    /// called, and the case is unproven.
     public static func run(
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft,
         _ body: @Sendable (CaseRun) async throws -> Void

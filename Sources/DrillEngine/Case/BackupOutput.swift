@@ -4,7 +4,7 @@ import Foundation
 import Judges
 import Synchronization
 
-/// Receives output that must stay out of the evidence, because it may quote a real backup.
+/// Receives output that must stay out of the evidence, because it may quote data from a backup of production.
 ///
 /// If the operator asked for this output, it goes to the terminal and to a private file. Otherwise it is dropped.
 final class BackupOutput: Sendable {
@@ -19,7 +19,9 @@ final class BackupOutput: Sendable {
 
     var isWanted: Bool { file.withLock { $0 != nil } }
 
-    /// The folder of the output files, outside the evidence and the cache, which are copied to other machines.
+    /// The folder of the output files.
+    ///
+    /// It is outside the evidence and the cache, because those two are copied to other machines.
     private static var folder: String {
         let variables = Settings.current.variables.filter { !$0.value.isEmpty }
         let state = variables["XDG_STATE_HOME"] ?? "\(variables["HOME"] ?? NSHomeDirectory())/.local/state"
@@ -32,13 +34,13 @@ final class BackupOutput: Sendable {
         return "\(Self.folder)/\(name).log"
     }
 
-    /// Keeps all output from now on.
+    /// Opens the output file; until this is called, all output is dropped.
     func begin() throws {
         do {
             try FileManager.default.createDirectory(
                 atPath: Self.folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700]
             )
-            // A home folder may itself be a repository.
+            // The user's home folder may be a Git repository, and the output must never be committed.
             try Data("*\n".utf8).write(to: URL(filePath: "\(Self.folder)/.gitignore"))
             let descriptor = open(path, O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0o600)
             guard descriptor >= 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
@@ -64,16 +66,16 @@ final class BackupOutput: Sendable {
         }
     }
 
-    /// Shows what the verdict would say if nothing were withheld, and saves the machines' logs.
+    /// Shows the operator the texts that the verdict leaves out to protect the backup's data, and saves the machines' logs.
     func end(with record: CaseRecord, logs: [JournalEntry.Logged]) {
         guard isWanted else { return }
-        var complete = record
-        complete.withholdsOutput = false
-        let verdict = Ruling.verdict(on: complete)
+        var uncensored = record
+        uncensored.withholdsOutput = false
+        let verdict = Ruling.verdict(on: uncensored)
         for effect in verdict.change?.effects ?? [] { add("\(effect.sign) \(effect.what)  \(effect.detail)") }
         for note in verdict.notes ?? [] { add("note: \(note)") }
         for warning in verdict.warnings ?? [] { show("warning: \(warning)") }
-        // A phase that has withheld its error has shown it already.
+        // If the reason is only the placeholder for a hidden error, the phase that failed has already shown that error.
         if verdict.result != .passed, !verdict.reason.contains(CaseRecord.withheld) {
             show("\(verdict.result.rawValue): \(verdict.reason)")
         }

@@ -3,9 +3,12 @@ import Judges
 import Machines
 import Operator
 
-/// The lab, the clients and the evidence that the phases of a case, a fidelity gate or an applied change use.
+/// Everything that the phases work with: the lab, the clients that write to it, and the evidence.
 struct CaseLab: Sendable {
-    /// Which injection of the fault the phases belong to; only a `struckTwice` variant has two rounds.
+    /// Says which part of a case is running, if the case has two parts.
+    ///
+    /// The first round breaks and recovers the lab, and only the second round is judged. The second round is the same fault
+    /// again in a `struckTwice` variant, or a change that is applied after a drill.
     enum Round { case only, first, second }
 
     var system: any SystemUnderTest
@@ -17,14 +20,16 @@ struct CaseLab: Sendable {
     let newRecord: CaseRecord
     private(set) var round: Round
     private(set) var clients: LedgerClients
-    /// Nil unless this is a drill in a lab that is surveyed.
+    /// Supplies quiet runs, which show what changes in the lab by itself; nil for a fidelity gate or a lab without surveys.
     var quietRuns: QuietRuns?
     let host: HostWatch
     let probing = Probing()
     let stepWatch = StepWatch()
-    /// Notices changes to the operator's secrets, which may be needed after a boot.
+    /// Notices whether a recovery or a change has edited the operator's secrets.
+    ///
+    /// The machines may need these secrets after a boot, so such an edit is a reason to test a reboot.
     let secretStore: FolderChanges
-    /// Notices changes to the secrets since the journal last learned them.
+    /// Notices whether the operator's secrets have changed since `learnSecrets()` last passed them to the journal.
     private let unlearnedSecrets: FolderChanges
     private let secrets: [String: String]
 
@@ -64,7 +69,9 @@ struct CaseLab: Sendable {
         host = HostWatch(of: system.sandbox) { [journal = evidence.journal] in journal.elapsed.seconds }
     }
 
-    /// Returns this lab with separate clients, for the first of two rounds.
+    /// Returns a copy of this lab for the recovery that only prepares a case, such as the first of two faults.
+    ///
+    /// The copy has its own clients, so that their writes are not judged.
     func forFirstRound() throws -> CaseLab {
         var lab = self
         lab.round = .first
@@ -83,7 +90,8 @@ struct CaseLab: Sendable {
 
     /// Writes an entry to the journal, and returns its time in seconds since the start of the case.
     ///
-    /// In a first round the entry is not written, because times and losses are measured in the second round.
+    /// If a case has two rounds, the first one only prepares the lab. Its entries are not written, because times and losses
+    /// are measured in the second round.
     @discardableResult
     func mark(_ entry: JournalEntry) throws -> Double {
         round == .first ? now : try evidence.journal.record(entry).at

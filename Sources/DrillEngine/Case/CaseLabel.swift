@@ -1,6 +1,6 @@
 import Evidence
 
-/// The names of a case, a fidelity gate or an applied change, as the run uses them for its lab and verdict.
+/// The names under which a case, a fidelity gate or an applied change appears in progress messages and in its verdict.
 struct CaseLabel: Sendable {
     let drill: String
     let name: String
@@ -13,7 +13,7 @@ struct CaseLabel: Sendable {
 }
 
 extension CaseLabel {
-    /// The label of a fidelity gate, or of work that all cases of a change share.
+    /// Makes the label of a fidelity gate, or of the quiet runs of a change's base; its title is just `drill`.
     init(_ kind: Verdict.Kind, drill: String, name: String, say: @escaping @Sendable (String) -> Void) {
         self.init(drill: drill, name: name, title: drill, say: say) { blank in
             var verdict = blank
@@ -26,14 +26,16 @@ extension CaseLabel {
     }
 
     /// The label of a change that is applied to a base.
-    init(_ one: ChangeCase, base: String, say: @escaping @Sendable (String) -> Void) {
-        let shared = CaseLabel(.apply, drill: Verdict.applySuite, name: one.name, say: say)
-        let title = one.variant?.name(of: shared.title) ?? shared.title
-        self.init(drill: shared.drill, name: shared.name, title: title, say: say) { blank in
-            var verdict = shared.naming(blank)
+    init(_ changeCase: ChangeCase, base: String, say: @escaping @Sendable (String) -> Void) {
+        let plain = CaseLabel(.apply, drill: Verdict.applySuite, name: changeCase.name, say: say)
+        let title = changeCase.variant?.name(of: plain.title) ?? plain.title
+        self.init(drill: plain.drill, name: plain.name, title: title, say: say) { blank in
+            var verdict = plain.naming(blank)
             verdict.base = base
-            verdict.afterDrill = one.afterDrill
-            verdict.badNight = one.variant.map { .init(of: one.nameWithoutVariant, variant: $0.rawValue) }
+            verdict.afterDrill = changeCase.afterDrill
+            verdict.badNight = changeCase.variant.map {
+                .init(of: changeCase.nameWithoutVariant, variant: $0.rawValue)
+            }
             return verdict
         }
     }

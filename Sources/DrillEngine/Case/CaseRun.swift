@@ -8,7 +8,7 @@ import Runbooks
 public actor CaseRun {
     nonisolated let runner: PhaseRunner
     nonisolated let plan: DrillPlan
-    /// Set when the recovery is left to a person; it is recorded before the next phase runs.
+    /// The phase that records that a person recovers the lab; if set, it runs once, before the next phase.
     private var handOver: HandOver?
     /// The scenario that was passed to `steadyState(of:)`, which later phases need too.
     private var scenario: Scenario?
@@ -34,25 +34,29 @@ public actor CaseRun {
         try await run(LearnUsualChanges(plan: plan), Inject(fault: fault, backup: scenario?.backup))
     }
 
-    /// Confirms the fault by observing it from another place than the injector used.
+    /// Checks that the fault has taken effect, from another place than the one where it was injected.
     public func confirm() async throws {
         guard let fault else { preconditionFailure("a drill must inject the fault before it confirms it") }
         let lateBackup = plan.variant?.kind == .foundLate ? scenario?.backup : nil
         try await run(Confirm(fault: fault, lateBackup: lateBackup))
     }
 
-    /// Follows the section exactly as it is written; after a relapse, the section is followed again from its start.
+    /// Follows the runbook's section exactly as it is written.
+    ///
+    /// If the scenario injects a fault again in the middle of the section, the section is then followed again from its
+    /// start.
     public func followSection(of scenario: Scenario) async throws {
         self.scenario?.expect = scenario.expect
         try await run(FollowSection(scenario: scenario, fault: fault, plan: plan))
     }
 
-    /// Waits until the lab is healthy again, redundancy included, the fault is gone, and every store acknowledges again.
+    /// Waits until the lab is healthy with all its replicas, the fault is gone, and every store accepts writes again.
     public func settle() async throws { try await run(settling) }
 
     /// Reads every write back and compares it with what was sent; then checks that the recovery is complete, and lasts.
     ///
-    /// A difference from the lab before the fault does not always throw here, since a quiet run may still explain it.
+    /// This method may return although the lab differs from its state before the fault. Some data changes by itself, so such
+    /// a difference is judged at the end of the case, with the help of a run without the fault.
     public func checkLedger() async throws {
         try await run(
             ReadBack(), StayHealthy(), Survey(settling: plan.settling), BackUpAgain(backup: scenario?.backup),

@@ -5,7 +5,7 @@ public import Runbooks
 
 /// The inputs of one case of a drill: the section, the budgets and the manual steps.
 public struct DrillPlan: Sendable {
-    /// The suite's name, as RECOVERY_MAP.md has it.
+    /// The drill's name, as it is written in RECOVERY_MAP.md.
     public var drill: String
     /// The case's name.
     public var caseName: String
@@ -32,19 +32,23 @@ public struct DrillPlan: Sendable {
     /// A lab that is not healthy by then has not recovered, whatever is left of the recovery budget.
     public var settling: Duration = .seconds(300)
 
-    /// The mutation that this run tests, such as `without line 12`; such a verdict never counts.
+    /// How this run has altered the section on purpose, such as `without line 12`; nil if the section is as written.
+    ///
+    /// The verdict of such a run never counts as evidence for the runbook.
     public var mutation: String?
-    /// The bad-night variant; nil for a plain case.
+    /// What makes this case harder than usual, such as a fault that strikes twice; nil for an ordinary case.
     var variant: NightVariant?
-    /// The only step after which the operator starts over; `BreakSearch` sets it for each of its attempts.
+    /// The number of the step after which the operator starts the section again, if that happens only once.
+    ///
+    /// `BreakSearch` sets it, to try one step in each attempt.
     var onlyBreak: Int?
-    /// The case's name in its profile, which a variant or a control does not change.
+    /// The case's name as the profile declares it; `caseName` may differ, for example in a harder variant of the case.
     let declaredName: String
-    /// Notes from the runbook check, which are copied to the verdict.
+    /// Remarks from checking the runbook's text before the drill; they are copied to the verdict.
     package var notes: [String] = []
     /// Sentences about goals that production would miss even if this case passes.
     package var warnings: [String] = []
-    /// The folder that gets a recording of the case; nil if none was asked for.
+    /// The folder in which the case's record is saved as JSON, for this project's own tests; nil if it is not saved.
     var recordings: String?
 
     package init(
@@ -69,7 +73,7 @@ public struct DrillPlan: Sendable {
 
     var label: CaseLabel { CaseLabel(drill: drill, name: caseName, title: title, say: say, naming: naming) }
 
-    /// Returns a copy of a verdict with this case's name, section, row and budget.
+    /// Returns a copy of a verdict with this case's name, its section, the digest of its row in the map, and its budget.
     func naming(_ blank: Verdict) -> Verdict {
         var verdict = blank
         verdict.drill = drill

@@ -4,17 +4,17 @@ import Synchronization
 /// Notices writes to a folder, which is far cheaper than reading its files again.
 final class FolderChanges: Sendable {
     private let folder: String
-    private let seen: Mutex<[String: Date]>
+    private let lastDates: Mutex<[String: Date]>
 
     init(in folder: String) {
         self.folder = folder
-        seen = Mutex(Self.dates(in: folder))
+        lastDates = Mutex(Self.dates(in: folder))
     }
 
     /// Whether a file has been written, added or removed since this was last asked.
     func hasChanged() -> Bool {
         let now = Self.dates(in: folder)
-        return seen.withLock { dates in
+        return lastDates.withLock { dates in
             let previous = exchange(&dates, with: now)
             return previous != now
         }

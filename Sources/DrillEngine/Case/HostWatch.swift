@@ -10,9 +10,9 @@ import Synchronization
 final class HostWatch: Sendable {
     typealias Delay = HostRecord.Delay
 
-    /// A lab that gets a smaller share of a processor than this is starved.
+    /// If a thread gets less than this share of one processor, the host counts as overloaded.
     private static let starvingShare = 0.2
-    /// If a sample is more than this many seconds late, the process was paused.
+    /// If more seconds than this pass between two samples of the host's load, this process was paused.
     private static let pauseSeconds = 3.0
 
     private let sandbox: Sandbox
@@ -23,7 +23,7 @@ final class HostWatch: Sendable {
     /// The start of the watch, on a clock that stops while the host is suspended.
     private let beganAwake = SuspendingClock.now
 
-    /// Takes a sample each second, until the case is over.
+    /// Starts a thread that measures the host's load each second, until the case is over.
     init(of sandbox: Sandbox, now: @escaping @Sendable () -> Double) {
         self.sandbox = sandbox
         self.now = now
@@ -41,43 +41,46 @@ final class HostWatch: Sendable {
     func complete(_ record: inout HostRecord) async {
         record.delays = state.withLock { state in
             state.isOver = true
-            // A deadline that expires in a pause may be noticed before the next sample is taken.
+            // After a pause of this process, a timeout may end the case before the sampling thread has run again. That
+            // thread has then not recorded the pause, so it is added here.
             let now = now()
             let wasPaused = now - state.sampled > Self.pauseSeconds
             guard wasPaused else { return state.delays }
             return state.delays + [Delay(span: state.sampled...now, share: 0)]
         }
-        // A sleep of less than 2 s does not affect a drill.
+        // Only one of the two clocks runs while the host sleeps. A sleep of less than 2 s does not affect a drill.
         let asleep = (began.duration(to: .now) - beganAwake.duration(to: .now)).seconds
         record.slept = asleep < 2 ? nil : asleep
         record.stop = sandbox.diskWatch.reason
-        record.harm = await harm()
+        record.harm = await killedMachineOrFullDisk()
     }
 
-    /// Describes a killed machine or a full disk on the host; nil if there is neither.
-    private func harm() async -> String? {
+    /// Says that the host has killed a machine, or that the host's disk is full; nil if neither has happened.
+    private func killedMachineOrFullDisk() async -> String? {
         for machine in sandbox.machines.values where await machine.wasKilled {
             return
                 "\(machine.name) was killed on this host, perhaps because memory ran out: free some, then drill again"
         }
-        // A machine halts or fails when a write does not fit.
+        // A machine halts or fails if the host's disk has no room for what the machine writes.
         return Disk.scarceMB(at: sandbox.folder).map { freeMB in
             "the disk of \(sandbox.folder) is full (\(freeMB) MB free): free some space there (\(Disk.makeRoom)), or "
                 + "set DRILL_RUNS to a larger one"
         }
     }
 
-    /// Returns the delay that the host caused between two samples; nil if it caused none.
+    /// Returns the delay that the host caused between two samples of its load; nil if it caused none.
     ///
     /// - Parameters:
-    ///   - queued: For how many seconds of it the sampling thread waited for a processor.
-    ///   - share: The share of a processor that the thread got at its end.
-    ///   - isOwnLoad: Whether the sandbox itself keeps the processors busy, which is no excuse.
+    ///   - span: The time from one sample to the next.
+    ///   - queued: For how many seconds of `span` the sampling thread waited for a processor.
+    ///   - share: The share of a processor that the thread got at the end of `span`.
+    ///   - isOwnLoad: Whether the sandbox itself keeps the processors busy. The host is then not to blame.
     static func delay(in span: ClosedRange<Double>, queued: Double, share: Double, isOwnLoad: () -> Bool)
         -> Delay?
     {
-        // Load also makes a sample late, but only by the time in the queue. The share cannot distinguish load from a
-        // pause, because a sandbox is busy right after a pause, when all its timers expire at once.
+        // A sample is late if this process was paused, or if the thread had to wait for a processor. So that wait is
+        // subtracted, and a long remainder means a pause. `share` cannot tell the two apart: it is also low after a pause,
+        // because all timers in the sandbox then expire at once.
         let secondsOutsideQueue = span.upperBound - span.lowerBound - queued
         if secondsOutsideQueue > pauseSeconds { return Delay(span: span, share: 0) }
         let isStarvedByHost = share < starvingShare && !isOwnLoad()
@@ -105,14 +108,14 @@ final class HostWatch: Sendable {
 
     /// Works for a hundredth of a second, and returns which share of the time this thread had a processor.
     private static func shareOfProcessor() -> Double {
-        func used() -> Double {
+        func processorSeconds() -> Double {
             var time = timespec()
             clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
             return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
         }
         let began = ContinuousClock.now
-        let before = used()
-        while used() - before < 0.01 {}
+        let before = processorSeconds()
+        while processorSeconds() - before < 0.01 {}
         return 0.01 / began.duration(to: .now).seconds
     }
 }

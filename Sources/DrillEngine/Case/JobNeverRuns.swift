@@ -1,6 +1,6 @@
 package import Basics
 
-/// A scheduler does not start a job, so production has no backup from it.
+/// The error for a backup job that its scheduler never starts, so that production gets no backup from this job.
 package struct JobNeverRuns: Error, Explained, CustomStringConvertible {
     /// The exit status with which a command reports this error.
     package static let status = 78

@@ -7,7 +7,7 @@ import Operator
 import Runbooks
 import Synchronization
 
-/// Follows sections of a runbook in the operator's private root, and journals every event.
+/// Follows sections of a runbook on the operator's side of the sandbox, and writes every event to the journal.
 struct SectionPlayer: Sendable {
     let system: any SystemUnderTest
     let journal: Journal
@@ -24,7 +24,7 @@ struct SectionPlayer: Sendable {
     var bindings: [String: String] = [:]
     /// Wrong values that the simulated operator types, by the secret's name.
     var slips: [String: String] = [:]
-    /// If set, it receives the steps' output, and the journal does not.
+    /// Receives the steps' output in place of the journal; it is set if that output may quote a backup of production.
     var backupOutput: BackupOutput?
     /// A check that must succeed before the simulated operator touches a machine.
     var beforeTouchingMachines: @Sendable () async throws -> Void = {}
@@ -40,7 +40,7 @@ struct SectionPlayer: Sendable {
             folder: "\(system.sandbox.folder)/steps")
         let human = try simulatedHuman()
         let firstJournalError = Mutex<(any Error)?>(nil)
-        let manualStepEnding = Mutex<Objection?>(nil)
+        let manualStepObjection = Mutex<Objection?>(nil)
         let outcome = try await OperatorShell.with(launch) { shell in
             await SectionFollower.follow(
                 section, in: shell, human: human, bindings: bindings,
@@ -51,12 +51,12 @@ struct SectionPlayer: Sendable {
                         return try await system.perform(step)
                     } catch {
                         let objection = Self.objection(toManualStep: error, at: step)
-                        manualStepEnding.withLock { stored in stored = objection }
+                        manualStepObjection.withLock { stored in stored = objection }
                         throw error
                     }
                 }, goesOn: goesOn
             ) { event in
-                // A step may rotate a secret, and print it.
+                // A step may create a new secret and print it. The journal must know that secret to redact it.
                 if case .stepFinished = event { learnSecrets() }
                 do { try journal.record(entry(for: event)) } catch {
                     firstJournalError.withLock { first in first = first ?? error }
@@ -67,7 +67,7 @@ struct SectionPlayer: Sendable {
         if let error = firstJournalError.withLock({ $0 }) {
             throw DrillEnding.unproven("a step could not be written to the journal: \(error)")
         }
-        return (outcome, manualStepEnding.withLock(\.self) ?? ending(of: outcome))
+        return (outcome, manualStepObjection.withLock(\.self) ?? ending(of: outcome))
     }
 
     private func simulatedHuman() throws -> SimulatedHuman {
@@ -97,6 +97,7 @@ struct SectionPlayer: Sendable {
         }
     }
 
+    /// Converts an event for the journal, and leaves out a step's output if it may quote a backup of production.
     private func entry(for event: SectionEvent) -> JournalEntry {
         guard backupOutput != nil, case .stepFinished(var record) = event else { return JournalEntry(event) }
         record.stdout = CaseRecord.withheld
@@ -104,31 +105,38 @@ struct SectionPlayer: Sendable {
         return JournalEntry(.stepFinished(record))
     }
 
-    /// The objection that ends the case after a manual step has thrown; nil if the step's own failure decides.
+    /// Decides whether an error in a manual step, such as switching a machine on, gives the case a result of its own.
+    ///
+    /// For example, the case is unproven if the host could not start the machine.
+    ///
+    /// - Returns: The objection with that result. Nil if the runbook may be to blame: the step then counts as an ordinary
+    ///   failed step of the section.
     private static func objection(toManualStep error: any Error, at step: ManualAction) -> Objection? {
+        // A check before the step, such as `beforeTouchingMachines`, has already chosen the result.
         if let objection = error as? Objection { return objection }
         return ending(ofManualStep: error, at: step).map { Objection($0, cause: .section) }
     }
 
-    /// How the drill ends if a manual step failed because of the harness or the host.
+    /// Returns how the drill ends if a manual step failed because of this program or the host.
     ///
-    /// Nil if the runbook may be to blame, because it asked for something that cannot be done or left a machine unable
-    /// to boot.
+    /// Returns nil if the runbook may be to blame. It may have asked for something impossible, such as switching on a
+    /// machine that has no disk, or it may have left a machine unable to boot.
     static func ending(ofManualStep error: any Error, at step: ManualAction) -> DrillEnding? {
         switch error {
         case let ending as DrillEnding: ending
         case let error as MachineError where error.isLostForGood: nil
-        // The runbook may have left the machine unable to boot. If a blank one does not boot, or another answer is
-        // late, the host is the cause.
+        // If an existing machine does not boot, the runbook may have broken it. The step `.replace` boots a new machine,
+        // which the runbook has not touched. That failure and all other control errors are blamed on the host, below.
         case let error as ControlError where error.guestDidNotComeUp && step != .replace: nil
         case is MachineError, is ControlError, is WaitError, is BoundaryError,
-            // A blank machine could not be given the operator's key, which is the harness's job.
+            // A new machine did not get the operator's SSH key. That is this program's task, and not the runbook's.
             is DrillError where step == .replace:
             .unproven("the simulated operator's manual step failed: \(error)")
         default: nil
         }
     }
 
+    /// Returns the objection to a section that was not followed to its end; nil if it was.
     private func ending(of outcome: SectionOutcome) -> Objection? {
         guard var explanation = outcome.explanation else { return nil }
         let now = journal.elapsed.seconds

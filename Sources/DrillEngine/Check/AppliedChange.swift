@@ -7,9 +7,9 @@ package import Surveys
 
 /// A change of a project, which can be applied to the running lab of its base.
 package protocol AppliedChange: Sendable {
-    /// The commit that it is compared with.
+    /// The commit with which the changed project is compared.
     var base: String { get }
-    /// What applying it does, in a few words.
+    /// A few words that say what is done to apply the change.
     var summary: String { get }
     /// How long a store may go without acknowledging a write while the change is applied.
     var allowedOutage: Duration { get }
@@ -17,45 +17,51 @@ package protocol AppliedChange: Sendable {
     var settling: Duration { get }
     /// The rules by which the change is judged.
     var rules: RecoveryRules { get }
-    /// The change's part of the record, in its initial state.
+    /// The record in which the phases collect facts about this change, before any phase has run.
     var newRecord: ChangeRecord { get }
-    /// The base's drills with real backups, each with what its fault names.
+    /// The data that each drill's faults damage, by the drill's name; only for the base's drills with production backups.
     var realBackupDrills: [String: Targets] { get }
 
-    /// The files in which it adds or lowers a memory limit.
+    /// The files in which the change adds or lowers a memory limit.
     var filesWithLowerMemoryLimits: [String] { get }
 
     /// The opposite change, which restores the base's files as `git revert` would.
     var reverted: any AppliedChange { get }
 
-    /// Checks what production would check before it applies anything.
+    /// Runs the checks that come before a deployment to production; if one of them fails, the change is not applied.
     func review(in run: CheckRun) async throws
     /// Lets apt in the base's lab find the packages that only the changed project installs.
     func offerNewPackages(in sandbox: Sandbox, builtBy builder: CheckpointBuilder, progress: BringUp)
         async throws
-    /// Applies it the way production would, and returns the files that could not take effect.
+    /// Applies the change as in production, and returns the changed files that could not take effect in the lab.
     ///
-    /// - Parameter downloads: Whether it may reach the hosts under `downloads`.
+    /// - Parameter downloads: Whether the lab may reach the hosts that the manifest lists under `downloads`.
     func apply(in sandbox: Sandbox, downloads: Bool, progress: BringUp) async throws -> [Verdict.ChangeReport
         .UnappliedFile]
-    /// Decides whether the change caused a failure, or the lab lacks something that only production has.
+    /// Decides what is to blame for a failure: the change, or a lab that lacks something which only production has.
     func objection(to failure: ChangeFailure, base: LabSurvey?) async -> Objection
     /// The base's lab, with the probes of the changed project.
     func changedSystem(in sandbox: Sandbox) throws -> any SurveyedSystem
-    /// Finds the origin of each item of the first survey, and the things that the change has installed since.
+    /// Finds out where the lab's files came from, such as a playbook or the repository, to tell settings from data.
+    ///
+    /// `first` is the survey before the change. The result also lists the files that the change has installed since then.
     func origins(of first: LabSurvey, in sandbox: Sandbox) throws -> Origins
-    /// The error of each machine that refuses a new SSH login with sudo.
+    /// Tries a new SSH login with sudo on each machine, and returns the errors by the machine's name.
     func refusedLogins(in sandbox: Sandbox) async throws -> [String: String]
 }
 
-/// Runs each job that is scheduled in a lab, and sees what it saves.
+/// Runs each scheduled job of a lab, such as a nightly backup, and finds out which data the job saves.
 package protocol ScheduledJobs: Sendable {
-    /// The text of what finds and starts the jobs, for the key of a cached answer.
+    /// The source code of the program that finds and starts the jobs.
+    ///
+    /// The jobs' results are cached. This text is part of the cache key, so that a new program does not use old results.
     var program: String { get }
 
+    /// Runs the jobs one after another, and returns the data that they have saved.
+    ///
     /// - Parameters:
-    ///   - changed: The files that a change has written, by their machines.
-    ///   - afterEach: Is called before the next job starts, and returns whether it has read the lab.
+    ///   - changed: The paths of the files that a change has written, by the machine's name.
+    ///   - afterEach: Is called after each job, before the next one starts. It returns whether it has surveyed the lab.
     func run(
         in sandbox: Sandbox, surveyedAs survey: LabSurvey, changed: [String: Set<String>],
         afterEach: (@Sendable (EndedJob) async -> Bool)?, say: @Sendable (String) -> Void

@@ -6,7 +6,7 @@ import Surveys
 
 /// Measures how the base's lab behaves without a change, usually in a single sandbox, and caches the result.
 struct BaseStudy: Sendable {
-    /// The parts that are known so far.
+    /// The measurements of the base that are available so far; nil means that one is still missing.
     private struct Known {
         var plainRuns: [QuietRun]?
         var saved: SavedData?
@@ -29,7 +29,10 @@ struct BaseStudy: Sendable {
             lab: lab, cache: fixture.environment.cache, shared: fixture.plainQuietRuns, mayReboot: mayReboot)
     }
 
-    /// Returns all parts; a part that neither the cache nor the shared sandbox supplied gets its own sandbox.
+    /// Returns the base's quiet runs, its answers to clients' requests, and the data that its jobs save.
+    ///
+    /// Each of the three comes from the cache if possible. If the quiet runs are not cached, one sandbox tries to
+    /// measure all three. Whatever is still missing after that is measured in a sandbox of its own.
     func result(in place: QuietRuns.Place) async throws -> UnchangedLab {
         var known = try await Known(
             plainRuns: quietRuns.cachedPlainRuns(), saved: lab.cachedData(savedBy: jobs),
@@ -38,9 +41,10 @@ struct BaseStudy: Sendable {
             say("running the base without the change, to see what it does by itself, answers and saves")
             do {
                 try await ScratchLab.with(lab.restore(in: place), of: lab.profile) { scratch in
-                    try await learn(&known, in: scratch)
+                    try await measure(&known, in: scratch)
                 }
             } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
+                // The error is not final: each measurement that is still missing is tried again below.
                 Reporter.shared.quote("one sandbox has not shown all of the base", of: lab.title)
             }
         }
@@ -54,30 +58,33 @@ struct BaseStudy: Sendable {
             plainRuns: plainRuns, saved: savedData(known.saved, in: place), specification: specification)
     }
 
-    /// The jobs come last, and so change nothing that the quiet run or the questions see.
-    private func learn(_ known: inout Known, in scratch: ScratchLab) async throws {
+    /// Measures the base in one sandbox: it makes the quiet runs, records the answers to requests, and runs the jobs.
+    ///
+    /// The scheduled jobs run last, because they may change the lab, and that must not affect the other measurements.
+    private func measure(_ known: inout Known, in scratch: ScratchLab) async throws {
         guard let system = scratch.system as? any QuestionedSystem else { return }
         let stages = quietRuns.plainPlan.stages
         var sandbox = try await QuietSandbox(scratch, of: lab, plan: quietRuns.plainPlan)
         let firstRun = try await quietRuns.keep(sandbox.complete(stages[0]))
 
         var specification = try await Specification(of: system, surveyedAs: sandbox.first)
-        let asked = try await scratch.survey(after: sandbox.first)
+        let surveyAfterRequests = try await scratch.survey(after: sandbox.first)
         specification.leavesNoTrace = !SurveyComparison(
-            from: sandbox.running, to: asked, churn: firstRun.churn
+            from: sandbox.running, to: surveyAfterRequests, churn: firstRun.churn
         ).hasFindings
 
         var hasBooted = true
-        if let boot = stages.dropFirst().first {
-            let run = try await survivingErrors(boot) { try await sandbox.complete(boot) }
-            hasBooted = run.id != QuietRun.idOfFailure
-            // If the questions changed data, the run is not kept: that data would seem to change by itself.
+        if let bootStage = stages.dropFirst().first {
+            let bootRun = try await recordingFailure(bootStage) { try await sandbox.complete(bootStage) }
+            hasBooted = bootRun.id != QuietRun.idOfFailure
+            // Quiet runs are cached, and later cases excuse all data that changes in them. So the run with the boot is
+            // dropped if the requests above have changed data. Otherwise that data would seem to change by itself.
             if !hasBooted {
-                known.plainRuns = [firstRun, run]
+                known.plainRuns = [firstRun, bootRun]
             } else if specification.leavesNoTrace {
-                known.plainRuns = try await [firstRun, quietRuns.keep(run)]
+                known.plainRuns = try await [firstRun, quietRuns.keep(bootRun)]
             }
-            // At a boot, a server may make a new key or certificate.
+            // A server may make a new key or certificate at each boot. So ask again, and drop the answers that differ.
             if hasBooted { try await specification.confirm(in: system) }
         } else {
             known.plainRuns = [firstRun]
@@ -87,7 +94,8 @@ struct BaseStudy: Sendable {
         if hasBooted, known.saved == nil { known.saved = try await lab.run(jobs, in: scratch) }
     }
 
-    private func survivingErrors(_ stage: QuietRun.Plan, _ body: () async throws -> QuietRun) async throws
+    /// Runs one stage of a quiet run; an error becomes a failed `QuietRun`, unless the whole run is being interrupted.
+    private func recordingFailure(_ stage: QuietRun.Plan, _ body: () async throws -> QuietRun) async throws
         -> QuietRun
     {
         do { return try await body() } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {

@@ -3,7 +3,7 @@ import Judges
 package import Operator
 package import Runbooks
 
-/// A fidelity gate or an applied change as it runs: it collects checks, and passes if all of them hold.
+/// Collects the checks of a running fidelity gate or applied change, which passes if all of these checks succeed.
 package struct CheckRun: Sendable {
     let runner: PhaseRunner
 
@@ -20,25 +20,26 @@ package struct CheckRun: Sendable {
         let run = CheckRun(runner: PhaseRunner(in: lab, beginningWith: lab.newRecord))
         let attempt = try await Attempt(with: run.runner) { try await body(run) }
         try attempt.saveRecord(in: recordings)
-        // Report the checks that `Ruling` has added for the ledger and the surveys.
+        // The phases have already printed their own checks. `Ruling` has appended more, about the ledger and the surveys.
         for check in (attempt.verdict.checks ?? []).dropFirst(attempt.record.draft.checks?.count ?? 0) {
             run.lab.report(check)
         }
         return try await attempt.finish()
     }
 
-    /// The lab, which was healthy when this began.
+    /// The lab, which was healthy before the first check.
     package var system: any SystemUnderTest { lab.system }
 
-    /// The guests' answers to the commands of `parity.yml`.
+    /// What the lab's machines have printed for the commands in `parity.yml`, which compare the lab with production.
     package var observed: [ParityObservation] { lab.draft.run.record.observed }
 
-    /// Whether all that was checked so far holds.
+    /// Whether all checks so far have succeeded.
     var holds: Bool { get async { await runner.record.holds } }
 
-    /// Keeps one finding in the verdict, and reports it.
+    /// Adds the result of one check to the verdict, and prints it; `seen` is what the check has observed.
     package func record(_ name: String, holds: Bool, seen: String) async {
-        await runner.update { record in lab.enter(.init(name: name, holds: holds, seen: seen), &record) }
+        await runner.update { record in lab.addCheck(.init(name: name, holds: holds, seen: seen), to: &record)
+        }
     }
 
     /// Adds a note for the reader of the verdict.
@@ -49,10 +50,10 @@ package struct CheckRun: Sendable {
         await runner.update { edit(&$0.draft) }
     }
 
-    /// The entries of `--may-differ`.
+    /// The values of the option `--may-differ`, with which the user allows a change to alter or remove something.
     package var mayDiffer: [String] { lab.draft.mayDiffer }
 
-    /// Follows a section of a runbook by its own text.
+    /// Follows a section of a runbook exactly as it is written.
     ///
     /// - Throws: ``DrillEnding`` with the file and line of the step that failed.
     package func follow(_ section: Section, human: HumanTable, stepDeadline: Duration) async throws {
@@ -68,18 +69,19 @@ package struct CheckRun: Sendable {
         }
     }
 
-    /// Reports progress; what was seen may hold a secret.
+    /// Prints a line of progress, after removing secrets from it.
     package func say(_ line: String) { lab.say(line) }
 }
 
 extension CaseLab {
-    func enter(_ check: Verdict.Check, _ record: inout CaseRecord) {
+    /// Adds the result of a check to the record's verdict, and prints it.
+    func addCheck(_ check: Verdict.Check, to record: inout CaseRecord) {
         record.draft.add(check)
         report(check)
     }
 
     fileprivate func report(_ check: Verdict.Check) {
-        // A secret may have several lines, so it is taken out before they are split.
+        // Secrets are removed before the text is split into lines, because a secret may itself have several lines.
         let lines = evidence.journal.redact(check.seen).split(whereSeparator: \.isNewline)
         say("\(check.holds ? "ok" : "NOT OK"): \(check.name): \(lines.first ?? "")")
         for line in lines.dropFirst() { say("  \(line)") }

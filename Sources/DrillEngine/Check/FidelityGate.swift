@@ -1,8 +1,8 @@
 public import Evidence
 
-/// A check of whether a healthy lab can stand for production; it needs neither a fault nor a section.
+/// A check that a healthy lab is enough like production; it needs neither a fault nor a section of the runbook.
 public struct FidelityGate: Sendable, CustomStringConvertible {
-    /// Its name in verdicts and in the gate's policy, and that of its suite.
+    /// The name, such as `Parity`, that is used in verdicts, in the policy of `drillctl gate`, and for the test suite.
     public let name: String
     /// The statement that is true if the gate passes.
     public let summary: String
@@ -11,7 +11,7 @@ public struct FidelityGate: Sendable, CustomStringConvertible {
 
     /// Describes a gate.
     ///
-    /// - Parameter judgesDrift: Whether it also runs in a lab that is not as `parity.yml` declares.
+    /// - Parameter judgesDrift: Whether the gate runs even if the lab differs from `parity.yml`.
     package init(
         name: String, summary: String, judgesDrift: Bool = false,
         check: @escaping @Sendable (CheckRun) async throws -> Void
@@ -29,7 +29,7 @@ public struct FidelityGate: Sendable, CustomStringConvertible {
 extension DrillFixture {
     /// Runs a fidelity gate in a freshly restored lab.
     ///
-    /// - Throws: An error if it got no lab.
+    /// - Throws: An error if no sandbox could be started for the gate.
     public func run(
         _ gate: FidelityGate, in run: CurrentRun = .on(.verdicts)
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {

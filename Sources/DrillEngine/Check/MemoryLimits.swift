@@ -1,9 +1,11 @@
-/// Finds memory limits that a change adds or lowers: a machine that enforces none cannot show what they do.
+/// Finds the memory limits that a change adds or lowers.
 ///
-/// The running lab knows the limits of units and pods, however they were templated. Docker discards a limit that it
-/// cannot enforce, and a job may not run just now, so the changed files are read as well.
+/// Some lab machines do not enforce memory limits. A limit that is too low then goes unnoticed in the lab.
+///
+/// There are two sources. The running lab reports the limits of units and pods, even if a template has computed them. The
+/// changed files are read as well, because Docker discards a limit that it cannot enforce, and a job may not be running now.
 package enum MemoryLimits {
-    /// The workloads that have a limit now, and had none or a higher one before.
+    /// The names of the workloads, such as Deployments, that have a new memory limit or a lower one than before.
     static func lowered(from before: [Service], to after: [Service]) -> [String] {
         func limits(_ services: [Service]) -> [String: [String]] {
             Dictionary(grouping: services, by: \.workload).mapValues { replicas in
@@ -14,12 +16,14 @@ package enum MemoryLimits {
         return limits(after).filter { lowers(old[$0.key] ?? [], to: $0.value) }.keys.sorted()
     }
 
-    /// Whether a file's new text has a limit that its old text lacks, or has higher.
+    /// Whether an edit of a file, from the text `before` to the text `after`, adds a memory limit or lowers one.
     package static func areLowered(from before: String, to after: String) -> Bool {
         lowers(limits(in: before), to: limits(in: after))
     }
 
-    /// Returns true unless each new limit equals an old limit, or replaces an old limit that is not higher.
+    /// Whether a limit may have been added or lowered, given the limits before and after a change.
+    ///
+    /// Limits that are in both lists are ignored. The others are paired in the order of their sizes.
     private static func lowers(_ before: [String], to after: [String]) -> Bool {
         var old = before
         var new = [String]()
@@ -28,7 +32,7 @@ package enum MemoryLimits {
         }
         let oldSizes = old.compactMap(bytes).sorted()
         let newSizes = new.compactMap(bytes).sorted()
-        // A limit that is a variable may have any value.
+        // A limit such as `$LIMIT` has no known size, so it may be lower than before.
         let hasUnknownLimit = newSizes.count < new.count
         let hasAddedLimit = newSizes.count > oldSizes.count
         let hasLowerLimit = zip(newSizes, oldSizes).contains { newSize, oldSize in newSize < oldSize }
@@ -40,7 +44,7 @@ package enum MemoryLimits {
         let limit =
             /(?:\bmem_limit:|--memory[= ]|\bMemory(?:Max|Limit|High)=|limits(?:\.memory=|:\s*\{[^}]*\bmemory:))\s*["']?([^\s"',}]+)/
             .wordBoundaryKind(.simple)
-        // The keys that lead to a line of YAML, with their indentation.
+        // The YAML keys under which the current line is nested, such as `resources` and `limits`, with their indentation.
         var parents: [(indentation: Int, key: Substring)] = []
         return text.split(whereSeparator: \.isNewline).compactMap { line -> Substring? in
             let words = line.drop { $0 == " " || $0 == "-" }
@@ -49,11 +53,13 @@ package enum MemoryLimits {
             let key = words.prefix { $0 != ":" }
             parents.removeAll { $0.indentation >= indentation }
             defer { parents.append((indentation, key)) }
+            // A plain `memory:` is only a limit under `limits:`, or in an Ansible module such as `docker_container`.
             if key == "memory", let parent = parents.last?.key,
                 parent == "limits" || parent.hasSuffix("_container")
             {
                 return words.firstMatch(of: /:\s*["']?([^\s"']+)/)?.1
             }
+            // The quick test for "emory" (Memory or memory) spares most lines the slow regular expression.
             return line.contains("emory") || line.contains("mem_") ? line.firstMatch(of: limit)?.1 : nil
         }
         .map(String.init).filter { $0 != "infinity" }

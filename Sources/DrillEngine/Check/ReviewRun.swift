@@ -4,12 +4,12 @@ package import Evidence
 import Judges
 import Machines
 
-/// Gives the verdict of `Apply` to a change that is only reviewed, in a sandbox without machines.
+/// Writes the verdict on a change that is only planned and checked, but not applied; its sandbox has no machines.
 package struct ReviewRun: Sendable {
     private var fixture: DrillFixture
     private let baseCommit: String
 
-    /// - Parameter base: The project at that commit, with the provider `NoMachines`.
+    /// - Parameter base: The project as it was at `baseCommit`. Its provider must be `NoMachines`.
     package init(of project: DrillEnvironment, on base: DrillEnvironment, at baseCommit: String) async throws
     {
         let commit = await Commit(of: project.checkout)
@@ -19,7 +19,9 @@ package struct ReviewRun: Sendable {
         fixture.preparedAt = commit
     }
 
-    /// Writes the verdict; since nothing is applied, each variant of a bad night gets the same one.
+    /// Runs `review`, and writes the verdict.
+    ///
+    /// Nothing is applied, so a variant such as "applied twice" gets the same result as the change itself.
     package func verdict(
         on variant: Verdict.ChangeVariant?, in run: CurrentRun,
         by review: @Sendable (CheckRun) async throws -> Void

@@ -1,11 +1,11 @@
 import Judges
 import Surveys
 
-/// The behaviour of the base's lab without a change: its quiet runs, its answers, and the data that its jobs save.
+/// What the base's lab does without the change: what changes by itself, what clients get, and what scheduled jobs save.
 struct UnchangedLab: Sendable {
     let plainRuns: [QuietRun]
     /// The data that the jobs save, or the reason why it is not known.
     let saved: Result<SavedData, Objection>
-    /// The lab's answers, or the reason why they are not known.
+    /// Requests such as those for web pages, with the lab's answers; or the reason why the answers are not known.
     let specification: Result<Specification, Objection>
 }

@@ -2,7 +2,9 @@ import Boundary
 import Evidence
 import Machines
 
-/// Watches the units and containers that may be in a crash loop, since probes can catch a good moment between two deaths.
+/// Watches the units and containers that may be in a crash loop.
+///
+/// Probes can miss such a loop, because they may succeed in the short time between two crashes.
 struct CrashWatch: Sendable {
     /// The result of a watch.
     struct Outcome: Sendable, Equatable {
@@ -10,34 +12,36 @@ struct CrashWatch: Sendable {
         var dying: [Service] = []
         /// The services that had not been started again when the time was over.
         var down: [Service] = []
-        /// Whether anything had to be watched.
+        /// Whether any service was suspect, so that the watch had to wait.
         var didWait = false
     }
 
     /// The longest watch, in seconds.
     static let longest = 60.0
 
-    /// Reads the services, with their deaths since the fault or the change.
+    /// Reads the services, each with its last crash since the fault or the change.
     let services: @Sendable () async throws -> [Service]
-    /// Whether a service that has not died is watched too; it must then run for half a minute.
+    /// Whether a service has been started by the change; it must then run for 30 s, even if it has never crashed.
     var isNew: @Sendable (Service) -> Bool = { _ in false }
     var say: @Sendable (String) -> Void = { _ in }
     var sleep: @Sendable (Double) async throws -> Void = { try await Task.sleep(for: .seconds($0)) }
 
-    /// Returns at once if all is calm, and otherwise when each suspect has run for long enough or one has died.
+    /// Waits until each service that may be in a crash loop has run for long enough, or until one of them crashes.
+    ///
+    /// Returns at once if there is no such service, and after about ``longest`` seconds at the latest.
     func run() async throws -> Outcome {
         var suspects = try await services().filter { secondsLeft(for: $0) > 0 }
         guard !suspects.isEmpty else { return Outcome() }
         say("watching whether these keep running: \(suspects.map(\.name).joined(separator: ", ").brief)")
-        let deaths = Dictionary(suspects.map { ($0.name, $0.death?.id) }) { first, _ in first }
+        let deathIDsAtStart = Dictionary(suspects.map { ($0.name, $0.death?.id) }) { first, _ in first }
         var waited = 0.0
-        while waited < Self.longest, let needed = suspects.map(secondsLeft).max() {
-            let pause = min(needed + 0.5, 5, Self.longest - waited)
+        while waited < Self.longest, let longestSecondsLeft = suspects.map(secondsLeft).max() {
+            let pause = min(longestSecondsLeft + 0.5, 5, Self.longest - waited)
             try await sleep(pause)
             let began = ContinuousClock.now
-            let watched = try await services().filter { deaths[$0.name] != nil }
+            let watched = try await services().filter { deathIDsAtStart[$0.name] != nil }
             waited += pause + began.duration(to: .now).seconds
-            let dying = watched.filter { $0.death != nil && $0.death?.id != deaths[$0.name] }
+            let dying = watched.filter { $0.death != nil && $0.death?.id != deathIDsAtStart[$0.name] }
             guard dying.isEmpty else { return Outcome(dying: dying, didWait: true) }
             suspects = watched.filter { secondsLeft(for: $0) > 0 }
         }
@@ -50,31 +54,37 @@ struct CrashWatch: Sendable {
 }
 
 extension Service {
-    /// How many more seconds the service must run to rule out a crash loop; it must last over twice as long as before.
+    /// How many more seconds the service must run before a crash loop is ruled out.
+    ///
+    /// It must run twice as long as it did before its last crash, plus 5 s. If it crashed after 10 s, it must run for 25 s.
     var secondsUntilTrusted: Double {
         guard let death else { return 0 }
         guard let uptime else { return isRestarting ? CrashWatch.longest : 0 }
         return 2 * death.lived + 5 - uptime
     }
 
-    /// Its name with its last death.
+    /// The service's name, with the way it last crashed, how long it had run by then, and the number of its crashes.
     var withLastDeath: String {
         name + (death.map { " (\($0.how) after \($0.lived.asTime); deaths: \($0.count))" } ?? "")
     }
 }
 
 extension [Service] {
-    /// How many seconds back deaths count for ``restless``.
+    /// How many seconds into the past to look for crashes, when services are read to find the ``restless`` ones.
     package static let memory = 600.0
 
-    /// The names of the services in a crash loop; a loop that already exists is not blamed on a fault or a change.
+    /// The names of the services that are in a crash loop.
+    ///
+    /// This is read before a fault or a change, so that neither is blamed for a loop that already exists.
     package var restless: Set<String> {
         Set(filter { $0.secondsUntilTrusted > 0 && ($0.death?.count ?? 0) > 1 }.map(\.name))
     }
 }
 
 extension ProbedSystem {
-    /// The services with what has happened to them since a moment of a case; a busy machine is asked again.
+    /// Reads the services, with their crashes since `moment`, which is in seconds since the start of the case.
+    ///
+    /// A busy machine may not answer, so the reading is retried for a while.
     func services(since moment: Double, in journal: Journal, onlyDeaths: Bool = false) async throws
         -> [Service]
     {

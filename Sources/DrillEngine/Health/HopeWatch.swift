@@ -3,8 +3,8 @@ import Machines
 
 /// Ends a wait for a healthy lab early, once a service is certain to stay broken.
 ///
-/// A service may die while it waits for another one. So a death counts only if all other services have been running for
-/// some time.
+/// An app may crash only because its database is still starting. So a crash counts only if all other services have been
+/// running for some time.
 package struct HopeWatch: Sendable {
     /// A service that has died this many times is in a crash loop.
     private static let deathsOfALoop = 3
@@ -12,11 +12,13 @@ package struct HopeWatch: Sendable {
     private let system: any ProbedSystem
     /// The names of the services that kept dying before the change.
     private let ignored: Set<String>
-    /// For how many seconds all other services must have been running.
+    /// For how many seconds all other services must have been running before a crashed service counts as broken.
     private let calmSeconds: Double
-    /// The names of the units that ran before the change; if systemd gives one of them up, nothing starts it again.
+    /// The names of the units that ran before the change.
+    ///
+    /// If such a unit has crashed and systemd no longer restarts it, the unit stays broken.
     private let neededUnits: Set<String>
-    /// How many seconds back a death counts when the wait begins.
+    /// Crashes also count if they happened up to this many seconds before the wait began.
     private let earlierSeconds: Double
 
     package init(
@@ -62,7 +64,10 @@ package struct HopeWatch: Sendable {
         }
     }
 
-    /// The services that two readings in a row show to be broken, although nothing else is still starting.
+    /// Returns the services that stay broken, judged by two readings of the lab: `earlier`, and then `services`.
+    ///
+    /// Such a service keeps crashing, or it is in `needed` and is no longer restarted. The result is empty while any other
+    /// service is still starting, because a crashed service may only be waiting for that one.
     static func broken(
         among services: [Service], after earlier: [Service], calmSeconds: Double, needed: Set<String>
     )
@@ -77,6 +82,7 @@ package struct HopeWatch: Sendable {
             return hasDiedAgain || isGivenUp && needed.contains(service.name)
         }
         let others = earlier.filter { service in !suspects.contains { $0.name == service.name } }
+        // A service that is not running counts as still starting only if it is being started and has never crashed.
         let isCalm = others.allSatisfy { service in
             service.uptime.map { $0 >= calmSeconds } ?? (!service.isRestarting || service.death != nil)
         }

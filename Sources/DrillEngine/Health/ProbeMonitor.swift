@@ -8,10 +8,10 @@ struct ProbeMonitor: Sendable {
     /// The shortest and the longest pause between two checks of a probe, in seconds.
     var pauses = 1.0...20
     var isFaultConfirmed: @Sendable () -> Bool = { true }
-    /// The probes whose outage is judged; while one fails, it gets only the shortest pause.
+    /// The probes whose outage can fail the verdict; while one fails, it is repeated after the shortest pause, for accuracy.
     var judged: Set<String> = []
 
-    /// Asks until it is cancelled.
+    /// Runs the probes until the task is cancelled, and then returns the periods in which they have failed.
     func failures() async -> [ProbeFailure] {
         await withTaskGroup { group in
             for probe in probes {
@@ -22,32 +22,34 @@ struct ProbeMonitor: Sendable {
     }
 
     private func failures(of name: String, _ check: () async throws -> Void) async -> [ProbeFailure] {
-        var ended = [ProbeFailure]()
-        var open = ProbeFailure?.none
+        var endedFailures = [ProbeFailure]()
+        var ongoingFailure = ProbeFailure?.none
         while !Task.isCancelled {
-            let asked = now()
-            let isEarly = !isFaultConfirmed()
+            let checkBegan = now()
+            let beganBeforeConfirmation = !isFaultConfirmed()
             do {
                 try await check()
-                open?.to = asked
-                if let failure = open.take() { ended.append(failure) }
+                ongoingFailure?.to = checkBegan
+                if let failure = ongoingFailure.take() { endedFailures.append(failure) }
             } catch {
                 guard !Task.isCancelled else { break }
-                open = open ?? .init(probe: name, from: asked, to: asked, seen: "\(error)")
+                ongoingFailure =
+                    ongoingFailure ?? .init(probe: name, from: checkBegan, to: checkBegan, seen: "\(error)")
             }
-            // With this pause, all probes together run for a quarter of the time. A failing probe is checked more
-            // often, because its pause counts as outage.
+            // The pause is a multiple of the time that the check took. While all probes succeed, they together run for about
+            // a quarter of the time. A failing probe gets a shorter pause, because the pause counts as part of its outage.
             let factorOfFailure = judged.contains(name) ? 0 : 4
-            let pauseFactor = open == nil ? 4 * probes.count : factorOfFailure
-            let pause = (now() - asked) * Double(pauseFactor)
+            let pauseFactor = ongoingFailure == nil ? 4 * probes.count : factorOfFailure
+            let pause = (now() - checkBegan) * Double(pauseFactor)
             let until = ContinuousClock.now + .seconds(min(pause, pauses.upperBound))
             // A fault may take a while to act. So a probe that still succeeded before the fault was confirmed is
             // checked again right after the confirmation. Otherwise it could miss the whole outage.
             repeat {
                 try? await Task.sleep(for: .seconds(pauses.lowerBound))
-            } while .now < until && !Task.isCancelled && !(isEarly && open == nil && isFaultConfirmed())
+            } while .now < until && !Task.isCancelled
+                && !(beganBeforeConfirmation && ongoingFailure == nil && isFaultConfirmed())
         }
-        open?.to = now()
-        return ended + [open].compactMap(\.self)
+        ongoingFailure?.to = now()
+        return endedFailures + [ongoingFailure].compactMap(\.self)
     }
 }

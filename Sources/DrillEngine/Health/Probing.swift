@@ -2,7 +2,7 @@ import Evidence
 import Judges
 import Synchronization
 
-/// Asks a lab's probes now and then, from the fault until the lab is healthy.
+/// Runs a lab's probes repeatedly in the background, from the fault until the lab is healthy, to measure outages.
 final class Probing: Sendable {
     private let task = Mutex<Task<[ProbeFailure], Never>?>(nil)
     private let isFaultConfirmed = Atomic(false)
@@ -19,7 +19,7 @@ final class Probing: Sendable {
 
     func faultIsConfirmed() { isFaultConfirmed.store(true, ordering: .relaxed) }
 
-    /// Records for how long each probe has failed.
+    /// Stops the probes, and records for how long each of them has failed.
     func stop(in lab: CaseLab, _ record: inout CaseRecord) async {
         guard let task = task.withLock({ $0.take() }) else { return }
         task.cancel()
@@ -29,6 +29,7 @@ final class Probing: Sendable {
         }
         for failure in failures { _ = try? lab.mark(failure.entry) }
         guard !failures.isEmpty else { return }
+        // For an applied change, the verdict judges the longest outage of each probe that checks a page or a port.
         let judged = failures.filter { record.change?.clientProbes?.contains($0.probe) == true }
         let longestFirst = judged.sorted { $0.seconds > $1.seconds }.map { ($0.probe, $0.from...$0.to) }
         record.change?.outages = Dictionary(longestFirst) { longest, _ in longest }

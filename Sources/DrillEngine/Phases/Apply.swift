@@ -5,15 +5,16 @@ import Ledger
 import Machines
 import Surveys
 
-/// Applies a change while the clients write, in the place of a drill's fault and section.
+/// Applies a change while the clients write, and waits until the lab is healthy.
 struct Apply: Phase {
     let cause = Verdict.Cause.check
     let change: any AppliedChange
     let timings: Timings
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        let before = try await limitlessServices(in: lab)
+        let servicesBefore = try await servicesIfLimitsAreIgnored(in: lab)
         record.ledger.allowedOutage = change.allowedOutage.seconds
+        // On slow machines, a client pauses longer between two writes. That extra time must not count as an outage.
         for client in lab.system.stores.clients {
             record.ledger.pauses[client.name] =
                 Double(client.interval) / 1000 * (1 - 1 / Double(lab.slowdown))
@@ -25,8 +26,8 @@ struct Apply: Phase {
                     detail: change.summary)))
         lab.probing.start(in: lab, judging: record.change?.clientProbes ?? [])
         try await lab.check("applied", of: change, isAStep: true, &record) { record in
-            let left = try await lab.apply(change, timings: timings, record)
-            if record.draft.badNight == nil { record.change?.notApplied = left }
+            let unappliedFiles = try await lab.apply(change, timings: timings, record)
+            if record.draft.badNight == nil { record.change?.notApplied = unappliedFiles }
             return change.summary
         }
         lab.learnSecrets()
@@ -38,13 +39,17 @@ struct Apply: Phase {
             return seen.inOneLine
         }
         await lab.probing.stop(in: lab, &record)
-        guard record.holds, let before, let after = try await limitlessServices(in: lab) else { return }
-        let limited = MemoryLimits.lowered(from: before, to: after) + change.filesWithLowerMemoryLimits
-        guard !limited.isEmpty else { return }
+        // If the machines enforce no memory limits, a healthy lab does not prove that a new or lower limit is safe.
+        guard record.holds, let servicesBefore,
+            let servicesAfter = try await servicesIfLimitsAreIgnored(in: lab)
+        else { return }
+        let withLowerLimits =
+            MemoryLimits.lowered(from: servicesBefore, to: servicesAfter) + change.filesWithLowerMemoryLimits
+        guard !withLowerLimits.isEmpty else { return }
         record.doubts.append(
             .unproven(
                 .memoryLimit,
-                "the change adds or lowers a memory limit, and these machines enforce none: \(limited.joined(separator: ", "))",
+                "the change adds or lowers a memory limit, and these machines enforce none: \(withLowerLimits.joined(separator: ", "))",
                 next: "drillctl apply --provider qemu"))
     }
 
@@ -61,13 +66,13 @@ struct Apply: Phase {
         do {
             return try await watch.during { try await system.becomesHealthy(within: change.settling) }
         } catch is Hopeless {
-            // The probes decide, and name all that is wrong.
+            // The watch has only ended the wait early. The probes run once more to decide, and their error lists all problems.
             return try await system.becomesHealthy(within: .zero)
         }
     }
 
-    /// The services of a lab whose machines enforce no memory limit; nil for any other lab.
-    private func limitlessServices(in lab: CaseLab) async throws -> [Service]? {
+    /// Reads the lab's services if its machines do not enforce memory limits; returns nil if they do.
+    private func servicesIfLimitsAreIgnored(in lab: CaseLab) async throws -> [Service]? {
         let sandbox = lab.system.sandbox
         guard !sandbox.provider.enforcesLimits(limitsContainers: sandbox.plan.limitsContainers) else {
             return nil
@@ -76,7 +81,9 @@ struct Apply: Phase {
     }
 }
 
-/// Applies a change before the step that a variant judges, and waits until the lab is healthy.
+/// Applies a change as a preparation, and waits until the lab is healthy.
+///
+/// The step that is judged comes later: it applies the change a second time, or reverts it.
 struct ApplyFirst: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
@@ -109,7 +116,10 @@ struct KeepRunning: Phase {
 }
 
 extension CaseLab {
-    /// Applies the change so that production data cannot leak through a download or a progress message.
+    /// Applies the change, and returns the changed files that could not take effect in the lab.
+    ///
+    /// If the lab holds data from a backup of production, that data must not leak. Downloads are then blocked, and the
+    /// progress messages, which may quote the data, go to `backupOutput`.
     fileprivate func apply(_ change: any AppliedChange, timings: Timings, _ record: CaseRecord) async throws
         -> [Verdict.ChangeReport.UnappliedFile]
     {
@@ -120,9 +130,10 @@ extension CaseLab {
             progress: BringUp(timings: timings) { line in isWithheld ? backupOutput.add(line) : say(line) })
     }
 
-    /// Runs `body` as a named check and records its result; errors of the harness itself are thrown again.
+    /// Runs `body` as a named check of a change, and records its result; does nothing if an earlier check has failed.
     ///
-    /// Once a check has failed, later checks are skipped.
+    /// An error in `body` fails the check. A `DrillEnding` or an `EvidenceError` is thrown again instead, because it is an
+    /// error of this program, and not of the change.
     fileprivate func check(
         _ name: String, of change: any AppliedChange, isAStep: Bool = false, _ record: inout CaseRecord,
         _ body: (inout CaseRecord) async throws -> String
@@ -131,16 +142,19 @@ extension CaseLab {
         let began = now
         do {
             let seen = try await body(&record)
-            enter(.init(name: name, holds: true, seen: seen), &record)
+            addCheck(.init(name: name, holds: true, seen: seen), to: &record)
         } catch let error where !(error is DrillEnding || error is EvidenceError) {
             try Task.checkCancellation()
             if error.isExpiredWait { record.expiredCheck = wait(since: began) }
             backupOutput.show("\(name): \(error)")
-            let plain = (error as? DrillError)?.withoutOutput ?? (error as? Unhealthy)?.names.inWords
-            enter(
+            let errorWithoutOutput =
+                (error as? DrillError)?.withoutOutput ?? (error as? Unhealthy)?.names.inWords
+            addCheck(
                 .init(
                     name: name, holds: false,
-                    seen: record.withholdsOutput ? plain ?? CaseRecord.withheld : "\(error)"), &record)
+                    seen: record.withholdsOutput ? errorWithoutOutput ?? CaseRecord.withheld : "\(error)"),
+                to: &record)
+            // The explanation below quotes the services' output, which may contain data from a backup of production.
             guard !record.withholdsOutput else { return }
             let failure = await failure(error, isOfAStep: isAStep, since: began, in: record)
             let objection = await change.objection(to: failure, base: record.survey?.before)

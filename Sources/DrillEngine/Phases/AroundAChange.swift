@@ -3,12 +3,14 @@ import Judges
 import Machines
 import Surveys
 
-/// Adds the rules by which a change is judged to the record.
+/// Writes the rules for judging a change into the record.
 struct BeginChange: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
     let sections: [String: String]
-    /// False if the declared losses happen before the first survey; the same losses are then not allowed again.
+    /// Whether the losses that the user has allowed with `--may-differ` are still allowed; an allowed outage always is.
+    ///
+    /// False if the change is applied twice: those losses happen the first time, and the second time must lose nothing more.
     let keepsDeclarations: Bool
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
@@ -22,7 +24,7 @@ struct BeginChange: Phase {
 
 /// Lets apt find the packages that only the change installs.
 ///
-/// This runs before the first survey, so that it does not count as an effect of the change.
+/// This phase runs before the first survey, so that what it alters in the lab does not count as an effect of the change.
 struct OfferPackages: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
@@ -49,7 +51,9 @@ struct AddUnchangedLab: Phase {
     }
 }
 
-/// Surveys the base's lab before the clients start; after a restore, this replaces the earlier survey.
+/// Takes the survey with which the changed lab is later compared, before the clients start to write.
+///
+/// If a drill restores data before the change, this phase runs before and after that drill. The second survey is used.
 struct SurveyBase: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
@@ -57,7 +61,7 @@ struct SurveyBase: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let beforeRestore = record.survey.take()?.before
         guard let system = lab.system as? any SurveyedSystem else { return }
-        async let refused = change.refusedLogins(in: system.sandbox)
+        async let refusedLogins = change.refusedLogins(in: system.sandbox)
         try await record.doubting(.survey, "the base's lab could not be surveyed") { record in
             let began = lab.now
             let before = try await system.settledSurvey()
@@ -65,7 +69,7 @@ struct SurveyBase: Phase {
             record.survey?.restored = beforeRestore.map { RestoredData(from: $0, to: before) }
             record.survey?.seconds = lab.now - began
         }
-        record.change?.refusedBefore = try await refused
+        record.change?.refusedBefore = try await refusedLogins
     }
 }
 
@@ -87,7 +91,9 @@ struct SurveyChange: Phase {
     }
 }
 
-/// Tries a new login, since Ansible and the clients go on using connections from before the change.
+/// Checks that a new SSH login still works after the change.
+///
+/// Ansible and the clients would not notice a lockout, because they keep their connections from before the change.
 struct LogIn: Phase {
     let cause = Verdict.Cause.check
     let explainsFailure = true
@@ -106,15 +112,17 @@ struct RunJobs: Phase {
     let jobs: any ScheduledJobs
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard let changed = record.survey?.readings.first?.after else { return }
+        guard let surveyAfterChange = record.survey?.readings.first?.after else { return }
         try await record.doubting(cause, "it is not known what the jobs save after the change") { record in
-            let saved = try await lab.runJobs(jobs, surveyedAs: changed, &record)
+            let saved = try await lab.runJobs(jobs, surveyedAs: surveyAfterChange, &record)
             record.change?.savedAfter = saved
         }
     }
 }
 
-/// Checks that a change lasts: after a boot if it needs one, and otherwise after the jobs and the crash watch.
+/// Checks that a change lasts, by rebooting the machines if the change calls for that.
+///
+/// Without a reboot, the lab is surveyed again if scheduled jobs have run, or if restarted services had to be watched.
 struct RebootOrSurvey: Phase {
     let cause = Verdict.Cause.survey
     let change: any AppliedChange
@@ -133,7 +141,9 @@ struct RebootOrSurvey: Phase {
 }
 
 extension CaseRecord {
-    /// Runs `body` and records its error as a doubt that begins with `words`, so that the other checks can go on.
+    /// Runs `body`; if it throws, records a doubt instead of ending the case, so that the other checks can go on.
+    ///
+    /// A doubt is a reason why the case is unproven. Its text is `words`, followed by the error.
     mutating func doubting(
         _ cause: Verdict.Cause, _ words: String, _ body: (inout CaseRecord) async throws -> Void
     ) async throws {

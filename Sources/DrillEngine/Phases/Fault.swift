@@ -5,7 +5,8 @@ import Surveys
 
 /// Injects the fault, and records how many seconds of writes each store may lose.
 ///
-/// Times count from a case's first fault, and not from a relapse.
+/// Some cases inject a second fault in the middle of the recovery, which is a relapse. Times still count from the first
+/// fault.
 struct Inject: Phase {
     let cause = Verdict.Cause.fault
     let fault: any FaultInjector
@@ -34,8 +35,9 @@ struct Inject: Phase {
     /// The allowed loss of each store in seconds, for a fault that is injected at `moment`.
     private func allowedLoss(at moment: Double, _ record: CaseRecord) -> [String: Double] {
         var seconds = fault.allowedLoss
+        // These stores may lose the writes between the fault and the restore, but none from before the fault.
         for store in record.rules?.discards ?? [] where seconds[store] == nil { seconds[store] = 0 }
-        // A lagging store may lose all writes since the start of the case.
+        // A store whose replica lags may lose its last writes. Any write since the start of the case may be among them.
         for store in record.rules?.lagging ?? [] { seconds[store] = moment }
         // A store that is restored from the backup may lose the writes since that backup.
         for store in backup?.stores ?? [] { seconds[store] = record.backedUp.map { moment - $0 } }
@@ -43,11 +45,13 @@ struct Inject: Phase {
     }
 }
 
-/// Confirms the fault from another place than the injector used, and records which stores and files it has hit.
+/// Checks that the fault has taken effect, and records which stores and files it has damaged.
+///
+/// The check is made from another place than the one where the fault was injected.
 struct Confirm: Phase {
     let cause = Verdict.Cause.fault
     let fault: any FaultInjector
-    /// In a `foundLate` variant, the backup that runs once more while the lab is damaged.
+    /// A backup to take while the lab is damaged, as if nobody had noticed the fault; only set in a `foundLate` variant.
     var lateBackup: Scenario.Backup?
     var isRelapse = false
 
@@ -65,7 +69,7 @@ struct Confirm: Phase {
         await (fault as? any RecheckedFault)?.didConfirm()
         let isEnforced = record.rules?.areEnforced == true
         if isEnforced, let injected = record.injected {
-            // The clients go on writing while the files are read.
+            // Tell the clients to try each store now, so that they do that while `trace` reads the files.
             try lab.clients.prompt(since: moment)
             await lab.trace(\.afterFault, &record)
             try await lab.clients.tryEveryStore(broken: injected, since: moment) { lab.now }
@@ -74,6 +78,7 @@ struct Confirm: Phase {
             record.draft.note("The section began while \(busy).")
         }
         if let lateBackup { try await backUpTheDamage(lateBackup, in: lab, &record) }
+        // The work since the confirmation has delayed the section, and must not count as recovery time.
         if isEnforced || lateBackup != nil { record.draft.addWait(lab.now - moment) }
     }
 

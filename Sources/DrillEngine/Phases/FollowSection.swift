@@ -7,8 +7,8 @@ import Runbooks
 
 /// Follows the section of the runbook exactly as it is written.
 ///
-/// In a case with a relapse, the section is first followed up to a certain step. Then the relapse strikes, and the section
-/// is followed again from its beginning.
+/// Some cases inject a second fault after a certain step, which is a relapse. The section is then followed up to that step,
+/// and after the relapse it is followed again from its beginning.
 struct FollowSection: Phase {
     let cause = Verdict.Cause.section
     let scenario: Scenario
@@ -22,7 +22,7 @@ struct FollowSection: Phase {
         player.bindings = plan.bindings
         player.slips = plan.slips
         if record.withholdsOutput { player.backupOutput = lab.backupOutput }
-        // Redundant services must keep working without the broken part.
+        // Redundant stores must accept writes while a machine is broken. Check that before the operator repairs the machine.
         player.beforeTouchingMachines = { [fault] in
             try await Self.requireWrites(to: fault?.survivors ?? [], since: confirmed, in: lab)
         }
@@ -50,7 +50,9 @@ struct FollowSection: Phase {
         record.endSection(of: scenario, at: lab.now)
     }
 
-    /// Checks that a step has reported the lost writes, and records what is missing from the report.
+    /// Checks that a step of the section has printed the required message about lost writes.
+    ///
+    /// If the message is missing or incomplete, that is only recorded here. `Settle` fails the case for it later.
     private func checkLossNotice(
         _ notice: Scenario.LossNotice, in outputs: [String], of lab: CaseLab, _ record: inout CaseRecord
     ) {
@@ -107,8 +109,8 @@ extension SectionPlayer {
         if outcome.steps.contains(where: \.succeeded) { record.section.hasSucceededStep = true }
         record.section.humanSeconds += outcome.humanMinutes * 60
         guard let ending else { return outcome.steps.map(\.stdout) }
-        // A step that failed only because the sandbox lacks something proves nothing about the runbook. Mutations are
-        // excluded, because they may have left out the step that installs the missing thing.
+        // A step that failed only because the sandbox lacks something proves nothing about the runbook. This excuse does not
+        // apply if the section was altered on purpose (a mutation): the step that installs the thing may have been left out.
         if ending.result == .failed, record.rules?.accountsForDamage == true, record.draft.mutation == nil,
             let step = outcome.steps.last, let lack = await (system as? any ProbedSystem)?.lack(shownBy: step)
         {

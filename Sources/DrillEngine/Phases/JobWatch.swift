@@ -1,9 +1,9 @@
 import Judges
 import Surveys
 
-/// Reads the lab between its scheduled jobs, so that a loss is blamed on the job that has caused it.
+/// Surveys the lab between its scheduled jobs, to find out which job has destroyed data.
 ///
-/// A survey takes seconds, so consecutive jobs that the change did not touch share one survey.
+/// A survey takes seconds. So a series of jobs that the change did not touch gets only one survey, after its last job.
 private actor JobWatch {
     private let system: any SystemUnderTest
     private let record: CaseRecord
@@ -16,16 +16,18 @@ private actor JobWatch {
         self.record = record
     }
 
-    /// Surveys the lab after a job, unless the survey can be shared with the next job; returns whether it surveyed.
+    /// Surveys the lab after a job, and returns whether it did.
+    ///
+    /// The survey is put off if the change did not touch this job, and the next job also exists in the base.
     func check(after job: EndedJob) async -> Bool {
         let isUnchanged = existsInBase(job.id) && !job.readsChangedFile
         if isUnchanged, let next = job.next, existsInBase(next) {
             unsurveyed.append(job.id)
             return false
         }
-        let found = await newDifferences()
+        let differences = await newDifferences()
         let otherSuspects = isUnchanged ? unsurveyed : []
-        damage += found.map { JobDamage($0, by: job.id, or: otherSuspects) }
+        damage += differences.map { JobDamage($0, by: job.id, or: otherSuspects) }
         unsurveyed = []
         return true
     }
@@ -34,17 +36,17 @@ private actor JobWatch {
         record.change?.savedBefore?.jobs.contains { $0.id == id } == true
     }
 
-    /// Surveys the lab, and returns the differences that are not known yet.
+    /// Surveys the lab, and returns the differences from the first survey that no earlier survey has found.
     ///
     /// If the survey fails, the result is empty, and the next survey finds the same damage.
     private func newDifferences() async -> [SurveyComparison.ItemFinding] {
         guard let survey = record.survey, let rules = record.rules,
             let system = system as? any SurveyedSystem,
-            let now = try? await system.survey(withData: true, after: survey.before)
+            let current = try? await system.survey(withData: true, after: survey.before)
         else { return [] }
         let beforeJobs = survey.readings.last?.comparison?.differences ?? []
-        let known = Set(beforeJobs.map(\.words) + damage.map(\.words))
-        return survey.compare(now, by: rules).differences.filter { !known.contains($0.words) }
+        let alreadyFound = Set(beforeJobs.map(\.words) + damage.map(\.words))
+        return survey.compare(current, by: rules).differences.filter { !alreadyFound.contains($0.words) }
     }
 }
 

@@ -1,9 +1,9 @@
 package import Evidence
 import Judges
 
-/// The files of production that a case restores.
+/// The backup files from production that a case restores.
 package struct RealBackups: Sendable {
-    /// The git setting with which the operator asks to see the withheld output.
+    /// The name of the Git setting with which the operator asks to see output that may quote these backups.
     package static let outputSetting = CaseRecord.outputSetting
 
     let files: [Verdict.Backup]
@@ -17,7 +17,7 @@ package struct RealBackups: Sendable {
     }
 }
 
-/// Finds the case's real backups, and names them in the verdict.
+/// Finds the backups from production that the case restores, and names them in the verdict.
 struct OpenRealBackups: Phase {
     let cause = Verdict.Cause.start
     let scenario: Scenario

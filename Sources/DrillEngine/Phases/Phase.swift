@@ -7,7 +7,7 @@ import Judges
 protocol Phase: Sendable {
     /// The cause that the verdict names if the phase throws an error that is not an `Objection`.
     var cause: Verdict.Cause { get }
-    /// Whether it also runs after a change has failed, because it may show why.
+    /// Whether the phase runs even after an applied change has failed a check, because the phase may show the reason.
     var explainsFailure: Bool { get }
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws
@@ -18,7 +18,9 @@ extension Phase {
 }
 
 extension CaseLab {
-    /// Runs phases until one of them throws, or until the record has an objection that no later phase can remove.
+    /// Runs phases in their order, until one of them throws or the case is certain not to pass.
+    ///
+    /// Once an applied change has failed a check, only the phases that may explain the failure still run.
     func run(_ phases: [any Phase], filling record: inout CaseRecord) async throws {
         for phase in phases where phase.explainsFailure || !Ruling.hasFailedEarly(record) {
             do { try await phase.run(in: self, &record) } catch {

@@ -10,7 +10,9 @@ actor PhaseRunner {
         self.record = record
     }
 
-    /// - Parameter system: Replaces the lab's system for these phases, because a change may bring other probes.
+    /// Runs phases in their order, on the shared record.
+    ///
+    /// - Parameter system: Replaces `lab.system` for these phases, because a changed project may have other probes.
     func run(_ phases: [any Phase], on system: (any SystemUnderTest)? = nil) async throws {
         var lab = lab
         lab.system = system ?? lab.system

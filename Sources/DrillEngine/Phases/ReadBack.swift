@@ -12,15 +12,21 @@ struct ReadBack: Phase {
         if occasion == .recovered { lab.say("reading every write back") }
         try await lab.clients.end()
         do { try await lab.clients.readBack() } catch {
-            // The verdict must agree with the ledger's last reading, even if that reading was interrupted.
-            if occasion == .booted { try? Self.enter(.broken, in: lab, &record) }
+            // The verdict's counts must match the clients' journal, and an interrupted reading has already written to it.
+            // So the partial reading is recorded. Before a reboot this is left to `WindUp`, which reads the stores again
+            // if the record has no reading yet.
+            if occasion == .booted { try? Self.recordReading(.broken, in: lab, &record) }
             throw error
         }
-        try Self.enter(occasion, in: lab, &record)
+        try Self.recordReading(occasion, in: lab, &record)
     }
 
-    /// Adds the clients' journal to the record, and its counts to the case's own journal.
-    static func enter(_ occasion: LedgerRecord.Occasion, in lab: CaseLab, _ record: inout CaseRecord) throws {
+    /// Saves the result of reading the stores: a copy of the clients' journal goes into the record.
+    ///
+    /// The numbers of acknowledged and lost writes of each store also go into the case's journal, which is a separate file.
+    static func recordReading(_ occasion: LedgerRecord.Occasion, in lab: CaseLab, _ record: inout CaseRecord)
+        throws
+    {
         record.ledger.readings.append(
             try .init(occasion, at: lab.now, of: Data(contentsOf: lab.clients.journal)))
         for account in LedgerCheck.all(in: record).last?.accounts ?? [] {

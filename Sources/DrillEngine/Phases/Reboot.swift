@@ -2,12 +2,12 @@ import Boundary
 import Evidence
 import Judges
 
-/// Restarts the machines, and checks everything again, unless only data has changed.
+/// Reboots the machines and checks the lab again, unless the recovery or the change has altered nothing but data.
 struct Reboot: Phase {
     let cause = Verdict.Cause.restart
-    /// How long its services may take to start.
+    /// How long the lab's services may take to start after the boot.
     let timeout: Duration
-    /// The checks that followed the recovery, which are repeated after the boot; nil after a change.
+    /// The phase that checked the recovery, whose checks are repeated after the boot; nil for an applied change.
     var settling: Settle?
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
@@ -15,8 +15,8 @@ struct Reboot: Phase {
         else { return }
         let skipped = "The machines were not restarted after \(record.subject)"
         if let reason = rules.skipRestart { return record.draft.note("\(skipped): \(reason)") }
-        let secrets = lab.secretStore.hasChanged() ? "the files in /safe have changed" : nil
-        guard let reason = record.survey?.reasonToRestart ?? secrets else {
+        let secretsReason = lab.secretStore.hasChanged() ? "the files in /safe have changed" : nil
+        guard let reason = record.survey?.reasonToRestart ?? secretsReason else {
             return record.draft.note(
                 "\(skipped), since only the data of their servers and volumes has changed.")
         }
@@ -25,7 +25,7 @@ struct Reboot: Phase {
             seen: record.shown(reason)
         )
         do {
-            try await demanding(of: lab, record) {
+            try await requireSuccess(in: lab, record) {
                 do { record.rebooted = try await system.restart() } catch let error as FailedBoot {
                     record.change?.failedAtBoot = error.names
                     throw error
@@ -34,15 +34,16 @@ struct Reboot: Phase {
             }
             try await settling?.awaitEndOfFault(in: lab, &record)
             try await lab.run([ReadBack(occasion: .booted)], filling: &record)
-            try await demanding(of: lab, record) { try await LedgerClients.write(to: system) }
+            try await requireSuccess(in: lab, record) { try await LedgerClients.write(to: system) }
             try await Survey(settling: timeout).run(in: lab, &record)
         } catch let error where !Task.isCancelled && (error as? Objection)?.cause != cause {
+            // The reason must say that the problem appeared only after the boot.
             throw Objection(error, cause: .health).afterBoot(in: record)
         }
     }
 
     /// Runs work that must succeed after the boot; an error in it fails the case, instead of making it unproven.
-    private func demanding(of lab: CaseLab, _ record: CaseRecord, _ body: () async throws -> Void)
+    private func requireSuccess(in lab: CaseLab, _ record: CaseRecord, _ body: () async throws -> Void)
         async throws
     {
         let began = lab.now
@@ -50,7 +51,8 @@ struct Reboot: Phase {
             where
             !(Task.isCancelled || error is DrillEnding || error is BoundaryError || error is EvidenceError)
         {
-            // A `FailedBoot` that is not a timeout already contains the errors of the failed units.
+            // For an applied change, the errors of the broken services are added below. That is not needed for a
+            // `FailedBoot` other than a timeout, because it already contains the errors of the failed units.
             guard record.change != nil, (error as? FailedBoot)?.isTimeout != false else {
                 throw Objection.failed(
                     .health, "\(error)", after: error.isExpiredWait ? lab.wait(since: began) : nil)

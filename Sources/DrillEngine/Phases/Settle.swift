@@ -5,7 +5,7 @@ import Judges
 import Machines
 import Surveys
 
-/// Waits until the lab is healthy again, redundancy included, the fault is gone, and every store acknowledges again.
+/// Waits until the lab is healthy with all its replicas, the fault is gone, and every store accepts writes again.
 struct Settle: Phase {
     let cause = Verdict.Cause.health
     let fault: (any FaultInjector)?
@@ -15,21 +15,27 @@ struct Settle: Phase {
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         if !plan.isByHand { lab.say("waiting until the lab is healthy") }
-        var served = try await recover(in: lab, &record)
+        var probesSucceededAt = try await awaitRecovery(in: lab, &record)
+        // If the fault went away only after the lab was healthy, the recovery lasted until then, and is measured again.
         if try await awaitEndOfFault(in: lab, &record) == .goneLate {
-            served = try await recover(in: lab, &record)
+            probesSucceededAt = try await awaitRecovery(in: lab, &record)
         }
-        record.followed = record.followed ?? served
-        // The clients kept writing during the checks above, so most stores have acknowledged such a write already.
-        try await awaitWrites(since: served, in: lab) { [record] in await lostData(in: lab, record) }
+        // A recovery by hand has no last step, so it ends when the probes succeed.
+        record.followed = record.followed ?? probesSucceededAt
+        // Each store must accept a write that was sent after the probes succeeded. This wait is usually short, because the
+        // clients kept writing during the checks above.
+        try await awaitWrites(since: probesSucceededAt, in: lab) { [record] in await lostData(in: lab, record)
+        }
     }
 
     /// Waits until the lab is healthy and accepts writes, without recording anything.
     func awaitService(in lab: CaseLab) async throws {
-        try await awaitWrites(since: health(of: lab).at, in: lab) { [] }
+        try await awaitWrites(since: awaitHealth(of: lab).at, in: lab) { [] }
     }
 
-    /// Waits until the fault is gone; if that cannot be checked, the record gets a doubt or a note.
+    /// Waits until the fault is gone.
+    ///
+    /// If that cannot be checked, the record gets either a note or a reason why the case is unproven.
     @discardableResult
     func awaitEndOfFault(in lab: CaseLab, _ record: inout CaseRecord) async throws -> FaultEnd {
         let began = lab.now
@@ -63,7 +69,7 @@ struct Settle: Phase {
         return end
     }
 
-    /// Waits for the end of the fault, in the way that this kind of fault supports.
+    /// Waits until the fault is gone: a `RecheckedFault` does the waiting itself, and any other fault is asked repeatedly.
     private func endOfFault(_ record: CaseRecord) async throws -> FaultEnd {
         guard let rechecked = fault as? any RecheckedFault else {
             return try await fault?.askUntilGone(within: plan.settling) ?? .gone
@@ -78,14 +84,19 @@ struct Settle: Phase {
     }
 
     /// Waits until the lab is healthy, and records the recovery time; returns the moment when the probes succeeded.
-    private func recover(in lab: CaseLab, _ record: inout CaseRecord) async throws -> Double {
+    private func awaitRecovery(in lab: CaseLab, _ record: inout CaseRecord) async throws -> Double {
         let began = lab.now
-        var (seen, served) = try await health(of: lab)
-        // The lab may break again during the wait for the baseline, especially while a person works on it.
-        while try await returnsToBaseline(lab) { (seen, served) = try await health(of: lab) }
-        // A missing loss notice is reported only now, because an unhealthy lab would be the more important reason.
-        if let silence = record.section.silence {
-            throw Objection.failed(.section, Explanation([silence]), withoutOutput: Explanation([silence]))
+        var (seen, probesSucceededAt) = try await awaitHealth(of: lab)
+        // If the comparison with the baseline had to wait, the lab may have broken again meanwhile, especially while a
+        // person works on it. So its health is checked again.
+        while try await hadToWaitForBaseline(lab) {
+            (seen, probesSucceededAt) = try await awaitHealth(of: lab)
+        }
+        // The section had to print that writes were lost, and did not. This fails the case only now, because an unhealthy
+        // lab would be the more important reason.
+        if let missingLossNotice = record.section.silence {
+            throw Objection.failed(
+                .section, Explanation([missingLossNotice]), withoutOutput: Explanation([missingLossNotice]))
         }
         seen = seen.mapValues(record.shown)
         let healthy = try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
@@ -97,11 +108,13 @@ struct Settle: Phase {
         let delayedByDrill = record.draft.waitedSeconds ?? 0
         record.draft.recoverySeconds = sinceFault - delayedByDrill + record.section.humanSeconds
         await lab.probing.stop(in: lab, &record)
-        return served
+        return probesSucceededAt
     }
 
-    /// Waits until the lab is healthy and the case's own check succeeds; returns the observations and their time.
-    private func health(of lab: CaseLab) async throws -> (seen: [String: String], at: Double) {
+    /// Waits until the lab is healthy and the case's own check succeeds.
+    ///
+    /// - Returns: What the checks have observed, and the moment at which the lab's probes succeeded.
+    private func awaitHealth(of lab: CaseLab) async throws -> (seen: [String: String], at: Double) {
         // Waiting cannot help if a probe needs a machine that is off, unless a person can still switch it on.
         if !plan.isByHand, let words = try await (lab.system as? any ProbedSystem)?.probeWithoutMachine() {
             throw Objection.failed(cause, "\(complaint): \(words)", withoutOutput: "\(complaint): \(words)")
@@ -109,9 +122,9 @@ struct Settle: Phase {
         let began = lab.now
         do {
             let seen = try await lab.system.becomesHealthy(within: plan.settling)
-            let served = lab.now
+            let probesSucceededAt = lab.now
             let expected = try await expectation?() ?? [:]
-            return (seen.merging(expected) { _, new in new }, served)
+            return (seen.merging(expected) { _, new in new }, probesSucceededAt)
         } catch let error where error is WaitError || error is Unhealthy {
             let withoutOutput: Explanation? = (error as? Unhealthy).map { unhealthy in
                 "\(complaint): \(unhealthy.names.joined(separator: ", "))"
@@ -123,7 +136,9 @@ struct Settle: Phase {
         }
     }
 
-    /// Waits until every store acknowledges a write sent after `moment`; `hint` adds facts to a failure.
+    /// Waits until every store acknowledges a write that was sent after `moment`.
+    ///
+    /// If the wait times out, `hint` supplies possible causes for the error message.
     private func awaitWrites(since moment: Double, in lab: CaseLab, hint: () async -> [String]) async throws {
         let began = lab.now
         do { try await lab.clients.getThrough(since: moment) } catch let error as WaitError {
@@ -140,7 +155,7 @@ struct Settle: Phase {
         return record.survey?.compare(after, by: rules).differences.filter(\.isLostData).facts ?? []
     }
 
-    /// Surveys the lab with its data; nil if this case does not judge data, or if the survey fails.
+    /// Surveys the lab with its data; nil if a difference in the data cannot fail this case, or if the survey fails.
     private func survey(of lab: CaseLab, _ record: CaseRecord) async -> LabSurvey? {
         guard record.rules?.areEnforced == true, record.surveysData, let first = record.survey?.before else {
             return nil
@@ -148,38 +163,40 @@ struct Settle: Phase {
         return try? await (lab.system as? any SurveyedSystem)?.survey(withData: true, after: first)
     }
 
-    /// Waits until everything that the baseline covers is as it was before the fault; returns whether it had to wait.
-    private func returnsToBaseline(_ lab: CaseLab) async throws -> Bool {
+    /// Waits until the lab matches its baseline again, and returns whether the first comparison found a difference.
+    ///
+    /// The baseline is the recorded state of those parts of the lab that a recovery must leave as they were.
+    private func hadToWaitForBaseline(_ lab: CaseLab) async throws -> Bool {
         guard let baseline = lab.draft.baseline else {
             throw Objection.unproven(
                 cause, "the lab's state was not recorded before the fault, so it cannot be compared")
         }
-        // A person who repairs the lab by hand has the whole settling time. One check takes seconds, and on a busy host
-        // it may take longer than the time there is. So there are at least three checks, and the last one is never cut
-        // off, since each of its commands has its own deadline: otherwise a slow host would look like a loss.
+        // The wait lasts 30 s, or the whole settling time if a person repairs the lab. On a busy host, a single comparison
+        // may take longer than that, and a slow host must not look like a loss. So at least three comparisons are tried, and
+        // none is interrupted. A comparison cannot hang, since each of its commands has its own deadline.
         let until = ContinuousClock.now + (plan.isByHand ? plan.settling : .seconds(30))
-        var checks = 0
-        func mayCheckAgain() -> Bool { checks < 3 || .now < until }
+        var comparisons = 0
+        func mayCheckAgain() -> Bool { comparisons < 3 || .now < until }
         while true {
-            checks += 1
-            let change: String?
+            comparisons += 1
+            let difference: String?
             do {
-                change = try await baseline.change(in: lab.system.sandbox)
+                difference = try await baseline.change(in: lab.system.sandbox)
             } catch let error where error is DrillError || error is NotYet {
-                change = "\(error)"
+                difference = "\(error)"
             } catch let error where (error is ControlError || error is MachineError) && mayCheckAgain() {
                 // A machine answers late, or the person who recovers the lab has just switched it off.
-                change = "\(error)"
+                difference = "\(error)"
             }
-            guard let change else { return checks > 1 }
-            guard mayCheckAgain() else { throw Objection.failed(cause, "\(complaint): \(change)") }
+            guard let difference else { return comparisons > 1 }
+            guard mayCheckAgain() else { throw Objection.failed(cause, "\(complaint): \(difference)") }
             try await Task.sleep(for: .seconds(1))
         }
     }
 }
 
 extension FaultInjector {
-    /// Waits until a fault that is written in Swift says that it is gone.
+    /// Asks the fault's `isGone()` until it returns true; nil from that method means that the fault has no such check.
     fileprivate func askUntilGone(within timeout: Duration) async throws -> FaultEnd {
         switch try await isGone() {
         case nil: return .noted("It was not checked whether the fault is gone, only that the lab is healthy.")

@@ -5,27 +5,28 @@ import Judges
 /// Watches the units and containers that have died since the fault or the change.
 struct WatchCrashes: Phase {
     let cause = Verdict.Cause.health
-    /// Set for a change: newly started services are watched too, and crash loops from before the change are ignored.
+    /// True for an applied change: services that it has started are watched too, and older crash loops are ignored.
     var watchesNew = false
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let system = lab.system as? any ProbedSystem, let injected = record.injected else { return }
-        let restless = record.crashes.restless
+        let loopingBefore = record.crashes.restless
         let isWithheld = record.withholdsOutput
         let watch = CrashWatch(
             services: {
                 let services = try await system.services(
                     since: injected, in: lab.evidence.journal, onlyDeaths: !watchesNew)
                 guard watchesNew else { return services }
-                return services.filter { service in !restless.contains(service.name) }
+                return services.filter { service in !loopingBefore.contains(service.name) }
             },
             isNew: { service in watchesNew && (service.uptime ?? .infinity) < lab.now - injected },
             say: { line in lab.say(isWithheld ? "watching what was restarted" : line) })
-        let finding = try await watch.run()
-        record.crashes.dying = finding.dying.filter { !restless.contains($0.name) }.map(\.withLastDeath)
-        record.crashes.stillDying = finding.dying.filter { restless.contains($0.name) }.map(\.withLastDeath)
-        record.crashes.down = finding.down.map(\.withLastDeath)
-        record.crashes.didWait = finding.didWait
+        let outcome = try await watch.run()
+        record.crashes.dying = outcome.dying.filter { !loopingBefore.contains($0.name) }.map(\.withLastDeath)
+        record.crashes.stillDying = outcome.dying.filter { loopingBefore.contains($0.name) }.map(
+            \.withLastDeath)
+        record.crashes.down = outcome.down.map(\.withLastDeath)
+        record.crashes.didWait = outcome.didWait
         record.crashes.mustBeginCalm = system.mustBeginCalm
     }
 }
@@ -39,6 +40,7 @@ struct StayHealthy: Phase {
         // The probes and the crash watch run at the same time, which saves time in a stable lab.
         async let probesSucceed = system.isStillHealthy()
         try await lab.run([WatchCrashes()], filling: &record)
+        // The probes must run again if they have failed, or if time has passed while services were watched.
         guard await !probesSucceed || record.crashes.didWait else { return }
         let began = lab.now
         let complaint = "the lab did not stay healthy"

@@ -4,10 +4,12 @@ import Judges
 import Runbooks
 import Surveys
 
-/// The reason for damage from before the fault, which must not be blamed on the section.
+/// The verdict's reason if something goes wrong before the fault, which is not the runbook's failure.
 private let unhealthy = "the lab was not healthy at the start"
 
-/// Surveys the lab before the clients start, so that their writes are additions, which only the ledger judges.
+/// Takes the survey with which the recovered lab is later compared.
+///
+/// The clients have not started yet, so their writes are not in this survey. Only the ledger judges whether those are lost.
 struct FirstSurvey: Phase {
     let cause = Verdict.Cause.start
     let scenario: Scenario
@@ -23,6 +25,8 @@ struct FirstSurvey: Phase {
         let requests = plan.section.requests
         do {
             let before = try await provingNothing(cause, unhealthy) {
+                // A survey from the time when the sandbox waited for its case is still valid, unless the lab was altered
+                // since.
                 if let early = lab.draft.earlyReading, withData, scenario.arrange == nil {
                     return early.survey
                 }
@@ -62,18 +66,21 @@ struct Steady: Phase {
     let scenario: Scenario
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        // The probes of a manifest do not depend on the clients, so they can run while the clients start.
+        // A scenario with rules comes from `profile.yml`, and its probes do not depend on the clients. To save time, they
+        // run while the clients start, unless the clients must first write for a while (`history`).
         let checksEarly = scenario.rules != nil && scenario.history == .zero
         async let early = checksEarly ? scenario.steady() : nil
         try await StartClients().run(in: lab, &record)
         let began = lab.now
+        // An error of the probes is kept for later, so that it is thrown inside `provingNothing`.
         let earlyCheck: Result<[String: String]?, any Error>
         do { earlyCheck = .success(try await early) } catch { earlyCheck = .failure(error) }
         try await provingNothing(cause, unhealthy) {
             if scenario.history > .zero {
                 lab.say("clients write for \(scenario.history.inWords) before anything happens")
                 try await Task.sleep(for: scenario.history)
-                // Without a recent acknowledged write, a store would have nothing to lose.
+                // Each store needs a recent acknowledged write. Otherwise the drill could not notice that the fault loses
+                // writes.
                 try await lab.clients.getThrough(since: began)
             }
             let seen = if let seen = try earlyCheck.get() { seen } else { try await scenario.steady() }

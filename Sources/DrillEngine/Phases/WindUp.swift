@@ -12,12 +12,13 @@ struct WindUp: Phase {
         record.ending = ending(of: record, isRefused: lab.draft.refusal != nil)
         await lab.probing.stop(in: lab, &record)
         await addLikelyCauses(in: lab, &record)
-        let wasDisturbed = record.isDrill ? record.confirmed != nil && error != nil : record.injected != nil
-        // The ledger may show a loss even if the case ended before it read the writes back.
-        if wasDisturbed, lab.system is any ProbedSystem, record.ledger.readings.isEmpty,
+        let mayHaveLostWrites =
+            record.isDrill ? record.confirmed != nil && error != nil : record.injected != nil
+        // If the case ended early, the writes have not been read back. Try that now, because it may still show a loss.
+        if mayHaveLostWrites, lab.system is any ProbedSystem, record.ledger.readings.isEmpty,
             await lab.clients.readBackBrokenLab()
         {
-            try? ReadBack.enter(.broken, in: lab, &record)
+            try? ReadBack.recordReading(.broken, in: lab, &record)
         }
         await lab.clients.abandon()
         if record.mayQuoteBackup { try lab.clients.withholdOutput() }
@@ -41,11 +42,13 @@ struct WindUp: Phase {
     /// A phase's error counts even if the body of the drill caught it, or threw another error.
     private func ending(of record: CaseRecord, isRefused: Bool) -> Objection? {
         guard let error else { return record.ending }
-        // While the sandboxes are being closed, an error says nothing about the runbook.
+        // All sandboxes are closed when the run is interrupted. An error during that time says nothing about the runbook.
         let reportedError: any Error = OpenSandboxes.areClosing ? CancellationError() : error
         let thrown = Objection(reportedError, cause: isRefused ? .start : cause)
+        // An interruption of the run takes priority over all other endings.
         guard thrown.cause != .cutOff else { return record.cutOff ?? thrown }
-        // `Ruling` finds a final objection in the record again, so that objection is not stored as the ending.
+        // Some objections, such as lost writes, follow from the facts in the record. `Ruling` derives them again for the
+        // verdict, so they are not also stored as the ending.
         let finalObjection = Ruling.finalObjection(to: record)
         guard let ending = record.ending else { return finalObjection == nil ? thrown : nil }
         return ending == finalObjection ? nil : ending
