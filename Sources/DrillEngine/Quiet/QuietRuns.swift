@@ -7,38 +7,42 @@ import Machines
 protocol QuietLab: Sendable {
     /// The cache key with all inputs of a run; cases with the same key share the run.
     func key(of plan: QuietRun.Plan) throws -> CacheKey
-    /// Goes through the stages of a plan in a new sandbox, for as long as `goesOn` wants another one.
+    /// Runs the stages of a plan, one after the other, in a new sandbox.
+    ///
+    /// - Parameter goesOn: Gets the result of each stage. If it returns false, the remaining stages are not run.
     func run(_ plan: QuietRun.Plan, in place: QuietRuns.Place, goesOn: (QuietRun) async throws -> Bool)
         async throws
 }
 
 /// Gets the quiet runs that one case asks for: from the cache, or else from a new sandbox (docs/survey.md).
 struct QuietRuns: Sendable {
-    /// Where a new sandbox gets its room on the host.
+    /// How the sandbox of a quiet run gets room on the host, which can run only a few sandboxes at the same time.
     enum Place {
-        /// The case has no sandbox yet.
+        /// The quiet run waits in the queue for room; this is for a case that has no sandbox yet.
         case queue
-        /// The case is done with its sandbox.
+        /// The case no longer needs this sandbox, so the quiet run ends it and takes its room.
         case instead(of: Sandbox)
-        /// Somebody wants to keep the case's sandbox.
+        /// The case's sandbox is still needed, so the quiet run's sandbox runs beside it.
         case beside
     }
 
-    /// The plain runs of one lab, which many cases ask for at the same time.
+    /// Holds the plain quiet runs of one lab, so that they are made only once when many cases ask at the same time.
     actor Shared {
-        private var known: [QuietRun.Plan: [QuietRun]] = [:]
+        private var runsByPlan: [QuietRun.Plan: [QuietRun]] = [:]
         private var isBusy = false
 
-        /// Returns the runs of a plan; the first caller makes them, or the next caller if the first is cancelled.
+        /// Returns the quiet runs of a plan, and calls `make` only if no earlier caller has made them.
+        ///
+        /// Other callers wait while `make` runs. If it throws, for example after a cancellation, the next caller tries.
         func runs(of plan: QuietRun.Plan, make: @Sendable () async throws -> [QuietRun]) async throws
             -> [QuietRun]
         {
             while isBusy { try await Task.sleep(for: .milliseconds(50)) }
-            if let runs = known[plan] { return runs }
+            if let runs = runsByPlan[plan] { return runs }
             isBusy = true
             defer { isBusy = false }
             let runs = try await make()
-            known[plan] = runs
+            runsByPlan[plan] = runs
             return runs
         }
     }
@@ -53,9 +57,11 @@ struct QuietRuns: Sendable {
 
     var plainPlan: QuietRun.Plan { .plain(restarts: mayReboot) }
 
-    /// The runs with which the case begins.
+    /// Returns the plain quiet runs, which every case gets before it begins.
     ///
-    /// Only these runs decide what is done in the case's sandbox, such as a restart, so the cache cannot affect that.
+    /// A plain run is short, and is the same for all cases: the clients write, and the machines may be restarted.
+    /// The cache may also hold longer runs that other cases have needed. But only the plain runs decide what is done in
+    /// the case's sandbox, such as a restart. So a case does the same, whatever the cache holds.
     func plain(in place: Place, say: @Sendable (String) -> Void) async throws -> [QuietRun] {
         try await shared.runs(of: plainPlan) {
             if let runs = await cachedPlainRuns() { return runs }
@@ -69,15 +75,18 @@ struct QuietRuns: Sendable {
         }
     }
 
-    /// Adds quiet runs to a record until they explain all its differences, or no further run is allowed.
+    /// Adds quiet runs to a case's record until they explain all differences between the case's surveys.
+    ///
+    /// A quiet run explains a difference if the same item also changes without a fault. The function also returns when
+    /// no further quiet run can change the result.
     func explain(_ record: inout CaseRecord, in place: Place, say: (String) -> Void) async throws {
-        var open = QuietRunNeed(of: record)
-        while let need = open {
+        var currentNeed = QuietRunNeed(of: record)
+        while let need = currentNeed {
             func add(_ run: QuietRun) {
                 record.survey?.readings[need.reading].quietRuns.append(run)
-                open = QuietRunNeed(of: record)
+                currentNeed = QuietRunNeed(of: record)
             }
-            if let next = need.next, let run = await cached(next) {
+            if let nextPlan = need.next, let run = await cached(nextPlan) {
                 add(run)
                 continue
             }
@@ -86,12 +95,13 @@ struct QuietRuns: Sendable {
             )
             try await make(need.goal, in: place) { run in
                 add(run)
-                return open?.reading == need.reading && open?.goal == need.goal
+                // The sandbox runs its next stage only if the same survey still needs the same plan.
+                return currentNeed?.reading == need.reading && currentNeed?.goal == need.goal
             }
         }
     }
 
-    /// The plain runs from the cache; nil if any of them is missing.
+    /// Returns the quiet run of each stage of ``plainPlan`` from the cache; nil if any of them is missing.
     func cachedPlainRuns() async -> [QuietRun]? {
         var runs: [QuietRun] = []
         for stage in plainPlan.stages {
@@ -101,7 +111,7 @@ struct QuietRuns: Sendable {
         return runs
     }
 
-    /// Gives a new run its id, and caches it unless it has gone wrong.
+    /// Returns a new quiet run with its id filled in, and caches the run unless it had an error.
     func keep(_ made: QuietRun) async throws -> QuietRun {
         let key = try lab.key(of: made.plan)
         var run = made
@@ -119,23 +129,26 @@ struct QuietRuns: Sendable {
         }
     }
 
-    /// A run that has gone wrong is the last one, and is not cached.
+    /// Runs the stages of a plan in a new sandbox, and passes the quiet run of each stage to `goesOn`.
+    ///
+    /// It stops when `goesOn` returns false, or after a stage that had an error. Such a stage is not cached.
     private func make(_ plan: QuietRun.Plan, in place: Place, goesOn: (QuietRun) -> Bool) async throws {
-        var left = plan.stages[...]
+        var remainingStages = plan.stages[...]
         do {
             try await lab.run(plan, in: place) { made in
                 let run = try await keep(made)
-                left.removeFirst()
+                remainingStages.removeFirst()
                 return goesOn(run) && run.doubt == nil
             }
         } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
-            _ = goesOn(QuietRun(left.first ?? plan, endedBy: error))
+            // Only an interruption is thrown. Any other error becomes the result of the stage that was running.
+            _ = goesOn(QuietRun(remainingStages.first ?? plan, endedBy: error))
         }
     }
 }
 
 extension QuietRun {
-    /// A run that an error has kept from showing anything.
+    /// Creates the record of a quiet run that has no result, because it ended with an error.
     init(_ plan: Plan, endedBy error: any Error) {
         self.init(plan, failure: "\(error)")
         failedAtBoot = (error as? FailedBoot)?.names

@@ -10,12 +10,12 @@ struct QuietSandbox {
     private let backup: Scenario.Backup?
     /// The survey from before the clients' first writes.
     let first: LabSurvey
-    /// The last survey from before a restart.
+    /// The latest survey that was taken before the machines were restarted.
     private(set) var running: LabSurvey
-    private var booted = ContinuousClock.now
+    private var lastBoot = ContinuousClock.now
     /// How many stages are complete.
-    private var turn = 0
-    private var lacksRequest = false
+    private var completedStages = 0
+    private var hasFailedRequest = false
 
     private var system: any SurveyedSystem { lab.system }
     private var slowdown: Int { system.sandbox.provider.slowdown }
@@ -26,31 +26,33 @@ struct QuietSandbox {
         self.plan = plan
         first = try await lab.survey()
         running = first
-        backup = plan.takesBackup ? try source.one.map(lab.system.scenario)?.backup : nil
-        booted = .now
+        backup = plan.takesBackup ? try source.drillCase.map(lab.system.scenario)?.backup : nil
+        lastBoot = .now
     }
 
-    /// Completes the next stage of its plan, and returns what has changed by itself so far.
+    /// Runs the next stage of the plan, and returns what has changed by itself since the first survey.
     mutating func complete(_ stage: QuietRun.Plan) async throws -> QuietRun {
         Reporter.shared.quote("quiet run: \(stage.words)", of: source.title)
+        // The machines are restarted only once. The later stages just let the lab run longer after that boot.
         if stage.restarts, stage.seconds == 0 {
             _ = try await system.restart()
-            booted = .now
+            lastBoot = .now
         }
-        try await LedgerClients.write(to: system, turn: turn) {
-            // A probe may write too, as one that logs in does.
+        try await LedgerClients.write(to: system, turn: completedStages) {
+            // The probes run here as in a case, because a probe can change data, for example by logging in.
             _ = try await system.becomesHealthy(within: .seconds(120) * slowdown)
-            // A case takes its backup twice.
-            if turn < 2 { try await backup?.take() }
-            if turn == 0, plan.repeatsRequests { lacksRequest = try await !repeatRequests() }
-            try await Task.sleep(until: booted + .seconds(stage.seconds))
+            // A case takes its backup before the fault and again after the recovery. So the first two stages take it.
+            if completedStages < 2 { try await backup?.take() }
+            if completedStages == 0, plan.repeatsRequests { hasFailedRequest = try await !repeatRequests() }
+            try await Task.sleep(until: lastBoot + .seconds(stage.seconds))
         }
-        if turn == 0, plan.takesBackup {
+        // Only a change that is applied has `jobs`. They run in place of a case's backup.
+        if completedStages == 0, plan.takesBackup {
             _ = try await source.jobs?.run(
                 in: system.sandbox, surveyedAs: first, changed: [:], afterEach: nil
             ) { _ in }
         }
-        turn += 1
+        completedStages += 1
         var run: QuietRun
         if stage.restarts {
             run = try await surveyAfterBoot(stage)
@@ -58,12 +60,12 @@ struct QuietSandbox {
             running = try await lab.survey(after: first)
             run = QuietRun(stage, churn: Churn(from: first, to: running))
         }
-        run.lacksRequest = lacksRequest
+        run.lacksRequest = hasFailedRequest
         run.surveys = source.isRecorded ? [first, running] + (run.surveys ?? []) : nil
         return run
     }
 
-    /// Returns whether all of the section's requests have succeeded.
+    /// Sends the HTTP requests of the case's section, and returns whether all of them have succeeded.
     private func repeatRequests() async throws -> Bool {
         var failures = 0
         for request in source.requests
@@ -73,17 +75,22 @@ struct QuietSandbox {
         return failures == 0
     }
 
-    /// Surveys the lab after a boot; the first try waits for every service, the second only for those that should start.
+    /// Surveys the lab after a boot, and returns what differs from the surveys before the boot.
+    ///
+    /// There are two tries. The first waits for every service that ran before, and shows which of them a boot does not
+    /// start at all. The second waits only for the other services. If one stays missing, the run gets a doubt.
     private func surveyAfterBoot(_ stage: QuietRun.Plan) async throws -> QuietRun {
         var churn = Churn()
-        for seconds in [stage.seconds == 0 ? 30 : 0, 90] {
-            let (booted, _) = try await system.survey(
-                untilLike: first, within: .seconds(seconds) * slowdown, readsTwice: false
+        // In a later stage, the services have already had 10 s or more to start.
+        let firstTimeout = stage.seconds == 0 ? 30 : 0
+        for timeout in [firstTimeout, 90] {
+            let (afterBoot, _) = try await system.survey(
+                untilLike: first, within: .seconds(timeout) * slowdown, readsTwice: false
             ) { current in SurveyComparison(from: first, to: current, churn: churn) }
-            churn = Churn(from: first, running: running, booted: booted)
+            churn = Churn(from: first, running: running, booted: afterBoot)
             guard churn.boot.late.isEmpty else { continue }
             var run = QuietRun(stage, churn: churn)
-            run.surveys = [booted]
+            run.surveys = [afterBoot]
             return run
         }
         let late = churn.boot.late.joined(separator: ", ")

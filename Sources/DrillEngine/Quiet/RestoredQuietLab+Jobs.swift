@@ -6,14 +6,16 @@ import Surveys
 extension RestoredQuietLab {
     private static let kindOfSavedData = "saved-data"
 
-    /// Returns the data that the healthy lab's scheduled jobs save; `begins` is called only on a cache miss.
+    /// Returns which data the scheduled jobs of the healthy lab save, such as a nightly backup.
+    ///
+    /// - Parameter begins: Is called before a new sandbox runs the jobs. It is not called if the result is in the cache.
     func savedData(by jobs: any ScheduledJobs, in place: QuietRuns.Place, begins: () -> Void) async throws
         -> SavedData
     {
-        if let known = try await cachedData(savedBy: jobs) { return known }
+        if let cached = try await cachedData(savedBy: jobs) { return cached }
         begins()
         return try await ScratchLab.with(restore(in: place), of: profile) { scratch in
-            // A job cannot be seen to save a store that is empty.
+            // The clients write first. If a store were empty, nothing would show whether a job saves it.
             try await LedgerClients.write(to: scratch.system)
             return try await run(jobs, in: scratch)
         }
@@ -24,19 +26,24 @@ extension RestoredQuietLab {
         return data.flatMap { try? JSONDecoder().decode(SavedData.self, from: $0) }
     }
 
-    /// Runs the jobs in a lab to which the clients have written, and caches what they save.
+    /// Runs the scheduled jobs, and returns and caches which data they save.
+    ///
+    /// The clients must already have written to the stores of this lab.
     func run(_ jobs: any ScheduledJobs, in scratch: ScratchLab) async throws -> SavedData {
-        let seen = try await jobs.run(
+        let savedData = try await jobs.run(
             in: scratch.system.sandbox, surveyedAs: scratch.survey(), changed: [:], afterEach: nil
         ) { _ in }
-        // A job may have failed by chance, and would then excuse its failure after each later change.
-        let isRepeatable = seen.jobs.allSatisfy { $0.failure == nil || $0.neverRuns == true }
-        // An unreadable schedule is not cached, because the host may have the cron library next time.
-        if isRepeatable, seen.jobs.allSatisfy({ $0.unreadSchedule == nil }) {
+        // A change is not blamed for a job that also fails in the healthy lab. So a result with a failed job is not
+        // cached: a failure by chance would hide that a later change breaks the job. The exception is a job that the
+        // scheduler never starts, because that is the same each time.
+        let isRepeatable = savedData.jobs.allSatisfy { $0.failure == nil || $0.neverRuns == true }
+        // Reading a cron schedule needs python3-croniter on the host. The user may still install that package, so a
+        // result with an unread schedule is not cached either.
+        if isRepeatable, savedData.jobs.allSatisfy({ $0.unreadSchedule == nil }) {
             try? await fixture.environment.cache.store(
-                JSONEncoder().encode(seen), kind: Self.kindOfSavedData, key: key(of: jobs))
+                JSONEncoder().encode(savedData), kind: Self.kindOfSavedData, key: key(of: jobs))
         }
-        return seen
+        return savedData
     }
 
     private func key(of jobs: any ScheduledJobs) throws -> CacheKey {

@@ -5,20 +5,22 @@ import Machines
 import Runbooks
 import Surveys
 
-/// Makes the quiet runs of one case in sandboxes of its own checkpoint.
+/// Makes the quiet runs for one case, in new sandboxes that are restored from the same checkpoint as the case's.
 struct RestoredQuietLab: QuietLab {
     let fixture: DrillFixture
     let profile: any SurveyedProfile
     /// The case's name in progress messages.
     let title: String
-    /// The case whose backup is taken; nil if the profile does not have it.
-    var one: DrillCase?
-    /// The plain requests of its section.
+    /// The case whose backup the quiet runs take; nil if the profile declares no such case.
+    var drillCase: DrillCase?
+    /// The simple GET requests that the case's section sends with `curl` or `wget`, each as a section of its own.
     var requests: [Section] = []
-    /// For a change, the scheduled jobs, which run instead of a case's backup.
+    /// The lab's scheduled jobs, which a quiet run starts in place of a case's backup; set only when a change is applied.
     var jobs: (any ScheduledJobs)?
 
-    /// Whether a quiet run keeps its surveys for a recording. The runs of a change can be too long for that.
+    /// Whether a quiet run keeps its surveys, so that the case can be recorded as input for this project's own tests.
+    ///
+    /// This is false when a change is applied, because the quiet runs of a change can be too long for a recording.
     var isRecorded: Bool { fixture.subject.settings.recordings != nil && jobs == nil }
 
     func key(of plan: QuietRun.Plan) throws -> CacheKey {
@@ -26,7 +28,7 @@ struct RestoredQuietLab: QuietLab {
         try key.add("checkpoint", file: fixture.checkpoint.entry.manifest)
         key.add("engine", string: PackageVersion.number)
         for (name, source) in SurveyRequest.modules { key.add("reader \(name)", string: source) }
-        try profile.addSurveyInputs(to: &key, withBackupOf: plan.takesBackup ? one : nil)
+        try profile.addSurveyInputs(to: &key, withBackupOf: plan.takesBackup ? drillCase : nil)
         if isRecorded { key.add("with its surveys", string: "") }
         key.add("plan", string: plan.words)
         if plan.repeatsRequests {
@@ -60,20 +62,22 @@ struct RestoredQuietLab: QuietLab {
 }
 
 extension DrillFixture {
-    /// Nil for a lab that is not surveyed.
+    /// Returns the source of the quiet runs for one case; nil if the profile does not support surveys.
     func quietRuns(of plan: DrillPlan) -> QuietRuns? {
         guard let profile = environment.profile as? any SurveyedProfile else { return nil }
         let name = plan.declaredName
-        let one = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
+        let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
         return QuietRuns(
             lab: RestoredQuietLab(
-                fixture: self, profile: profile, title: plan.title, one: one,
+                fixture: self, profile: profile, title: plan.title, drillCase: drillCase,
                 requests: plan.section.requests.compactMap(\.alone)),
             cache: environment.cache,
-            shared: plainQuietRuns, mayReboot: profile.judgesBySurvey && one?.skipRestart == nil)
+            shared: plainQuietRuns, mayReboot: profile.judgesBySurvey && drillCase?.skipRestart == nil)
     }
 
-    /// Gets the lab's plain quiet runs before a case takes its sandbox, so that one sandbox is enough.
+    /// Waits until the short quiet runs that all cases share have been made or read from the cache.
+    ///
+    /// A case calls this before it takes its own sandbox. So it does not need room for two sandboxes at the same time.
     package func awaitPlainQuietRuns(of plan: DrillPlan) async throws {
         _ = try await quietRuns(of: plan)?.plain(in: .queue) { plan.say("\(plan.title): \($0)") }
     }

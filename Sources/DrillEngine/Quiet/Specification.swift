@@ -4,29 +4,38 @@ import Machines
 import Questions
 import Surveys
 
-/// The questions for a lab, and what it answers without a change or a fault.
+/// The questions that are sent to a lab, and the answers that the lab gives without a change or a fault.
+///
+/// A question is a request such as a client would send, for example for a web page (docs/still-works.md).
 struct Specification: Codable, Sendable {
     let questions: Questionnaire
     private(set) var answers: BaseAnswers
-    /// Whether asking is known to change nothing that the survey compares, as a page with a counter would.
+    /// Whether it is known that the questions change nothing that a survey compares.
+    ///
+    /// For example, this is false if a requested page counts its visitors in a database.
     var leavesNoTrace = false
-    /// Whether an answer may have been left out only because the host was busy; the cache then does not keep it.
+    /// Whether a question may have timed out only because the host was busy.
+    ///
+    /// The answer to such a question is missing, so the specification is not cached.
     private(set) var mayBeChance = false
 
-    /// Asks a healthy lab twice.
+    /// Chooses the questions for a healthy lab, asks them twice, and keeps the answers that were the same both times.
     init(of system: any QuestionedSystem, surveyedAs survey: LabSurvey) async throws {
-        // The connections of the probes show which ports are in use.
+        // The probes run first, because their connections show which ports are in use.
         _ = try await system.becomesHealthy(within: .seconds(120) * system.sandbox.provider.slowdown)
-        let first = try await system.chooseQuestions(by: survey)
-        questions = first.questions
-        answers = BaseAnswers(first.answers)
+        let firstRound = try await system.chooseQuestions(by: survey)
+        questions = firstRound.questions
+        answers = BaseAnswers(firstRound.answers)
         try await confirm(in: system)
     }
 
-    /// Drops the answers that vary in `other`, the same lab with other data, which was also asked after a boot.
+    /// Drops the answers to those questions whose answers have varied in `other`.
+    ///
+    /// `other` comes from the same lab with different data. It was also asked after a boot, so it knows which answers a
+    /// boot changes.
     mutating func leaveOutWhatVaries(in other: Specification) { answers.leaveOut(other.answers.varying) }
 
-    /// Asks once more, and leaves out the answers that are not the same.
+    /// Asks all questions again, and drops each answer that differs from the earlier one.
     mutating func confirm(in system: any QuestionedSystem) async throws {
         let round = try await system.answers(untilLike: self)
         if answers.differsByTimeout(from: round) { mayBeChance = true }
@@ -37,13 +46,14 @@ struct Specification: Codable, Sendable {
 extension QuietRuns {
     private static let kindOfAnswers = "answers"
 
-    /// The specification of the lab's checkpoint: from the cache, or else from a new sandbox.
+    /// Returns the questions for the healthy lab with its answers, from the cache or else by asking a new sandbox.
     func specification(in place: Place, say: @Sendable (String) -> Void) async throws -> Specification {
-        if let known = await cachedSpecification() { return known }
+        if let cached = await cachedSpecification() { return cached }
         guard let lab = lab as? RestoredQuietLab else { throw NotYet("the lab has no checkpoint") }
         say("asking the healthy lab what its clients get")
         let asked = try await ScratchLab.with(lab.restore(in: place), of: lab.profile, ask)
         var specification = asked.specification
+        // The questions are not blamed for a difference that also appears in a quiet run without a restart.
         let churn = try await plain(in: place, say: say).filter { !$0.plan.restarts }.churn
         specification.leavesNoTrace = !SurveyComparison(from: asked.before, to: asked.after, churn: churn)
             .hasFindings
@@ -56,7 +66,7 @@ extension QuietRuns {
         return data.flatMap { try? JSONDecoder().decode(Specification.self, from: $0) }
     }
 
-    /// Caches a specification, unless it may lack answers because the host was busy.
+    /// Caches the questions and their answers, unless a question may have timed out because the host was busy.
     func keep(_ specification: Specification) async {
         guard !specification.mayBeChance else { return }
         try? await cache.store(
@@ -69,7 +79,10 @@ extension QuietRuns {
         return key
     }
 
-    /// Asks a lab between two surveys, and again after a boot, at which a server may make a new key or certificate.
+    /// Asks a lab the questions, and returns the answers with a survey from before and a survey from after the asking.
+    ///
+    /// If the machines may be restarted, the lab is asked again after a boot. A server may make a new key or certificate
+    /// at each boot, and such an answer must be dropped.
     private func ask(_ scratch: ScratchLab) async throws -> (
         specification: Specification, before: LabSurvey, after: LabSurvey
     ) {
@@ -79,7 +92,7 @@ extension QuietRuns {
         let before = try await scratch.survey()
         var specification = try await Specification(of: system, surveyedAs: before)
         let after = try await scratch.survey(after: before)
-        // The quiet run reports a lab that does not survive a boot.
+        // A failed restart is ignored here, because the quiet run restarts the lab too, and reports that failure.
         if mayReboot, (try? await system.restart()) != nil {
             _ = try await system.settledSurvey(withData: false, after: before)
             try await specification.confirm(in: system)

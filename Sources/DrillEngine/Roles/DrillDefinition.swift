@@ -3,7 +3,7 @@ package import Runbooks
 
 /// A drill as a profile declares it: one section of the runbook, and the ways in which the lab is broken for it.
 public struct DrillDefinition: Sendable {
-    /// Its name in RECOVERY_MAP.md, and that of its suite.
+    /// The drill's name in RECOVERY_MAP.md, which is also the name of its test suite.
     public let name: String
     /// One sentence that describes the fault.
     public let breaks: String
@@ -31,23 +31,25 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     public let needs: Set<Capability>
     /// A description of the case in a few lines, for `drillctl explain`.
     public let details: [String]
-    /// Whether the lab recovers from it without the section.
+    /// Whether the lab recovers from this case's fault by itself, without the runbook's section.
     public let healsItself: Bool
     /// Words that identify the step after which the fault is injected again; nil if it is injected once.
     public let relapse: String?
-    /// Whether it also needs machines that enforce limits of memory and processes.
+    /// Whether the case needs machines that enforce limits on memory and on the number of processes.
     package var needsLimits = false
-    /// Whether its lab asks for those limits on containers too.
+    /// Whether the lab asks for limits on memory and processes also when its machines are containers; VMs always have them.
     package var limitsContainers = false
-    /// Whether its section restores files of production, so that nothing may leave its sandbox.
+    /// Whether the case restores real backups from production; if so, nothing may leave its sandbox.
     package var readsRealBackups = false
     /// The manifest's settings for the bad-night variants of this case; nil without a manifest.
     package var night: NightTerms?
-    /// Whether a step marked `once` is skipped on a repeat even if its text does not warn the reader.
+    /// Whether a step that is marked `once` is always skipped when the operator starts the section over.
+    ///
+    /// If false, the step is skipped only if its text warns the reader not to repeat it.
     package var trustsOnce = false
     /// The labels of the survey items that the recovery is allowed to change.
     package var mayDiffer: [String] = []
-    /// Why the machines are not restarted after its recovery; nil if they are.
+    /// The reason why this case does not restart the machines after the recovery; nil if it restarts them.
     package var skipRestart: String?
     /// The bad-night variant that this case runs; nil for a plain case.
     package private(set) var variant: NightVariant?
@@ -68,7 +70,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// Its name, which Swift Testing shows for the test case.
     public var description: String { name }
 
-    /// The case as its profile declares it.
+    /// This case without its bad-night variant, as the profile declares it.
     package var plain: DrillCase { with(nil) }
 
     /// Returns this case with another bad-night variant, or the plain case if `other` is nil.
@@ -79,7 +81,7 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
         return copy
     }
 
-    /// The names of the capabilities that it needs and a provider lacks, sorted.
+    /// Returns the sorted names of the capabilities that this case needs and that the provider lacks.
     public func missing(from provider: any Provider) -> [String] {
         let lacksLimits = needsLimits && !provider.enforcesLimits(limitsContainers: limitsContainers)
         let limits = lacksLimits ? [ResourceLimits.name] : []

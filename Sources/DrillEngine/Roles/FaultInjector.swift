@@ -9,29 +9,31 @@ public protocol FaultInjector: Sendable {
     var target: String { get }
     /// The place from which ``confirm()`` observes the fault.
     var vantage: String { get }
-    /// How many seconds of acknowledged writes each store may lose to it, by the store's name.
+    /// For each store's name, how many seconds of acknowledged writes the store may lose because of this fault.
     var allowedLoss: [String: Double] { get }
-    /// The stores that must take a write after the fault, before the section begins.
+    /// The stores that the fault must not stop; each must accept a write between the fault and the section's first step.
     var bystanders: Set<String> { get }
-    /// The stores that must take a write after the fault, before a person touches a machine.
+    /// The redundant stores, which must keep working without the broken part.
+    ///
+    /// Each must accept a write after the fault, and before the first manual step that touches a machine.
     var survivors: Set<String> { get }
 
-    /// Does the slow work before the injection, so that it does not count as outage, recovery time or loss.
+    /// Does any slow preparation before the injection, so that its time does not count as outage, recovery time or loss.
     func prepare() async throws
     /// Injects the fault.
     func inject() async throws
-    /// Observes from another place that the fault took effect, and returns the observation.
+    /// Checks that the fault has taken effect, from another place than ``inject()`` used, and returns what was seen.
     ///
-    /// - Throws: An error if it is not seen in time; the case is then unproven.
+    /// - Throws: An error if the fault is not seen in time; the case is then unproven.
     func confirm() async throws -> String
-    /// Checks once, after the recovery, whether it is gone; the case fails if it stays.
+    /// Checks once, after the recovery, whether the fault is gone; the case fails if the fault stays.
     ///
-    /// - Returns: Nil if it cannot tell. The verdict then says that this was not checked.
+    /// - Returns: Nil if the injector cannot tell. The verdict then says that this was not checked.
     func isGone() async throws -> Bool?
 }
 
 extension FaultInjector {
-    /// Nothing may be lost.
+    /// By default, no store may lose an acknowledged write.
     public var allowedLoss: [String: Double] { [:] }
     /// By default, no store has to accept writes before the section begins.
     public var bystanders: Set<String> { [] }
@@ -42,7 +44,9 @@ extension FaultInjector {
     /// By default, the injector cannot check whether the fault is gone.
     public func isGone() async throws -> Bool? { nil }
 
-    /// The same fault with nothing injected, which must leave its case unproven.
+    /// A copy of this injector whose ``inject()`` does nothing.
+    ///
+    /// It is for a control: ``confirm()`` must then see no fault, so that the case is unproven.
     public var switchedOff: any FaultInjector { SwitchedOffFault(fault: self) }
 }
 

@@ -14,7 +14,7 @@ public protocol Probe: Sendable {
 }
 
 extension Probe {
-    /// Often enough not to delay a case, and seldom enough to leave the cores to the lab.
+    /// By default, the pause is short enough not to delay a case, and long enough to leave the CPU to the lab.
     public var interval: Duration { .milliseconds(300) }
 }
 

@@ -1,26 +1,28 @@
 package import Basics
 package import Operator
 
-/// A lab in which the engine also watches units and containers, because its probes may not cover everything.
+/// A lab whose systemd units and containers the engine watches, because the probes may not notice every crash.
 ///
 /// Every lab that a manifest describes conforms to this protocol.
 package protocol ProbedSystem: SystemUnderTest {
-    /// The lab's probes; each check throws if it fails, and asks no controller to do anything.
+    /// The lab's probes; each `check` throws if its probe fails.
+    ///
+    /// A `check` asks no controller to do anything. For example, it does not ask Argo CD to refresh an application.
     var probes: [(name: String, check: @Sendable () async throws -> Void)] { get }
-    /// Whether a crash loop from before the fault makes a case unproven; otherwise it is only noted.
+    /// Whether a case is unproven if a service kept crashing even before the fault; if false, the verdict only gets a note.
     var mustBeginCalm: Bool { get }
 
     /// Runs the probes once more, shortly after they have succeeded.
     func isStillHealthy() async -> Bool
-    /// Returns the lab's units and containers, with their deaths in the last `seconds`.
+    /// Returns the lab's units and containers, each with its last unplanned exit in the last `seconds`.
     ///
-    /// - Parameter onlyDeaths: Whether services that have not died may be left out, which is much faster.
+    /// - Parameter onlyDeaths: Whether services without such an exit may be left out, which is much faster.
     func services(since seconds: Double, onlyDeaths: Bool) async throws -> [Service]
     /// Returns the services that broke in the last `seconds`, with their output.
     func brokenServices(since seconds: Double) async -> [BrokenService]
-    /// Describes a probe that cannot succeed because it needs a machine that is off; nil if there is none.
+    /// Describes a probe that cannot succeed because the machine that it needs is off; nil if there is no such probe.
     func probeWithoutMachine() async throws -> String?
-    /// Returns sentences with possible causes of the failure of a section that began `seconds` ago.
+    /// Returns sentences that say why a section may have failed; `seconds` is the time since the section began.
     func likelyCauses(of failure: String, since seconds: Double) async -> [String]
     /// Explains a step that failed because the sandbox lacks something that production has; otherwise nil.
     func lack(shownBy step: StepRecord) async -> Explanation?
@@ -39,9 +41,11 @@ package struct Service: Decodable, Sendable, Equatable {
     package struct Death: Decodable, Sendable, Equatable {
         /// The time of the exit as the service's manager writes it; it distinguishes one death from the next.
         package var id: String
-        /// How it ended, such as `exit 137`.
+        /// How the service's process ended, such as `exit 137`.
         package var how: String
-        /// How many seconds the service had run, counted only within the requested period.
+        /// How many seconds the service had run before this exit.
+        ///
+        /// Only time within the period that the caller asked about is counted, for example within the last 60 s.
         package var lived: Double
         /// How often the service has died.
         package var count: Int
@@ -49,13 +53,15 @@ package struct Service: Decodable, Sendable, Equatable {
 
     /// The service's kind, name and machine, such as `unit nginx.service on web`.
     package var name: String
-    /// The name that it keeps when it is replaced, as a pod is.
+    /// A name that stays the same when the service is replaced.
+    ///
+    /// For example, a new pod gets a new name, so this is `container app in namespace shop`, without the pod's name.
     package var workload: String
-    /// For how many seconds it has run; nil if it does not.
+    /// For how many seconds the service has been running; nil if it is not running.
     package var uptime: Double?
-    /// Whether it does not run, and waits to be started again.
+    /// Whether the service is down and waits to be started again.
     package var isRestarting = false
-    /// Its last death in the time that was asked about.
+    /// The service's last unplanned exit within the period that the caller asked about; nil if there was none.
     package var death: Death?
     /// Its memory limit in bytes, or as Kubernetes writes a quantity.
     package var memoryLimit: String?
@@ -63,18 +69,22 @@ package struct Service: Decodable, Sendable, Equatable {
 
 /// A fault that the engine checks again after the recovery.
 package protocol RecheckedFault: FaultInjector {
-    /// Looks for further ways to detect the fault, while the fault is known to be present.
+    /// Finds out whether other checks, such as the lab's probes, also show the fault.
+    ///
+    /// The engine calls this after it has confirmed the fault, so the fault is known to be present.
     func didConfirm() async
-    /// Waits until the lab's controllers have reacted to the fault, as they would before a real operator begins.
+    /// Waits until the lab's controllers, such as Argo CD, have reacted to the fault.
+    ///
+    /// In production, they would also have reacted before an operator begins.
     ///
     /// - Returns: A description of any reaction that is still in progress at the timeout.
     func awaitReactions() async -> String?
     /// Waits until the fault is gone.
     ///
-    /// - Parameter timeout: A longer wait than the fault's own, for a person who is still at work.
-    /// - Throws: ``FaultRemains`` if it is still there.
+    /// - Parameter timeout: A longer timeout for a recovery by hand that is still in progress; nil for the usual timeout.
+    /// - Throws: ``FaultRemains`` if the fault is still there.
     func awaitEnd(within timeout: Duration?) async throws -> FaultEnd
-    /// Stops checking a folder for the fault, because its service has moved to another folder.
+    /// Stops looking for the fault in a folder, because the service that used this folder has moved to another one.
     func forget(folder path: String, on machine: String)
 }
 
@@ -85,9 +95,9 @@ package struct FaultRemains: Error, CustomStringConvertible {
 
     /// The observation that shows the fault.
     let sign: String
-    /// Advice for the case that this observation is misleading.
+    /// Advice for the user, which helps if the observation in ``sign`` is misleading.
     let next: String?
-    /// The folder that has the fault, if the fault affects nothing else.
+    /// The damaged folder, if the fault affects only one folder; otherwise nil.
     let folder: (machine: String, path: String)?
 
     package init(_ sign: String, next: String? = nil, folder: (machine: String, path: String)? = nil) {
@@ -102,14 +112,16 @@ package struct FaultRemains: Error, CustomStringConvertible {
     }
 }
 
-/// The results of checking a fault after the recovery that do not fail the case.
+/// The result of checking, after the recovery, whether the fault is gone.
+///
+/// None of these results fails the case. A fault that is certainly still there is thrown as ``FaultRemains``.
 package enum FaultEnd: Sendable, Equatable {
     /// The fault was already gone when the lab became healthy.
     case gone
-    /// The fault went away after the lab became healthy, so the recovery took until now.
+    /// The fault went away only after the lab became healthy, so the recovery time includes the wait for that.
     case goneLate
-    /// The fault may still be there, for this reason, so the case is unproven.
+    /// It is not known whether the fault is gone, so the case is unproven; the text says why it is not known.
     case unproven(String)
-    /// The fault may still be there, but the verdict only gets this note.
+    /// It is not known whether the fault is gone, but the case may still pass; the verdict gets the text as a note.
     case noted(String)
 }

@@ -10,13 +10,13 @@ public protocol Profile: Sendable {
     var name: String { get }
     /// Its folder on this host.
     var folder: String { get }
-    /// The files that its plays and scripts come from.
+    /// The files from which the profile reads its playbooks and scripts.
     var profileFiles: ProfileFiles { get }
-    /// The name of the provider that it runs on unless another is asked for.
+    /// The name of the provider that runs the lab unless the user chooses another one.
     var defaultProvider: String { get }
     /// Its drills, in the order in which they are listed.
     var drills: [DrillDefinition] { get }
-    /// Its fidelity gates.
+    /// The profile's fidelity gates, which are checks that the healthy lab is still like production.
     var gates: [FidelityGate] { get }
     /// The file of its runbook.
     var runbookPath: String { get }
@@ -25,7 +25,7 @@ public protocol Profile: Sendable {
     func runbook() throws -> Runbook
     /// Reads what the simulated operator does at each manual step.
     func manualSteps() throws -> HumanTable
-    /// The plan of one case, with the section that its row of the map names.
+    /// Returns the plan of one case; `row` is the drill's row in RECOVERY_MAP.md, which names the section to follow.
     func plan(for row: RecoveryMap.Row, case name: String, on provider: any Provider) throws -> DrillPlan
     /// The addresses that no sandbox may reach.
     func production() throws -> ProdAddresses
@@ -35,7 +35,7 @@ public protocol Profile: Sendable {
     ) async throws -> CheckpointBuilder
     /// The secrets in a sandbox's or a checkpoint's secret store, by name.
     func secrets(in folder: String) throws -> [String: String]
-    /// The lab that runs in a sandbox of this profile; nothing is sent to it yet.
+    /// Returns the interface to the lab in a sandbox of this profile, without contacting that lab.
     func system(in sandbox: Sandbox) throws -> any SystemUnderTest
 }
 
@@ -46,9 +46,9 @@ extension Profile {
     /// By default, the files in the profile's folder.
     public var profileFiles: ProfileFiles { ProfileFiles(folder: folder) }
 
-    /// The drill of a name, ignoring case.
+    /// Returns the drill with this name, in any letter case.
     ///
-    /// - Throws: `DrillError` with the nearest name, or with all of them.
+    /// - Throws: `DrillError` if there is no such drill. The error lists all names, and may suggest a similar one.
     public func drill(named name: String) throws -> DrillDefinition {
         try CaseSelection.drill(named: name, of: self)
     }

@@ -3,25 +3,28 @@ import Machines
 package import Questions
 package import Surveys
 
-/// A lab to which the engine sends the requests that its clients and services would send (docs/still-works.md).
+/// A lab that the engine can ask questions, to see whether the lab still works (docs/still-works.md).
 ///
+/// A question is a request such as a real client or service would send, for example for a web page.
 /// Every lab that a manifest describes conforms to this protocol.
 package protocol QuestionedSystem: SurveyedSystem {
     /// Chooses questions from a survey of the healthy lab, and returns them with the lab's answers.
     func chooseQuestions(by survey: LabSurvey) async throws -> (questions: Questionnaire, answers: Answers)
-    /// Asks the same questions again.
+    /// Asks the given questions, and returns the lab's answers.
     ///
-    /// - Parameter seconds: How long the lab has been healthy. Errors that were logged earlier are ignored. For the
-    ///   base it is nil, so that all logged errors count.
+    /// - Parameter seconds: How long the lab has been healthy. Errors that its services logged before that are ignored.
+    ///   It is nil for the lab before any change or fault, so that all logged errors count.
     func answers(to questions: Questionnaire, healthyFor seconds: Double?) async throws -> Answers
 }
 
 extension QuestionedSystem {
-    /// Repeats the questions until the lab answers like the base or the time is over, and returns the last answers.
+    /// Repeats the questions until the lab gives the answers in `base` or the time is over, and returns the last answers.
     ///
-    /// A service without a probe may still be starting, so it gets half a minute. A wrong answer gets one retry.
+    /// A service that gives no answer at all gets half a minute. It may have no probe, and so may still be starting in a
+    /// healthy lab. If an answer is wrong, or a question could not be asked, the questions are repeated only once.
     ///
-    /// - Parameter isAwaited: False for a loss that need not be waited for, such as a declared one.
+    /// - Parameter isAwaited: Gets each answer that worked in `base` and no longer does. It returns false if waiting for
+    ///   that answer is useless, for example because the user has declared that it may differ.
     func answers(
         untilLike base: Specification, healthyFor seconds: Double? = nil,
         isAwaited: (AnswerDifference) -> Bool = { _ in true }
@@ -29,14 +32,14 @@ extension QuestionedSystem {
         let deadline = ContinuousClock.now + .seconds(30) * sandbox.provider.slowdown
         var isFirstTry = true
         while true {
-            let found = try await answers(to: base.questions, healthyFor: seconds)
-            let comparison = AnswerComparison(of: found, with: base.answers)
-            let lost = comparison.differences.filter { $0.weight == .lost && isAwaited($0) }
-            let isIncomplete = !lost.isEmpty || !comparison.unasked.isEmpty
-            let hasSilentService = lost.contains { $0.answer.outcome == .silent }
+            let latestAnswers = try await answers(to: base.questions, healthyFor: seconds)
+            let comparison = AnswerComparison(of: latestAnswers, with: base.answers)
+            let lostAnswers = comparison.differences.filter { $0.weight == .lost && isAwaited($0) }
+            let isIncomplete = !lostAnswers.isEmpty || !comparison.unasked.isEmpty
+            let hasSilentService = lostAnswers.contains { $0.answer.outcome == .silent }
             let mayStillStart = hasSilentService && .now < deadline
             let getsRetry = isFirstTry && isIncomplete
-            guard mayStillStart || getsRetry else { return found }
+            guard mayStillStart || getsRetry else { return latestAnswers }
             isFirstTry = false
             try await Task.sleep(for: .seconds(2))
         }

@@ -1,14 +1,16 @@
 public import Foundation
 package import Judges
 
-/// The fault of one case, its preparation, and the checks of the recovery besides health and the ledger.
+/// What is special about one case: its fault, the preparation for it, and any extra checks of the recovery.
+///
+/// The checks of the lab's health and of the ledger are not here, because every case has them.
 public struct Scenario: Sendable {
     /// A check of the lab, which returns an observation for each part that it checked.
     public typealias Check = @Sendable () async throws -> [String: String]
 
-    /// A backup that is taken while clients write, and the stores whose later writes may be lost.
+    /// A backup that a case takes before the fault, while the clients write.
     public struct Backup: Sendable {
-        /// The stores that only this backup can bring back.
+        /// The stores that only this backup can restore; they may lose the writes that were made after the backup.
         public var stores: Set<String>
         /// How often production takes such a backup; nil if that is not known.
         public var productionInterval: Duration?
@@ -28,14 +30,16 @@ public struct Scenario: Sendable {
 
     /// The message that a section must print about lost writes; a section that hides a loss fails.
     public struct LossNotice: Sendable {
-        /// Words that one of its steps must print.
+        /// The words that one of the section's steps must print.
         public var words: String
-        /// Whether more may be lost than RECOVERY_MAP.md allows, because something else was broken unnoticed.
+        /// Whether the case may lose more writes than RECOVERY_MAP.md allows.
+        ///
+        /// This is for a case in which a second part, such as the backup, was already broken and nobody had noticed.
         public var mayExceedBudget = false
-        /// Reads the time of the last surviving write from the steps' output; nil if they need not print it.
+        /// Reads from the steps' output the time of the last write that was not lost; nil if no step has to print it.
         public var lastSurvivor: (@Sendable ([String]) -> Date?)?
 
-        /// Demands these words, and nothing else.
+        /// Creates a notice that only requires the section to print these words.
         public init(words: String) { self.words = words }
     }
 
@@ -43,13 +47,15 @@ public struct Scenario: Sendable {
     public var fault: any FaultInjector
     /// Brings the lab into the state in which the case begins, before the clients start.
     public var arrange: (@Sendable () async throws -> Void)?
-    /// Checks that the lab is in that state, once the clients write.
+    /// Checks that the lab is in the state in which the case begins; it runs after the clients have started to write.
     public var steady: Check
-    /// How long the clients write before the fault, so that a loss of that much would show.
+    /// How long the clients write before the fault.
+    ///
+    /// The ledger can only show a loss of writes that were made. To show a loss of 30 s, this must be at least 30 s.
     public var history = Duration.zero
     /// The backup to take before the fault.
     public var backup: Backup?
-    /// A second fault, which strikes after the step with these words; the section then starts over.
+    /// A second fault, which is injected after the step that contains the words `after`; the section then starts over.
     public var relapse: (after: String, fault: any FaultInjector)?
     /// The message that the section must print about lost writes.
     public var lossNotice: LossNotice?
@@ -59,12 +65,12 @@ public struct Scenario: Sendable {
     public var healsItself = false
     /// Finds the production backups that the section restores, and makes them visible to its steps.
     package var realBackups: (@Sendable () async throws -> RealBackups)?
-    /// The case as its profile declares it; nil for a lab that is not surveyed.
+    /// The case as its profile declares it; nil if the lab does not support surveys.
     package var declared: DrillCase?
-    /// Further rules by which the recovery is judged; nil for a lab that is not surveyed.
+    /// What the recovery must achieve besides a healthy lab and a complete ledger; nil if the lab does not support surveys.
     package var rules: RecoveryRules?
 
-    /// A scenario with nothing but its fault and the check before it.
+    /// Creates a scenario that has only a fault, and the check of the lab before that fault.
     public init(fault: any FaultInjector, steady: @escaping Check) {
         self.fault = fault
         self.steady = steady

@@ -1,18 +1,24 @@
 public import Ledger
 
-/// The stores of a lab that the ledger's clients write to; paths are those inside the sandbox.
+/// The databases and folders to which the ledger's clients write.
+///
+/// All paths here are paths inside the sandbox.
 public struct Stores: Sendable {
     /// The stores, each with its client.
     public var clients: [StoreClientPlan]
-    /// The certificate authority of all their TLS connections.
+    /// The path of the CA certificate that the clients trust in all TLS connections to the stores.
     public var authority: String
-    /// Variables for clients that are commands.
+    /// The environment variables for those clients that write by running a command.
     public var environment: [String: String] = [:]
-    /// How long a store may take to acknowledge the next write once it serves again.
+    /// How long a store may take to acknowledge a write after it has recovered.
     public var timeout: Duration
-    /// Stores in the form of the first release, whose secrets are all in one file.
+    /// The stores of the built-in profile `lab`, and the path of the one file that has all their secrets.
+    ///
+    /// They use an older format than ``clients``.
     package var builtIn: (stores: [StorePlan], credentials: String) = ([], "")
-    /// The stores in which one write may take longer than the clients' last tries; a missing answer proves nothing.
+    /// The stores in which a single write can take longer than the clients wait at the end of a case.
+    ///
+    /// If such a store does not acknowledge the last writes, it may only be slow. So the case is unproven, and not failed.
     package var slow: Set<String> = []
 
     /// Describes the stores; see the properties.

@@ -13,10 +13,11 @@ extension SurveyedSystem {
             "the lab is surveyed", within: .seconds(300) * slowdown, every: .seconds(1)
         ) {
             do {
-                let found = try await survey(withData: withData, after: earlier)
-                let mayUseSurvey = found.starting.isEmpty || .now > deadline
-                return mayUseSurvey ? found : nil
+                let latestSurvey = try await survey(withData: withData, after: earlier)
+                let mayUseSurvey = latestSurvey.starting.isEmpty || .now > deadline
+                return mayUseSurvey ? latestSurvey : nil
             } catch  where .now > deadline {
+                // Before the deadline, a survey that fails is tried again. After it, `Hopeless` ends the tries.
                 throw Hopeless("\(error)")
             }
         }
@@ -24,7 +25,10 @@ extension SurveyedSystem {
 
     /// Surveys the lab until `compare` finds no difference or the time is over, and returns the last survey.
     ///
-    /// Only a missing service gets the whole timeout. Data that differs is read once more, since a standby may lag.
+    /// The function waits for the whole timeout only if waiting may help, as when a service is still starting.
+    ///
+    /// - Parameter readsTwice: Whether any other difference leads to one more survey. Data can differ for a moment,
+    ///   because a standby database may lag behind its primary.
     func survey(
         untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration, readsTwice: Bool = true,
         by compare: (LabSurvey) -> SurveyComparison
@@ -32,11 +36,11 @@ extension SurveyedSystem {
         let deadline = ContinuousClock.now + timeout
         var mayReadAgain = readsTwice
         while true {
-            let found = try await settledSurvey(withData: withData, after: before)
-            let comparison = compare(found)
+            let latestSurvey = try await settledSurvey(withData: withData, after: before)
+            let comparison = compare(latestSurvey)
             let waitsForService = comparison.mayPass && .now < deadline
             let readsAgain = mayReadAgain && !comparison.differences.isEmpty
-            guard waitsForService || readsAgain else { return (found, comparison) }
+            guard waitsForService || readsAgain else { return (latestSurvey, comparison) }
             mayReadAgain = false
             try await Task.sleep(for: min(timeout, .seconds(2)))
         }

@@ -6,15 +6,19 @@ package import Surveys
 ///
 /// Every lab that a manifest describes conforms to this protocol.
 package protocol SurveyedSystem: ProbedSystem {
-    /// Reads the running services, and optionally the data; `earlier` supplies further places to read.
+    /// Reads the running services, and also the data if `withData` is true.
+    ///
+    /// - Parameter earlier: An earlier survey of the same lab. The places that it has found are read too.
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey
-    /// Takes a quick survey, from which the judges later see which files were touched.
+    /// Takes a quick survey of the files only, which later shows which files have been touched.
     func traces(after first: LabSurvey) async -> LabSurvey
     /// Restarts the running machines, runs the steps that follow every boot, and waits until the lab is healthy.
     ///
     /// - Returns: The names of the restarted machines.
     func restart() async throws -> [String]
-    /// Runs a trial, which may harm the lab, and returns the ids of the files that its service has made again.
+    /// Tests whether a service creates some of its files again, and returns the ids of the files that it has created.
+    ///
+    /// The test stops the service, deletes the files, and starts the service again. So it may harm the lab.
     func remadeFiles(in trial: RemakeTrial) async throws -> Set<String>
 }
 
@@ -22,13 +26,15 @@ extension SurveyedSystem {
     package func remadeFiles(in trial: RemakeTrial) async throws -> Set<String> { [] }
 }
 
-/// A profile whose labs are surveyed.
+/// A profile that supports surveys, which read all services and data of its lab.
 package protocol SurveyedProfile: Profile {
-    /// Whether its schema lets a difference fail a case, and has the machines restarted after a recovery.
+    /// Whether a difference between two surveys can fail a case, and the machines are restarted after a recovery.
+    ///
+    /// This is true if the manifest has `schema: 3` or later.
     var judgesBySurvey: Bool { get }
 
     /// Adds to a cache key all inputs, besides the checkpoint, that affect the result of a quiet run.
-    func addSurveyInputs(to key: inout CacheKey, withBackupOf one: DrillCase?) throws
+    func addSurveyInputs(to key: inout CacheKey, withBackupOf drillCase: DrillCase?) throws
 }
 
 /// A lab has not become healthy after a boot.
@@ -37,9 +43,11 @@ package struct FailedBoot: Error, Explained, CustomStringConvertible {
     let names: Set<String>
     package let explanation: Explanation
     package var description: String { explanation.sentence }
-    /// Whether more time might have helped.
+    /// Whether the lab might have become healthy with more time; false if a unit has failed.
     let isTimeout: Bool
 
+    /// Creates the error from the failed probes and the failed units.
+    ///
     /// - Parameter units: The last error of each failed unit, by a name such as `unit nginx.service on web`.
     package init(_ health: Unhealthy, units: [String: String]) {
         names = Set(health.names + units.keys)

@@ -9,20 +9,21 @@ public import Operator
 ///
 /// No method here recovers the lab: only the runbook does.
 public protocol SystemUnderTest: Sendable {
-    /// The machines that it runs on.
+    /// The sandbox in which the lab runs.
     var sandbox: Sandbox { get }
     /// The stores that clients write to throughout a case.
     var stores: Stores { get }
     /// The manual steps that a person can do at the machines.
     var manualSteps: ManualSteps { get }
 
-    /// Lays out the operator's files, tools and variables.
+    /// Prepares the files, tools and variables that the runbook's steps see on the operator's side.
     ///
-    /// - Parameter isDrilled: Whether a drill uses the root; a drill must not see uncommitted files.
+    /// - Parameter isDrilled: True if a drill will run its steps there. Files that no commit has are then hidden, because
+    ///   nobody else could repeat a drill that uses them.
     func operatorRoot(isDrilled: Bool) throws -> OperatorRoot
     /// Returns the fault and the checks of a case in this lab.
-    func scenario(of one: DrillCase) throws -> Scenario
-    /// Waits until the lab is healthy, redundancy included.
+    func scenario(of drillCase: DrillCase) throws -> Scenario
+    /// Waits until the lab is healthy, including its redundant parts, such as a standby database.
     ///
     /// - Returns: An observation for each part that was checked.
     /// - Throws: `WaitError` or ``Unhealthy``, which lists every unhealthy part.
@@ -38,7 +39,10 @@ public protocol SystemUnderTest: Sendable {
 }
 
 extension SystemUnderTest {
-    /// Does a step at the machines; a lab that has an off-site box brings its own implementation.
+    /// By default, performs only the manual steps at the lab's own machines, such as switching one on.
+    ///
+    /// Other steps need an off-site box, which is a backup machine in another place. A lab that has one must implement
+    /// this method itself.
     public func perform(_ step: ManualAction) async throws -> ManualActionReport {
         guard let report = try await manualSteps.perform(step) else {
             throw DrillError("`\(step.rawValue)` needs an off-site box, which this profile does not have")
@@ -47,9 +51,9 @@ extension SystemUnderTest {
     }
 }
 
-/// The parts of a lab that a recovery must leave as they were.
+/// A record of the parts of a lab that a recovery must not change.
 ///
-/// It is recorded once in a run, because all sandboxes of a run come from one checkpoint.
+/// One record serves all cases of a run, because all their sandboxes come from the same checkpoint.
 public protocol Baseline: Sendable {
     /// Describes how a sandbox now differs from the baseline; nil if it does not.
     func change(in sandbox: Sandbox) async throws -> String?
@@ -59,11 +63,11 @@ public protocol Baseline: Sendable {
 public struct Unhealthy: Error, Explained, CustomStringConvertible {
     /// All failed checks, in one line.
     public let description: String
-    /// The names of the failed checks: for a manifest, the probes' names.
+    /// The names of the failed checks; if a manifest describes the lab, these are the names of its probes.
     let names: [String]
     package let explanation: Explanation
 
-    /// Makes the error from one line for each part.
+    /// Creates the error from one line for each failed check; the text before a line's first colon is the check's name.
     public init(_ parts: [String]) {
         explanation = Explanation(parts)
         description = explanation.sentence

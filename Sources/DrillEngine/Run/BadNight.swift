@@ -4,6 +4,7 @@ package import Runbooks
 extension DrillCase {
     /// The bad-night variants of this case, including variants that cannot run and are only listed.
     package var variants: [DrillCase] {
+        // A profile that is written in Swift has no manifest, and so no `night`. Its variants are only listed.
         let unsupported = NightVariant.Kind.allCases.map { kind in
             NightVariant(kind, of: name, obstacle: "the profile's cases are written in Swift")
         }
@@ -11,9 +12,10 @@ extension DrillCase {
         return nightVariants.map { variant in with(variant) }
     }
 
-    /// Returns one variant for each step of the section, in which the operator starts over after that step only.
+    /// Returns one bad-night variant for each step of the section.
     ///
-    /// These variants run only if the user selects them by name.
+    /// In the variant for step 2, for example, the operator stops once, after step 2, and begins again at step 1. These
+    /// variants run only if the user selects them by name.
     func singleBreaks(in runbook: Runbook, of row: RecoveryMap.Row) throws -> [DrillCase] {
         guard night != nil else { return [] }
         let section = try runbook.section(titled: row.section, drill: drill, case: name)

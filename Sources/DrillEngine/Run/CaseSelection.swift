@@ -33,25 +33,26 @@ public enum CaseSelection {
     /// The name of a plain case also selects its bad-night variants. A variant such as "started over after step
     /// 2" is selected only by a text that matches no other case.
     static func cases(among all: [DrillCase], matching texts: [String]) throws -> [DrillCase] {
+        // These are all cases except the variants that start over after one particular step.
         let usual = all.filter { $0.variant?.afterStep == nil }
         guard !texts.isEmpty else { return usual }
         var chosen: [DrillCase] = []
         for text in texts {
-            guard let found = matches(of: text, among: usual) ?? matches(of: text, among: all) else {
+            guard let matchingCases = matches(of: text, among: usual) ?? matches(of: text, among: all) else {
                 throw DrillError(
                     "no case matches \"\(text)\"",
                     next: "choose one of these: \(usual.map(\.name).joined(separator: "; "))")
             }
-            chosen += found
+            chosen += matchingCases
         }
         return all.filter(chosen.contains)
     }
 
-    /// Returns the cases with exactly this name, or else those whose names contain it; nil if there are none.
+    /// Returns the cases whose name is `text`, or else the cases whose name contains `text`; nil if there are none.
     private static func matches(of text: String, among cases: [DrillCase]) -> [DrillCase]? {
-        let exact = cases.filter { one in one.name == text || one.plain.name == text }
+        let exact = cases.filter { candidate in candidate.name == text || candidate.plain.name == text }
         if !exact.isEmpty { return exact }
-        let partial = cases.filter { one in one.name.lowercased().contains(text.lowercased()) }
+        let partial = cases.filter { candidate in candidate.name.lowercased().contains(text.lowercased()) }
         return partial.isEmpty ? nil : partial
     }
 
@@ -69,6 +70,7 @@ public enum CaseSelection {
             selectsEverything || wantedNames.contains(gate.name.lowercased())
         }
         let selectsOnlyGates = !names.isEmpty && drillNames.isEmpty
+        // `drillNames` is empty here, and `cases(of:drills:matching:)` would take that to mean all drills.
         if selectsOnlyGates { return ([], gates) }
         return (try cases(of: profile, drills: drillNames, matching: texts), gates)
     }
@@ -85,7 +87,7 @@ public enum CaseSelection {
 
     /// Finds a drill by its name in any letter case, or throws an error that suggests a similar name.
     static func drill(named name: String, of profile: some Profile) throws -> DrillDefinition {
-        guard let found = profile.drills.first(where: { $0.name.lowercased() == name.lowercased() }) else {
+        guard let drill = profile.drills.first(where: { $0.name.lowercased() == name.lowercased() }) else {
             let names = profile.drills.map(\.name) + profile.gates.map(\.name)
             throw DrillError(
                 "no drill is called \(name)",
@@ -94,7 +96,7 @@ public enum CaseSelection {
                 },
                 next: "name one of \(names.joined(separator: ", "))")
         }
-        return found
+        return drill
     }
 }
 

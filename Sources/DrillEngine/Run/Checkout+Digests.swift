@@ -29,7 +29,7 @@ extension Checkout {
 
     /// Returns the rules that say which files belong to a profile.
     private func materials(of profile: any Profile) -> ProfileMaterials {
-        // Only a profile in a user's own repository has a working tree.
+        // `tree` is set only for a profile in a user's own repository, and not for a built-in profile.
         if let folder = profile.profileFiles.tree?.folder {
             return ProfileMaterials(named: profile.name, coversRepository: folder == path)
         }
@@ -56,7 +56,9 @@ extension Checkout {
         return try materials.digests(of: regularFiles, links: linkTargets, in: path, stored: stored)
     }
 
-    /// Returns a digest for each further repository that is copied into the lab, by name; nil if there is none.
+    /// Returns the digest of each clone by its name; nil if there are no clones.
+    ///
+    /// A clone is another repository of the user that is copied into the lab.
     private func digestsOfClones(of profile: any Profile) -> [String: String]? {
         let clones = profile.profileFiles.clones.map { clone in (clone.seed.name, clone.content) }
         return clones.isEmpty ? nil : Dictionary(uniqueKeysWithValues: clones)
@@ -76,12 +78,13 @@ extension Section.Context {
     fileprivate func digestOfFiles() throws -> String? {
         guard !files.isEmpty else { return nil }
         let paths = try files.flatMap { try SourceDigest.files(at: $0, in: folder) }
-        // Submodules are left out, because the gate compares them by their git ids.
+        // Submodules are left out, because the gate compares them by their git ids. A folder with a `.git` is a submodule.
         let gitFiles = paths.filter { $0.hasSuffix("/.git") }
         let submoduleFolders = gitFiles.map { String($0.dropLast(".git".count)) }
-        let ownPaths = paths.filter { path in
+        let pathsOutsideSubmodules = paths.filter { path in
             !submoduleFolders.contains { submodule in path.hasPrefix(submodule) }
         }
-        return try SourceDigest.of(ownPaths, in: folder, stored: Git(in: folder).storedContents(at: files))
+        return try SourceDigest.of(
+            pathsOutsideSubmodules, in: folder, stored: Git(in: folder).storedContents(at: files))
     }
 }

@@ -25,12 +25,12 @@ public actor CurrentRun {
 
     nonisolated let shelf: EvidenceShelf
     private let store: EvidenceStore?
-    private let opened = Once<EvidenceRun>()
+    private let openedEvidence = Once<EvidenceRun>()
     private let digests = Once<Digests>()
-    private let observed = Once<Inspection.Parity>()
+    private let observedParity = Once<Inspection.Parity>()
     private let baseline = Once<any Baseline>()
-    private nonisolated let places = Mutex<(evidence: URL, secrets: String)?>(nil)
-    private let missed = MissedCases()
+    private nonisolated let openedFolders = Mutex<(evidence: URL, secrets: String)?>(nil)
+    private let missedCases = MissedCases()
 
     /// Creates a separate run, in addition to those that ``on(_:)`` returns.
     ///
@@ -42,17 +42,19 @@ public actor CurrentRun {
 
     /// Returns the run's evidence; the first call creates its folder.
     public func evidence(of fixture: DrillFixture) async throws -> EvidenceRun {
-        let run = try await opened.value { [shelf, store, digests] in
+        let run = try await openedEvidence.value { [shelf, store, digests] in
             try await fixture.openRun(on: shelf, in: store, digests: digests.value(fixture.digests))
         }
-        places.withLock { $0 = (evidence: run.folder, secrets: fixture.checkpoint.safe) }
+        openedFolders.withLock { $0 = (evidence: run.folder, secrets: fixture.checkpoint.safe) }
         return run
     }
 
     /// The run's evidence folder and the checkpoint's folder of secrets; nil until the evidence is opened.
-    package nonisolated var folders: (evidence: URL, secrets: String)? { places.withLock(\.self) }
+    package nonisolated var folders: (evidence: URL, secrets: String)? { openedFolders.withLock(\.self) }
 
-    /// Records the run's first isolation check, whether or not it succeeded.
+    /// Saves the results of an isolation check in the run's record, unless the record already has such results.
+    ///
+    /// Failed results are saved too.
     static func keep(_ proof: [BoundaryCheck], in run: EvidenceRun) throws {
         guard run.record.boundary.isEmpty else { return }
         try run.update { $0.boundary = proof }
@@ -80,8 +82,8 @@ public actor CurrentRun {
         _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
         var hasLab = false
-        // The digests are computed while the lab is restored. An error is ignored here, because opening the
-        // evidence computes them again and reports it.
+        // To save time, the digests of the lab's files are computed while the lab is restored. An error is ignored
+        // here, because `evidence(of:)` then computes them again and throws that error.
         Task { [digests] in _ = try? await digests.value(fixture.digests) }
         do {
             let spare = await fixture.spare?.take()
@@ -91,13 +93,15 @@ public actor CurrentRun {
                 if !sandbox.machines.isEmpty { label.say("\(label.title): checking the restored lab") }
                 var draft = try await draft(of: fixture, proving: sandbox)
                 if let spare { draft.addDetails(of: spare, profile: fixture.environment.profile) }
-                try await missed.open(draft.run, blank: draft.verdict)
+                // Earlier cases may have got no lab. Their verdicts can be written now that the run's record is complete.
+                try await missedCases.open(draft.run, blank: draft.verdict)
                 hasLab = true
                 return try await body(sandbox, draft)
             }
         } catch let error where !hasLab && !Task.isCancelled && !OpenSandboxes.areClosing {
-            // If recording the case fails too, that second error is dropped, because the first one is more useful.
-            try? await missed.add(label, because: error, redactor: fixture.redactor())
+            // The case got no lab, so it is recorded as unproven. If that fails too, the second error is dropped,
+            // because the first one is more useful.
+            try? await missedCases.add(label, because: error, redactor: fixture.redactor())
             throw error
         }
     }
@@ -120,6 +124,7 @@ public actor CurrentRun {
             return draft
         }
         draft.add(try await parity(of: fixture, with: inspection, in: run))
+        // The baseline is read from the machines, so a sandbox without machines has none.
         guard !sandbox.machines.isEmpty else { return draft }
         do {
             draft.baseline = try await sharedBaseline(readFrom: system)
@@ -141,8 +146,9 @@ public actor CurrentRun {
             return nil
         } catch {
             try Task.checkCancellation()
-            // The run's record cannot be changed once a case has begun. If a later case can still add the missing
-            // software versions, this case must not begin. So the error is thrown, and the case gets no draft.
+            // The first case that passes this check writes the software versions into the run's record, and that record
+            // cannot be changed once any case has begun. A returned error lets this case begin, as unproven. So while a
+            // later case can still write the missing versions, the error is thrown, and this case does not begin.
             let lacksVersions = run.record.observed.isEmpty
             if lacksVersions, Self.allowsFurtherCases(run.record) { throw error }
             return error
@@ -157,7 +163,7 @@ public actor CurrentRun {
     private func parity(of fixture: DrillFixture, with inspection: Inspection, in run: EvidenceRun)
         async throws -> Inspection.Parity
     {
-        try await observed.value {
+        try await observedParity.value {
             let parity =
                 try await fixture.observesAgain ? inspection.observe() : inspection.observe(onceFor: fixture)
             try run.update { record in
@@ -182,6 +188,7 @@ public actor CurrentRun {
 
 extension DrillFixture {
     fileprivate func restoreSandbox(for label: CaseLabel) async throws -> Sandbox {
+        // Without machines, a sandbox is nearly idle. So it asks the host only for the room of a `.visit`.
         try await builder.restore(
             checkpoint, purpose: "\(label.drill): \(label.name)",
             use: builder.plan.machines.isEmpty ? .visit : .drill)
@@ -198,7 +205,10 @@ extension VerdictDraft {
         hasDrift = parity.drift != nil
     }
 
-    /// Adds the survey of a spare sandbox if it is still valid, and a note if the sandbox has waited for long.
+    /// Adds what is known about a spare sandbox, which was restored in advance and has waited for this case.
+    ///
+    /// The draft gets the survey that was taken during the wait, if that survey is still valid. It gets a note if the wait
+    /// was longer than a minute.
     fileprivate mutating func addDetails(of spare: SpareLab.Taken, profile: any Profile) {
         if let reading = spare.reading, reading.isValid(for: profile) { earlyReading = reading }
         if spare.age > .seconds(60) {

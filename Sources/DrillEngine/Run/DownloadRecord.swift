@@ -7,13 +7,13 @@ package import Machines
 ///
 /// It has hosts and ports only, because any other part of a URL can hold a secret.
 package struct DownloadRecord: Codable, Sendable, Equatable {
-    /// All requests to one port of one host that ended in the same way.
+    /// A summary of all requests that went to the same host and port, and had the same outcome.
     package struct Entry: Codable, Sendable, Equatable {
         /// The name or address that was asked for.
         package let host: String
         /// The port that was asked for.
         package let port: Int
-        /// `fetched`, `failed` or `refused`.
+        /// How the requests ended: `fetched`, `failed` or `refused`.
         package let outcome: String
         /// The rule that refused the requests; nil if they were not refused.
         package let rule: String?
@@ -46,30 +46,31 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
     /// Makes a record of these entries.
     package init(entries: [Entry]) { self.entries = entries }
 
-    /// Saves the record in the secret store, the only folder that every checkpoint has as plain files.
+    /// Adds these entries to the record in the sandbox's secret store.
     ///
-    /// The entries are added to the existing record, which comes from the provisioning steps that were saved earlier.
+    /// That record may already have the downloads of earlier provisioning steps. It is in the secret store because that
+    /// is the only folder that every checkpoint keeps as plain files, which can be read without starting a machine.
     package func save(in sandbox: Sandbox) throws {
         let file = SharedPath("\(sandbox.safe)/.\(Self.fileName)")
         let earlier = try? JSONDecoder().decode(Self.self, from: file.data())
-        var all = earlier?.entries ?? []
+        var merged = earlier?.entries ?? []
         for entry in entries {
-            guard let index = all.firstIndex(where: entry.canMerge) else {
-                all.append(entry)
+            guard let index = merged.firstIndex(where: entry.canMerge) else {
+                merged.append(entry)
                 continue
             }
-            all[index].requests += entry.requests
-            all[index].bytes += entry.bytes
+            merged[index].requests += entry.requests
+            merged[index].bytes += entry.bytes
         }
-        try file.replace(with: EvidenceJSON.pretty.encode(Self(entries: all)))
+        try file.replace(with: EvidenceJSON.pretty.encode(Self(entries: merged)))
     }
 
-    /// Adds a checkpoint's record, if it has one, to the evidence of a run that uses it.
+    /// Copies a checkpoint's record of downloads, if it has one, into the evidence folder of a run.
     package static func copy(from checkpoint: Checkpoint, to run: EvidenceRun) throws {
         let saved = SharedPath("\(checkpoint.safe)/.\(fileName)")
         guard try saved.exists() else { return }
-        // Playbooks can write to the secret store. So the file is decoded and encoded again, which drops any
-        // other content.
+        // Playbooks can write to the secret store, so the file might also contain secrets. It is decoded and encoded
+        // again, which drops everything but the known fields.
         let record = try JSONDecoder().decode(Self.self, from: saved.data())
         try EvidenceJSON.pretty.encode(record).write(
             to: run.folder.appending(path: fileName), options: .atomic)

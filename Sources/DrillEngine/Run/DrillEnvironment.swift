@@ -19,9 +19,11 @@ public struct DrillEnvironment: Sendable {
     public let say: @Sendable (String) -> Void
     /// The settings that the user has made with environment variables.
     package var settings = Settings.current
-    /// The values of the option `--may-differ`, which the fidelity gate `Plan` uses.
+    /// The values of the option `--may-differ`, which name what a change is allowed to alter.
+    ///
+    /// The fidelity gate `Plan` uses them.
     package var mayDiffer: [String] = []
-    /// Whether the deployment of a project onto a built-in lab is saved in a checkpoint.
+    /// Whether a checkpoint is saved after the user's project has been deployed onto a built-in lab.
     ///
     /// If false, the project is deployed again after each restore.
     package var savesDeployment = true
@@ -61,7 +63,8 @@ public struct DrillEnvironment: Sendable {
 
     package func builder(reportingTo progress: BringUp) async throws -> CheckpointBuilder {
         var builder = try await profile.builder(on: provider, cache: cache, runs: runs, progress: progress)
-        // The path of `checkout` is not used here, because it may be a temporary copy of another revision.
+        // Sandboxes are listed under the user's project. `checkout.path` is not used for that, because `checkout` may be
+        // a temporary copy of another revision.
         builder.project = SandboxRoll.currentProject
         return builder
     }
@@ -98,7 +101,7 @@ public struct DrillEnvironment: Sendable {
 
     /// Makes the plan of one case from the runbook, the map and the manual steps.
     ///
-    /// - Throws: An error with a file and a line if something is missing there.
+    /// - Throws: An error with a file and a line if one of these sources lacks something that the case needs.
     public func plan(drill: String, case name: String) throws -> DrillPlan {
         let row = try RecoveryMap(contentsOf: checkout.recoveryMap).row(profile: profile.name, drill: drill)
         var plan = try profile.plan(for: row, case: name, on: provider)

@@ -10,8 +10,8 @@ extension DrillFixture {
 
     /// Runs a case until it has a verdict.
     ///
-    /// Most cases need one attempt. If the variant "started over" fails, ``BreakSearch`` asks for more attempts,
-    /// to find the step that causes the failure.
+    /// Most cases need one attempt. In the bad-night variant "started over", the operator begins again after every step.
+    /// If that fails, ``BreakSearch`` asks for more attempts, to find the one step that causes the failure.
     func drill(_ plan: DrillPlan, in run: CurrentRun, _ body: @Sendable (CaseRun) async throws -> Void)
         async throws
         -> Ending
@@ -22,10 +22,12 @@ extension DrillFixture {
             var search = BreakSearch()
             do {
                 while true {
-                    if let ended = try await attempt(plan, in: run, search: &search, body) { return ended }
+                    if let ending = try await attempt(plan, in: run, search: &search, body) { return ending }
+                    // In the next attempt, the operator starts over only after this step.
                     plan.onlyBreak = search.step
                 }
             } catch {
+                // If an error interrupts the search, the failed first attempt still gets its verdict.
                 _ = try await search.giveUp()?.finish()
                 throw error
             }
@@ -42,8 +44,8 @@ extension DrillFixture {
             draft.keepsLab = holdsFailedLabs(of: run)
             let system = try environment.profile.system(in: sandbox)
             let attempt = try await Attempt(plan, on: system, draft: draft, after: search.first, body)
-            guard let decisive = try search.conclusion(after: attempt) else { return nil }
-            return try await conclude(decisive.finish(), in: sandbox, of: run)
+            guard let decisiveAttempt = try search.conclusion(after: attempt) else { return nil }
+            return try await conclude(decisiveAttempt.finish(), in: sandbox, of: run)
         }
     }
 
@@ -53,7 +55,9 @@ extension DrillFixture {
         try await inFreshLab(plan.label, in: run, work)
     }
 
-    /// Restores a lab for work that needs neither a quiet run nor a second attempt.
+    /// Runs `work` once in a newly restored lab, and reports its verdict.
+    ///
+    /// Unlike ``drill(_:in:_:)``, this does not wait for quiet runs first, and never makes a second attempt.
     func inFreshLab(
         _ label: CaseLabel, in run: CurrentRun, _ work: (Sandbox, VerdictDraft) async throws -> Ending
     )
@@ -69,20 +73,20 @@ extension DrillFixture {
     /// Shows a case in the progress display while `work` runs.
     private func showing(_ label: CaseLabel, _ work: () async throws -> Ending) async throws -> Ending {
         try await Reporter.shared.showingCase(label.title) {
-            // This has no effect if the case has already reported its result.
+            // If `work` throws before it has reported a result, the case is shown as unproven. Otherwise this does nothing.
             defer { report(.unproven) }
             return try await work()
         }
     }
 
     /// Reports the result of a case, and keeps its lab running if the case did not pass and KEEP=1 is set.
-    private func conclude(_ ended: Ending, in sandbox: Sandbox, of run: CurrentRun) async throws -> Ending {
-        report(ended.verdict.result)
+    private func conclude(_ ending: Ending, in sandbox: Sandbox, of run: CurrentRun) async throws -> Ending {
+        report(ending.verdict.result)
         // A lab that has used real backups from production is always deleted.
-        if holdsFailedLabs(of: run), ended.verdict.result != .passed, ended.verdict.backups == nil {
-            await Hold.keep(try environment.profile.system(in: sandbox), because: ended.verdict.reason)
+        if holdsFailedLabs(of: run), ending.verdict.result != .passed, ending.verdict.backups == nil {
+            await Hold.keep(try environment.profile.system(in: sandbox), because: ending.verdict.reason)
         }
-        return ended
+        return ending
     }
 
     func holdsFailedLabs(of run: CurrentRun) -> Bool {
@@ -90,7 +94,7 @@ extension DrillFixture {
     }
 
     private func report(_ result: Verdict.Result) {
-        // After Ctrl-C, all waiting cases end at once. Their results are not worth printing.
+        // After Ctrl-C, all waiting cases end at once without having run. Their results would only fill the screen.
         if !OpenSandboxes.areClosing, !Task.isCancelled { Reporter.shared.endCase(as: result) }
     }
 }

@@ -24,6 +24,7 @@ extension DrillFixture {
         let store = store ?? usualStore(for: shelf)
         let run = try store.openRun(record, signedBy: SigningKey.standard())
         try DownloadRecord.copy(from: checkpoint, to: run)
+        // The script that started this run reads the run's id from this file.
         if let noteFile = subject.settings.runNote {
             try run.record.id.write(toFile: noteFile, atomically: false, encoding: .utf8)
         }
@@ -48,7 +49,8 @@ extension DrillFixture {
 
     /// Returns the outside hosts that the lab may download from during the run; nil if there are none.
     private func reachableHosts() -> [String]? {
-        // A change is applied to the lab of its base, so the hosts of both projects are reachable at some time.
+        // When a change is applied, the lab first runs the old project (`environment`) and then the changed one
+        // (`subject`). So the hosts that either of them lists are reachable at some time.
         let hosts = [environment, subject].flatMap { project in
             (project.profile as? any DownloadingProfile)?.hostsDuringDrills ?? []
         }
@@ -61,14 +63,14 @@ extension DrillFixture {
         return EvidenceStore(root: verdictStore.root.appending(path: shelf.rawValue))
     }
 
-    /// Whether the run may test other files than those of `commit`.
+    /// Whether the files that the run tests may differ from the files in `commit`.
     private func isDirty(_ commit: Commit, digests: Digests) throws -> Bool {
         let changedSincePreparation = preparedAt != nil && preparedAt != commit
         let hasEditedClone = digests.clones?.values.contains(ProfileFiles.Clone.edited) == true
         return try isOutOfDate() || commit.dirty || changedSincePreparation || hasEditedClone
     }
 
-    /// Checks whether the sources of the program or the lab changed after the build, and tells the user if so.
+    /// Returns whether this program or the lab was built from files that have been edited since, and tells the user if so.
     private func isOutOfDate() throws -> Bool {
         let checkout = subject.checkout
         var reasons: [String] = []

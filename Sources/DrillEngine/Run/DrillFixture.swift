@@ -24,16 +24,16 @@ public struct DrillFixture: Sendable {
     var preparedAt: Commit?
     /// The project that the evidence describes.
     ///
-    /// This is usually `environment`. When a change is applied, it is the changed project, and `environment` is
-    /// the base.
+    /// This is usually the same as `environment`. When a change is applied, `subject` is the project with the change,
+    /// and `environment` is the project before the change.
     var subject: DrillEnvironment
-    /// A sandbox that may have been restored before a case asks for one.
+    /// Restores a sandbox in advance, so that the next case can start at once; nil if that is not wanted.
     package var spare: SpareLab?
     /// Whether the software versions are read from the machines even if the cache has them.
     ///
-    /// The fidelity gate `Parity` needs this.
+    /// The fidelity gate `Parity` sets this, because its purpose is to compare the machines with `parity.yml`.
     package var observesAgain = false
-    /// The quiet runs whose results all cases of this fixture share.
+    /// The short quiet runs that are the same for every case, so that all cases of this fixture share them.
     let plainQuietRuns = QuietRuns.Shared()
 
     package init(environment: DrillEnvironment, builder: CheckpointBuilder, checkpoint: Checkpoint) {
@@ -43,12 +43,12 @@ public struct DrillFixture: Sendable {
         self.checkpoint = checkpoint
     }
 
-    /// Runs a case in a freshly restored lab, or lists it as not run if the provider lacks what it needs.
+    /// Runs a case in a freshly restored lab, or lists it as not run if the provider lacks what the case needs.
     ///
     /// - Parameters:
-    ///   - adjust: Changes the plan, for a control or a mutation.
-    ///   - body: Calls the drill's methods in their order.
-    /// - Throws: An error if the case got no plan or no lab.
+    ///   - adjust: Changes the plan before the case runs. For example, a control uses it to empty the section.
+    ///   - body: Runs the phases of the case, such as injecting the fault and following the section.
+    /// - Throws: An error if the case's plan cannot be made, or if its lab cannot be started.
     public func run(
         _ one: DrillCase, in run: CurrentRun = .on(.verdicts), adjust: (inout DrillPlan) -> Void = { _ in },
         body: @Sendable (CaseRun, Scenario) async throws -> Void = { try await $0.play($1) }
@@ -74,16 +74,15 @@ public struct DrillFixture: Sendable {
     }
 
     /// Computes the digests of everything that a verdict depends on, such as the lab's files and the runbook.
-
     func digests() throws -> Digests {
         let profile = subject.profile
         var digests = try subject.checkout.digests(of: profile)
         digests.image = checkpoint.description.digests["image"]
         digests.checkpoint = checkpoint.description.digests["checkpoint"]
         digests.runbook = try FileDigest.sha256(of: profile.runbookPath)
-        // When a change is applied, the lab was built from the base, and not from `subject`.
-        let built = try environment.checkout.digests(of: environment.profile)
-        digests.builtFrom = Digests.lab(plays: built.plays, clones: built.clones)
+        // When a change is applied, the lab was built from the project before the change, which is `environment`.
+        let digestsAtBuild = try environment.checkout.digests(of: environment.profile)
+        digests.builtFrom = Digests.lab(plays: digestsAtBuild.plays, clones: digestsAtBuild.clones)
         return digests
     }
 }

@@ -14,6 +14,7 @@ enum Hold {
         let holdFile = "\(sandbox.folder)/hold"
         guard FileManager.default.createFile(atPath: holdFile, contents: nil) else { return }
         do {
+            // This writes a file that tells `drillctl shell` how to enter the sandbox.
             try WayIn.leave(to: system)
         } catch {
             Reporter.shared.tell("sandbox \(sandbox.id) cannot be entered: \(error)")
@@ -26,7 +27,8 @@ enum Hold {
     }
 
     private static func printInstructions(forSandbox id: String, reason: String) {
-        // The commands name the built program, because `swift run` would wait until the tests have ended.
+        // The printed commands use the path of the built `drillctl`. They cannot use `swift run`, because that would wait
+        // until a running `swift test` has ended, and that test may be waiting for this release.
         let drillctl = HostFiles.built("drillctl")
         let lines = [
             "held: \(reason)",

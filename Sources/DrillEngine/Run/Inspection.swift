@@ -17,7 +17,7 @@ struct Inspection: Sendable {
         /// Whether the versions were read within the last 15 minutes.
         var isRecent: Bool { (0...900).contains(Timestamp.now.seconds(since: taken)) }
 
-        /// The observed versions by component.
+        /// The version that was found on the machines, for each component's name.
         var versions: [String: String] {
             var versions: [String: String] = [:]
             for observation in observations where versions[observation.component] == nil {
@@ -46,10 +46,10 @@ struct Inspection: Sendable {
     /// - Parameter keep: Records the checks before they are judged, because a failed check is evidence too.
     /// - Throws: ``DrillError`` that names each failed check. No fault is injected then.
     func proveIsolation(keep: ([BoundaryCheck]) throws -> Void) async throws {
-        async let ofMachines = sandbox.proveMachines()
+        async let machineChecks = sandbox.proveMachines()
         let proof = try await BoundaryProof.prove(
             sandbox.namespace, operator: system.operatorRoot(isDrilled: false), prod: profile.production())
-        let checks = try await (proof.checks + ofMachines).map { result in
+        let checks = try await (proof.checks + machineChecks).map { result in
             BoundaryCheck(check: result.check, ok: result.ok, seen: result.seen, seconds: result.seconds)
         }
         try keep(checks)
@@ -60,13 +60,14 @@ struct Inspection: Sendable {
     ///
     /// A result that agrees with `parity.yml` is cached, and is reused for 15 minutes.
     func observe(onceFor fixture: DrillFixture) async throws -> Parity {
+        // Only a `SurveyedProfile` can list its inputs for a cache key. Any other profile gets no caching.
         guard let profile = profile as? any SurveyedProfile else { return try await observe() }
         let key = try cacheKey(of: fixture.checkpoint, profile: profile)
         let cache = fixture.environment.cache
         if let data = try? await cache.data(kind: "parity", key: key),
-            let known = try? JSONDecoder().decode(Parity.self, from: data), known.isRecent
+            let cached = try? JSONDecoder().decode(Parity.self, from: data), cached.isRecent
         {
-            return known
+            return cached
         }
         let parity = try await observe()
         if parity.drift == nil {
@@ -98,15 +99,16 @@ struct Inspection: Sendable {
         return Parity(observations: observations, substitutions: components.substitutions)
     }
 
-    /// Observes the components, and returns the results in the same order.
+    /// Reads the version of each component from the machines, and returns the results in the order of `components`.
     private func observeAll(_ components: [ParityManifest.Component]) async throws -> [ParityObservation] {
-        // Many commands at once can overload emulated machines, so that a cluster on them loses its heartbeats.
+        // Many commands at once can overload emulated machines, so that the nodes of a cluster seem dead to each other.
+        // On such machines, nothing runs at the same time, and the loop below runs one command after the other.
         let mayBeEmulated = sandbox.provider.slowdown > 1
         let concurrentResults = try await observeConcurrently(mayBeEmulated ? [] : components)
         var observations: [ParityObservation] = []
         for (index, component) in components.enumerated() {
-            // A command that ran together with others may have timed out. So if it shows a difference, it is run
-            // again alone.
+            // A command that ran together with others may have timed out, which looks like a wrong version. So if its result
+            // differs from `parity.yml`, the command is run again alone.
             if let result = concurrentResults[index], result.comparison != .drift {
                 observations.append(result)
             } else {
@@ -116,7 +118,7 @@ struct Inspection: Sendable {
         return observations
     }
 
-    /// Observes all components at the same time, and returns each result under the index of its component.
+    /// Reads the versions of all components at the same time, and returns each result under the index of its component.
     private func observeConcurrently(_ components: [ParityManifest.Component]) async throws
         -> [Int: ParityObservation]
     {
@@ -134,18 +136,20 @@ struct Inspection: Sendable {
     ///
     /// If the machines give different answers, the result lists all of them, as in `1.2 / 1.3`.
     private func observe(_ component: ParityManifest.Component) async throws -> ParityObservation {
+        // `here` describes the component in the lab. There is nothing to run if the lab lacks the component (the version
+        // is then nil), or if `parity.yml` gives no command for it (the version is then empty).
         guard let here = component.here, let command = here.observe else {
             return ParityObservation(
                 component: component.component, prod: component.prod, expected: component.here?.version,
                 observed: component.here == nil ? nil : "")
         }
-        let seen = try await answers(to: command, on: here.on ?? sandbox.plan.machines.map(\.name))
+        let versions = try await answers(to: command, on: here.on ?? sandbox.plan.machines.map(\.name))
         return ParityObservation(
             component: component.component, prod: component.prod, expected: here.version,
-            observed: seen.sorted().joined(separator: " / "))
+            observed: versions.sorted().joined(separator: " / "))
     }
 
-    /// Runs a shell command on several machines at the same time, and returns their different answers.
+    /// Runs a shell command on several machines at the same time, and returns their outputs without duplicates.
     private func answers(to command: String, on machineNames: [String]) async throws -> Set<String> {
         try await withThrowingTaskGroup(of: String.self) { group in
             for name in machineNames {

@@ -7,15 +7,15 @@ import Evidence
 /// host. The run's record and each verdict then say so, and the gate refuses these verdicts. If the sandbox can
 /// reach an outside network, no fault is injected even with this setting.
 struct IsolationPolicy: Sendable {
-    /// The variable that lowers the isolation.
+    /// The environment variable with which the user allows some isolation checks to fail.
     static let variable = "DRILL_WALL"
-    /// The checks that may fail if the isolation was lowered; all other checks must always succeed.
+    /// The checks that may fail with `DRILL_WALL=lowered`; all other checks must always succeed.
     static let lowerable = ["environment", "mounts", "files of the host", "descriptors", "abstract sockets"]
 
-    /// Whether the isolation was lowered on purpose.
+    /// Whether the user has set `DRILL_WALL=lowered`, so that the checks in ``lowerable`` may fail.
     let isLowered: Bool
 
-    /// Reads the setting from the environment variables of this process.
+    /// Reads `DRILL_WALL` from the environment variables, by default from those of this process.
     ///
     /// - Throws: ``DrillError`` if the variable is neither empty nor `lowered`, so that a typo cannot leave the
     ///   user unsure whether the isolation is lowered.
@@ -29,10 +29,10 @@ struct IsolationPolicy: Sendable {
         isLowered = value == "lowered"
     }
 
-    /// Reads the setting with which a run began.
+    /// Creates the policy that was in force when a run began.
     init(of record: RunRecord) { isLowered = record.wallLowered }
 
-    /// Throws an error if an isolation check has failed that this policy requires.
+    /// Throws an error if an isolation check has failed, unless this policy allows that check to fail.
     ///
     /// - Parameter refusal: The message of that error.
     /// - Throws: ``DrillError`` that names each required check that failed. No fault is injected then.

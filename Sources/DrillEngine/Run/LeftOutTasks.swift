@@ -17,7 +17,7 @@ package struct LeftOutTasks: Codable, Sendable {
         self.tasks = tasks
     }
 
-    /// Reads a checkpoint's record; nil if its manifest leaves nothing out.
+    /// Reads which tasks were skipped when a checkpoint was built; nil if the manifest lists none under `ansible.leaveOut`.
     init?(of checkpoint: Checkpoint) throws { try self.init(inSafe: checkpoint.safe) }
 
     /// Reads the record in a secret store; nil if there is none.
@@ -27,14 +27,17 @@ package struct LeftOutTasks: Codable, Sendable {
         self = try JSONDecoder().decode(Self.self, from: saved.data())
     }
 
-    /// Saves the record in the secret store, the only folder that every checkpoint has as plain files.
+    /// Saves the record in the sandbox's secret store.
+    ///
+    /// That is the only folder that every checkpoint keeps as plain files, which can be read without starting a machine.
     package func save(in sandbox: Sandbox) throws {
         try SharedPath("\(sandbox.safe)/\(Self.fileName)").replace(with: JSONEncoder().encode(self))
     }
 
     /// The sentence that lists the skipped tasks in a verdict.
     ///
-    /// It also names the manifest's entries, because they apply to playbooks that the runbook runs, too.
+    /// It also names the entries of `ansible.leaveOut`. A step of the runbook may run a playbook, and these entries then
+    /// skip tasks there too, which ``tasks`` does not list.
     package var sentence: String {
         let quotedTasks = tasks.map { "\"\($0)\"" }.joined(separator: ", ")
         let named = tasks.isEmpty ? "none while the lab was built" : quotedTasks

@@ -1,12 +1,13 @@
 import Evidence
 
-/// The cases of a run that got no lab to work in, because it did not come up or could not be inspected.
+/// The cases of a run that could not begin, because their lab did not start or could not be inspected.
 ///
 /// Each such case is recorded as unproven. Otherwise it would be missing from all tables, and the run would look as if
 /// every case had passed.
 ///
-/// `run.json` cannot be changed once a case has begun, and some of its fields can only be read from a running lab. So
-/// the missed cases are written only after another case has got a lab. If no case gets one, the run has no verdicts.
+/// The run's record, `run.json`, cannot be changed once any case has been written. But some of its fields can only be read
+/// from a running lab. So the missed cases are written only after another case has got a lab. If no case gets one, the run
+/// has no verdicts.
 actor MissedCases {
     private struct Missed {
         let label: CaseLabel
@@ -19,35 +20,37 @@ actor MissedCases {
     /// The run's evidence and the verdict fields that all cases share; nil until some case has got a lab.
     private var ready: (run: EvidenceRun, blank: Verdict)?
 
-    /// Records a case that got no lab; its verdict is written as soon as the run's record is complete.
+    /// Remembers a case whose lab could not be started.
+    ///
+    /// Its verdict is written at once if another case has already got a lab, and otherwise when the first one gets a lab.
     ///
     /// - Throws: `EvidenceError` if the verdict cannot be written.
     func add(_ label: CaseLabel, because error: any Error, redactor: Redactor) throws {
         waiting.append(
             Missed(
                 label: label, reason: "no lab could be started for this case: \(error)", redactor: redactor))
-        try enterWaiting()
+        try writeWaitingVerdicts()
     }
 
-    /// Marks the run's record as complete, and writes the verdicts of the cases that have waited for it.
+    /// Notes that a case has got a lab, so that `run.json` is complete, and writes the verdicts of the missed cases.
     ///
     /// - Parameter blank: A verdict with the fields that all verdicts of the run share.
     /// - Throws: `EvidenceError` if a verdict cannot be written.
     func open(_ run: EvidenceRun, blank: Verdict) throws {
         ready = (run, blank)
-        try enterWaiting()
+        try writeWaitingVerdicts()
     }
 
-    private func enterWaiting() throws {
+    private func writeWaitingVerdicts() throws {
         guard let (run, blank) = ready else { return }
-        while let one = waiting.popLast() {
-            var verdict = one.label.naming(blank)
-            verdict.started = one.moment
-            verdict.finished = one.moment
+        while let missedCase = waiting.popLast() {
+            var verdict = missedCase.label.naming(blank)
+            verdict.started = missedCase.moment
+            verdict.finished = missedCase.moment
             verdict.result = .unproven
-            verdict.reason = one.reason
+            verdict.reason = missedCase.reason
             verdict.cause = .start
-            try run.beginCase(verdict, redactor: one.redactor).finish(verdict)
+            try run.beginCase(verdict, redactor: missedCase.redactor).finish(verdict)
         }
     }
 }

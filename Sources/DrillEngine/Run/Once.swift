@@ -10,7 +10,8 @@ package actor Once<Value: Sendable> {
         do {
             return try await task.value
         } catch {
-            // Another caller may already have started a new task, which must be kept.
+            // The failed task is forgotten, so that the next caller tries again. But if another caller has already
+            // started a new task, that new task must be kept.
             if making == task { making = nil }
             throw error
         }

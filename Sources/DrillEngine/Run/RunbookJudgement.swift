@@ -13,8 +13,8 @@ package protocol CheckableProfile: Profile {
 extension Profile {
     /// Returns everything that the check of a runbook needs to know about this profile's lab.
     package func knowledge(cache: Cache) throws -> CheckedProfile {
-        let known = (self as? any CheckableProfile)?.checked(cache: cache) ?? CheckedProfile()
-        return try known.with(manualSteps: manualSteps(), production: production())
+        let checkedProfile = (self as? any CheckableProfile)?.checked(cache: cache) ?? CheckedProfile()
+        return try checkedProfile.with(manualSteps: manualSteps(), production: production())
     }
 }
 
@@ -69,17 +69,19 @@ package struct RunbookJudgement: Sendable {
         section.problems { $0.weight >= stoppingWeight }
     }
 
-    /// The problems that prevent any drill from starting, without duplicates.
+    /// The problems that prevent a drill from starting, from all sections that have a drill, without duplicates.
     package var obstacles: [RunbookProblem] { ofDrilledSections(obstacles) }
 
-    /// The problems that do not stop a drill only because the manifest has an older `schema`, without duplicates.
+    /// The problems that would stop a drill if the manifest had a newer `schema`, without duplicates.
+    ///
+    /// `schema` is the version of the manifest's format. Newer versions are stricter about the runbook.
     package var tolerated: [RunbookProblem] {
         ofDrilledSections { section in
             section.problems { finding in !finding.isNote && finding.weight < stoppingWeight }
         }
     }
 
-    /// A message for each tolerated problem, which names the first `schema` that would stop the drill.
+    /// A message for each problem in ``tolerated``, with the lowest `schema` version at which the problem stops a drill.
     fileprivate var toleratedWithSchemas: [String] {
         let findings = sections.flatMap(\.findings)
         return tolerated.map { problem in
@@ -91,14 +93,14 @@ package struct RunbookJudgement: Sendable {
         }
     }
 
-    /// The parts of the runbook that a drill skips although a person might do them, without duplicates.
+    /// The parts of the runbook that a person might carry out but that a drill skips, without duplicates.
     package var notPlayed: [RunbookProblem] { ofDrilledSections { $0.problems(where: \.isLeftOut) } }
 
     /// Collects problems from all sections that have a drill, and removes duplicates.
     private func ofDrilledSections(_ problems: (SectionFinding) -> [RunbookProblem]) -> [RunbookProblem] {
-        var seen: Set<RunbookProblem> = []
+        var listedProblems: Set<RunbookProblem> = []
         let drilledSections = sections.filter { !$0.drills.isEmpty }
-        return drilledSections.flatMap(problems).filter { seen.insert($0).inserted }
+        return drilledSections.flatMap(problems).filter { listedProblems.insert($0).inserted }
     }
 }
 
@@ -111,9 +113,10 @@ extension DrillEnvironment {
     package func judge(_ cases: [DrillCase]) async throws -> [String] {
         guard !cases.isEmpty else { return [] }
         let runbook = try profile.runbook()
-        let known = try profile.knowledge(cache: cache)
+        let checkedProfile = try profile.knowledge(cache: cache)
         let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: profile.name)
-        let judgement = try await RunbookJudgement(of: runbook, rows: rows, profile: known, only: cases)
+        let judgement = try await RunbookJudgement(
+            of: runbook, rows: rows, profile: checkedProfile, only: cases)
         let obstacles = judgement.obstacles
         let notPlayed = judgement.notPlayed
         guard obstacles.isEmpty else {
@@ -123,7 +126,9 @@ extension DrillEnvironment {
                 obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: next)])
         }
         var notes = judgement.toleratedWithSchemas
-        let expectsLossReport = cases.contains { one in known.mustReport[one.drill]?[one.plain.name] != nil }
+        let expectsLossReport = cases.contains { drillCase in
+            checkedProfile.mustReport[drillCase.drill]?[drillCase.plain.name] != nil
+        }
         if expectsLossReport, !runbook.mustReport {
             notes.append("`mustReport: false`: the section was not asked to report the loss")
         }

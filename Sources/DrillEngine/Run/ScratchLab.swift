@@ -21,7 +21,7 @@ package struct ScratchLab: Sendable {
         return try await with(sandbox, of: fixture.environment.profile, work)
     }
 
-    /// Uses a restored sandbox for some work, and deletes it afterwards.
+    /// Checks the isolation of a restored sandbox, calls `work` with it, and then deletes the sandbox.
     static func with<Value>(
         _ sandbox: Sandbox, of profile: any Profile, _ work: (ScratchLab) async throws -> Value
     )

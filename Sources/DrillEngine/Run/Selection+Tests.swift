@@ -14,6 +14,7 @@ extension Selection {
         guard let pattern = try? Regex("^Drills\\..*(\(filter))").wordBoundaryKind(.simple) else {
             throw DrillError("FILTER='\(filter)' is not a valid regular expression")
         }
+        // A fidelity gate has no cases. So if CASES names any case, no gate is selected.
         let gateNames = cases.isEmpty ? profile.gates.map(\.name) : []
         let names = profile.drills.map(\.name) + gateNames
         drills = names.filter { name in
@@ -40,8 +41,10 @@ extension Selection {
 
     /// Throws an error if the filters of `swift test` select only suites that have no case to run.
     ///
+    /// Without this error, `swift test` would succeed although it has drilled nothing.
+    ///
     /// - Parameters:
-    ///   - suite: A drill or a fidelity gate that has no case to run.
+    ///   - suite: The name of a drill or a fidelity gate that has no case to run. The error is about this suite.
     ///   - profiles: Returns all profiles of the project, so that the error can name one that has the suite.
     package func refuseEmpty(
         _ suite: String, filters: [String], of profile: any Profile, among profiles: () -> [any Profile]
@@ -56,6 +59,7 @@ extension Selection {
             let suites = profile.drills.map(\.name) + profile.gates.map(\.name)
             return suites.contains(suite)
         }
+        // The suite is empty either because CASES excludes all its cases, or because this profile does not have it.
         if hasSuite(profile) {
             let own = try profile.drill(named: suite).cases.map(\.name)
             throw DrillError(

@@ -16,8 +16,8 @@ package struct Selection: Sendable {
 
         /// The names of the selected drills and gates, without duplicates.
         package var names: [String] {
-            var seen: Set<String> = []
-            let drillNames = cases.map(\.drill).filter { seen.insert($0).inserted }
+            var listedNames: Set<String> = []
+            let drillNames = cases.map(\.drill).filter { listedNames.insert($0).inserted }
             return drillNames + gates.map(\.name)
         }
     }
@@ -26,7 +26,7 @@ package struct Selection: Sendable {
     package var drills: [String]
     /// The names of the wanted cases; an empty list selects all.
     ///
-    /// If no case has exactly such a name, all cases whose names contain the text are selected.
+    /// If no case has exactly the name of an entry, that entry selects all cases whose names contain it.
     package var cases: [String]
     /// Whether to select only the drills that have not passed with the current text of their section.
     package var isStale: Bool
@@ -45,7 +45,9 @@ package struct Selection: Sendable {
         self.isOneEach = isOneEach
     }
 
-    /// Returns the selected cases and gates; the result is empty only if `isStale` is set and no drill is stale.
+    /// Returns the selected cases and fidelity gates.
+    ///
+    /// The result is empty only if `isStale` is set and every drill has passed with the current text of its section.
     ///
     /// - Parameter checkout: The project whose map is read; by default, the project in the current folder.
     /// - Throws: `DrillError` for a name that matches nothing.
@@ -56,12 +58,13 @@ package struct Selection: Sendable {
             drills = try staleDrills(of: profile, in: checkout)
             guard !drills.isEmpty else { return Chosen() }
         }
-        // On a bad night, `cases` may name a variant. So the names are matched after the variants have been added.
+        // With `isBadNight`, `cases` may name a bad-night variant. So it is matched below, after the variants are added.
         var (chosen, gates) = try CaseSelection.casesAndGates(
             of: profile, named: drills, matching: isBadNight ? [] : cases)
         if isBadNight {
             let withVariants = try Self.addingVariants(to: chosen, of: profile, in: checkout)
             chosen = try CaseSelection.cases(among: withVariants, matching: cases)
+            // `casesAndGates` got no names, so it has selected all gates. But the user has asked only for cases.
             if drills.isEmpty, !cases.isEmpty { gates = [] }
         }
         if isOneEach { chosen = Self.firstOfEachDrill(in: chosen) }
@@ -88,20 +91,20 @@ package struct Selection: Sendable {
         let runbook = try profile.runbook()
         let map = try recoveryMap(of: checkout)
         var all: [DrillCase] = []
-        for one in cases {
-            let row = try map.row(profile: profile.name, drill: one.drill)
-            all.append(one)
-            all += one.variants
-            all += try one.singleBreaks(in: runbook, of: row)
+        for drillCase in cases {
+            let row = try map.row(profile: profile.name, drill: drillCase.drill)
+            all.append(drillCase)
+            all += drillCase.variants
+            all += try drillCase.singleBreaks(in: runbook, of: row)
         }
         return all
     }
 
     /// Keeps only the first case of each drill, together with the variants of that case.
     private static func firstOfEachDrill(in cases: [DrillCase]) -> [DrillCase] {
-        cases.filter { one in
-            let firstOfDrill = cases.first { other in other.drill == one.drill }
-            return firstOfDrill?.plain == one.plain
+        cases.filter { drillCase in
+            let firstOfDrill = cases.first { other in other.drill == drillCase.drill }
+            return firstOfDrill?.plain == drillCase.plain
         }
     }
 

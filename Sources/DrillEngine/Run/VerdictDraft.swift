@@ -18,12 +18,13 @@ public struct VerdictDraft: Sendable {
     var baseline: (any Baseline)?
     /// Returns the source of a case's quiet runs, which show the parts of the lab that change by themselves.
     var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
-    /// Whether the sandbox is still needed after the verdict; if not, it may be closed to make room for a quiet
-    /// run.
+    /// Whether the case's sandbox is still needed after the verdict, as with `KEEP=1`.
+    ///
+    /// If false, the sandbox may be closed early, to make room on the host for a quiet run.
     package var keepsLab = true
-    /// A survey that was taken while the sandbox waited for its case.
+    /// A survey that was taken before the case began; only a sandbox that was restored in advance can have one.
     var earlyReading: EarlyReading?
-    /// The entries of `--may-differ`.
+    /// The values of the option `--may-differ`, which name what a change is allowed to alter.
     var mayDiffer: [String] = []
     private let began = ContinuousClock.now
     /// The run that the case belongs to.
@@ -46,6 +47,6 @@ public struct VerdictDraft: Sendable {
         verdict.sandbox = Verdict.Sandbox(of: record)
     }
 
-    /// The seconds since the early survey was taken or, without one, since the case got its sandbox.
+    /// The seconds since ``earlyReading`` was taken, or since the case got its sandbox if there is no such survey.
     var age: Double { (earlyReading?.taken ?? began).duration(to: .now).seconds }
 }
