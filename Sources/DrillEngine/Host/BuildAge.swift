@@ -6,12 +6,13 @@ import Foundation
 /// Evidence names the checkout's commit. If the program was built before an edit, or before another commit was checked
 /// out, that commit is not the code that ran.
 package struct BuildAge {
-    /// The files and folders from which the drills are compiled, relative to the checkout.
+    /// The files and folders from which the drills and their engine are compiled, relative to the checkout.
     package static let sources = SourceDigest.harness + ["Drills"]
 
-    /// The time up to which the program includes edits of its sources; if nil, every source counts as newer.
+    /// The program contains every edit of its sources that was made before this time; nil if the time is unknown.
     ///
-    /// After a build without `make`, this is the time of linking. An edit during such a build is not detected.
+    /// If it is nil, every source counts as newer than the program. After a build without `make`, this is the time of
+    /// linking, so an edit during such a build is not detected.
     let current: Date?
 
     /// The age of the program that this process runs.
@@ -19,12 +20,13 @@ package struct BuildAge {
 
     init(current: Date?) { self.current = current }
 
-    /// Reads the age of a program from the dates of its file and of two marker files in the same folder.
+    /// Finds out when a program was built, from the dates of its file and of two marker files in the same folder.
     ///
-    /// `make build` writes the markers `begun` and `ended`. The date of `begun` is used, for two reasons. A
-    /// source may be edited after it was compiled but before the build ends. And a build that has nothing to link
-    /// does not update the program's date. The program's own date is used only if the markers are missing, or if
-    /// it was linked later without `make`.
+    /// `make build` leaves the files `begun` and `ended`, whose dates are the start and the end of the build. The start
+    /// is better than the date of the program, for two reasons. First, the user may edit a source after it was compiled
+    /// but before the program is linked. Second, a build that has nothing to link does not update the program's date.
+    ///
+    /// The program's date is used only if a marker is missing, or if the program was linked later without `make`.
     init(of program: String?) {
         let linked = program.flatMap(Self.modified)
         let folder = program.map { URL(filePath: $0).deletingLastPathComponent() }
@@ -43,12 +45,12 @@ package struct BuildAge {
         }
     }
 
-    /// Returns the path itself for a Swift file, or all compiled and embedded files below a folder.
+    /// Returns the source files and script or template files below a folder; for a Swift file, returns just that file.
     private func files(at path: String) -> [String] {
         if path.hasSuffix(".swift") { return [path] }
-        let below = (try? FileManager.default.subpathsOfDirectory(atPath: path)) ?? []
-        let compiled = [".swift", ".c", ".h", ".mustache", ".css", ".py", ".sh"]
-        let names = below.filter { name in compiled.contains { suffix in name.hasSuffix(suffix) } }
+        let allNames = (try? FileManager.default.subpathsOfDirectory(atPath: path)) ?? []
+        let sourceSuffixes = [".swift", ".c", ".h", ".mustache", ".css", ".py", ".sh"]
+        let names = allNames.filter { name in sourceSuffixes.contains { suffix in name.hasSuffix(suffix) } }
         return names.map { "\(path)/\($0)" }
     }
 

@@ -8,7 +8,9 @@ package final class BuildLog: Sendable {
     /// The lines that this build has logged; nil after the log is closed.
     private let lines = Mutex<[String]?>([])
 
-    /// Refers to the log in a cache; the log of the previous build stays until the first line is added.
+    /// Refers to the file `last-build.log` in the cache folder.
+    ///
+    /// The file keeps the log of the previous build until the first new line is added.
     package init(in cache: Cache) { path = "\(cache.root)/last-build.log" }
 
     /// The content of the log file; nil if there is no such file.
@@ -19,20 +21,22 @@ package final class BuildLog: Sendable {
 
     /// Adds a line; write errors are ignored, because the build does not depend on its log.
     @Sendable func add(_ line: String) {
-        lines.withLock { kept in
-            guard var lines = kept else { return }
-            // A slow step repeatedly prints a line such as "… 2 min so far". The next line replaces such a line.
+        lines.withLock { storedLines in
+            guard var lines = storedLines else { return }
+            // A slow step repeatedly prints a line such as "… 2 min so far". Whatever comes next replaces that line.
             if lines.last?.hasSuffix(" so far") == true { lines.removeLast() }
-            // The text after "so far" is dropped. It may end in the middle of a secret, which cannot be redacted.
+            // After "so far" comes a piece of the step's output. That piece is dropped, because it may end in the
+            // middle of a secret, and half a secret cannot be recognized and hidden.
             let shortened = line.replacing(#/ so far; .*/#, with: " so far")
             lines = lines.suffix(2000) + [shortened]
-            kept = lines
+            storedLines = lines
             let content = lines.joined(separator: "\n") + "\n"
             try? content.write(toFile: path, atomically: true, encoding: .utf8)
         }
     }
 
-    /// Ignores all further lines, because the builder's later messages are about restores and not about the
-    /// build.
+    /// Closes the log when the build has ended, so that further lines are ignored.
+    ///
+    /// The builder goes on to report each sandbox that it starts from the checkpoint. That is not part of the build.
     func close() { lines.withLock { $0 = nil } }
 }

@@ -21,23 +21,23 @@ public struct Commit: Sendable, Equatable {
         let status = git.answer([
             "status", "--porcelain", "--untracked-files=all", "--ignore-submodules=none",
         ])
-        // Files in the drilled folders are compiled or run even if the user has hidden them from `git status`.
+        // Git can be told to hide a new or edited file from `git status`. A drill would still compile or run that file.
         let hasExcluded = hasExcludedFiles(checkout, asking: git)
         let hasMarked = hasMarkedFiles(checkout, asking: git)
         return status != "" || hasExcluded || hasMarked
     }
 
-    /// Whether the drilled folders have new files that no `.gitignore` covers; true if git fails.
+    /// Whether the folders that drills use have untracked files that no `.gitignore` covers; true if git fails.
     ///
-    /// This also finds the files that the user's personal exclude rules hide from `git status`.
+    /// Unlike `git status`, this also finds a file that the user hides with a personal rule, as in `.git/info/exclude`.
     private static func hasExcludedFiles(_ checkout: Checkout, asking git: Git) -> Bool {
-        // In a user's own repository, such files do not matter, because they are not given to the sandbox.
+        // In a user's own repository, a file that git ignores does not matter, because the sandbox does not get it.
         if checkout.kind == .repository { return false }
         let command = ["ls-files", "--others", "--exclude-per-directory=.gitignore", "--"]
         return git.answer(command + checkout.drilledFolders) != ""
     }
 
-    /// Whether a file in the drilled folders is marked so that git ignores its edits; true if git fails.
+    /// Whether git was told to ignore the edits of a tracked file in the folders that drills use; true if git fails.
     private static func hasMarkedFiles(_ checkout: Checkout, asking git: Git) -> Bool {
         guard let listing = git.answer(["ls-files", "-v", "--"] + checkout.drilledFolders) else {
             return true

@@ -1,7 +1,9 @@
 import Machines
 import Surveys
 
-/// A survey of a spare sandbox, taken while it waited, so that its case can begin with the fault at once.
+/// A survey of a sandbox that was started in advance and still waits for a case (see ``SpareLab``).
+///
+/// The case that gets the sandbox can use this survey as its first one, and so injects its fault sooner.
 struct EarlyReading: Sendable {
     let taken = ContinuousClock.now
     let survey: LabSurvey

@@ -5,7 +5,8 @@ import Synchronization
 
 /// A request to the process that owns a lab, stored as one file for the question and one file for the answers.
 ///
-/// Both sides keep the second file open, so the owner can still answer after it has deleted the sandbox.
+/// Both files are in the sandbox's folder. The asking process and the owner both keep the file of answers open. So the
+/// owner can still answer after it has deleted that folder.
 package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendable>: Sendable {
     private struct Stored: Codable {
         let asker: ProcessIdentity
@@ -37,17 +38,20 @@ package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendab
         try HostFiles.write("", to: path)
         let answers = try FileHandle(forReadingFrom: URL(filePath: path))
         try save(Stored(asker: asker, question: question), at: file(in: lab.folder))
-        let unread = Mutex(Data())
+        let incompleteLine = Mutex(Data())
         return try await eventually("\(lab.id) is ready", within: timeout) { () -> Answer? in
-            // This is checked before the file is read, because the owner may exit right after its last answer.
-            let isAlive = lab.record?.owner.isAlive == true
-            let lines = try unread.withLock { buffer in
+            // The owner may exit right after its last answer. So first check that it is alive, and then read the file.
+            // In the other order, that answer could be missed.
+            let isOwnerAlive = lab.record?.owner.isAlive == true
+            let lines = try incompleteLine.withLock { buffer in
                 try readCompleteLines(from: answers, buffer: &buffer)
             }
             let newAnswers = try lines.map { line in try JSONDecoder().decode(Answer.self, from: line) }
-            let last = newAnswers.first(where: isLast)
-            guard isAlive || last != nil else { throw Hopeless("the command that ran this lab has ended") }
-            return last
+            let finalAnswer = newAnswers.first(where: isLast)
+            guard isOwnerAlive || finalAnswer != nil else {
+                throw Hopeless("the command that ran this lab has ended")
+            }
+            return finalAnswer
         }
     }
 
@@ -66,6 +70,7 @@ package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendab
         guard let stored = saved(Stored.self, at: file(in: folder)) else { return nil }
         unlink(file(in: folder))
         let answers = open(answers(to: stored.asker, in: folder), O_WRONLY | O_APPEND | O_CLOEXEC)
+        // The asking process has created the file of answers. If it cannot be opened, no answer can be sent.
         guard answers >= 0 else { return nil }
         return Self(
             asker: stored.asker, question: stored.question,

@@ -3,7 +3,7 @@ import Foundation
 import Machines
 
 extension SandboxRoll {
-    /// The text that a sandbox of `drillctl watch` has as the purpose in its record.
+    /// The value of `LeaseRecord.purpose` that marks a sandbox as started by `drillctl watch`.
     package static let watched = "drillctl watch"
 
     /// The folder of the project in which this process was started; nil if it was started outside a project.
@@ -21,12 +21,14 @@ extension SandboxRoll {
         labs.first { $0.keptLab == KeptLab(of: profile) }
     }
 
-    /// Finds a sandbox as `open(_:)` does, and records that a person enters it.
+    /// Finds a sandbox as `open(_:)` does, for a person who is about to run commands in it.
     ///
-    /// If the lab is still being built, it will not be saved as a checkpoint, because the person may change it.
+    /// If its lab is still being built, the visit is recorded. That lab is then not saved as a checkpoint, because the
+    /// person may change it.
     package func enter(_ id: String?) throws -> (entry: Entry, way: WayIn) {
         let (entry, way) = try open(id)
         guard entry.isBeingBuilt else { return (entry, way) }
+        // The visit is refused if the builder has already begun to save the lab as a checkpoint.
         guard BuildVisit(in: entry.folder).begin() else {
             throw DrillError(
                 "\(entry.id) is built, and is being shut down", next: "wait, then run `drillctl up`")
@@ -38,7 +40,7 @@ extension SandboxRoll {
 }
 
 extension SandboxRoll.Entry {
-    /// Whether the sandbox belongs to the current project; a sandbox without a project belongs to every project.
+    /// Whether the sandbox was started in the current project; also true if its record names no project.
     package var isOfThisProject: Bool {
         record?.project == nil || record?.project == SandboxRoll.currentProject
     }

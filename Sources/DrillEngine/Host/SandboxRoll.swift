@@ -11,7 +11,7 @@ public struct SandboxRoll: Sendable {
         public let id: String
         /// The sandbox's folder on this host.
         public let folder: String
-        /// The record that the owning process wrote; nil if there is no readable record.
+        /// The owning process's description of the sandbox, such as its purpose; nil if that file cannot be read.
         public let record: LeaseRecord?
         /// Whether the process that owns the sandbox is alive; if not, the next run removes the sandbox.
         public let isOwned: Bool
@@ -32,18 +32,19 @@ public struct SandboxRoll: Sendable {
         /// The details needed to enter the sandbox; nil if its owner has exited or does not allow visitors yet.
         public var wayIn: WayIn? { isOwned ? WayIn(folder: folder) : nil }
 
-        /// The marker file of a kept sandbox; removing this file releases the sandbox.
+        /// The path of the file that marks the sandbox as kept for debugging; if it is removed, the sandbox is not kept.
         public var holdFile: String { "\(folder)/hold" }
 
-        /// Whether the sandbox is kept for debugging: after a failed build, or with KEEP=1 after a case did not
-        /// pass.
+        /// Whether the sandbox is kept for debugging.
+        ///
+        /// That happens after a failed build. With KEEP=1, it also happens after a case that did not pass.
         public var isKept: Bool { FileManager.default.fileExists(atPath: holdFile) }
 
         /// Whether the sandbox belongs to `drillctl up`.
         public var isSupervised: Bool { record?.purpose == SandboxRoll.supervised }
     }
 
-    /// The text that a sandbox of `drillctl up` has as the purpose in its record.
+    /// The value of `LeaseRecord.purpose` that marks a sandbox as started by `drillctl up`.
     public static let supervised = "drillctl up"
 
     /// All sandboxes, sorted by id.
@@ -57,7 +58,7 @@ public struct SandboxRoll: Sendable {
         }
     }
 
-    /// The sandboxes of `drillctl up` whose supervisor is alive.
+    /// The sandboxes that `drillctl up` has started, and whose owning process is still alive.
     public var up: [Entry] { entries.filter { $0.isSupervised && $0.isOwned } }
 
     /// Returns the sandbox with this id.
@@ -65,8 +66,8 @@ public struct SandboxRoll: Sendable {
     /// - Throws: ``DrillError`` that lists the existing ids, if there is no such sandbox.
     public func entry(_ id: String) throws -> Entry {
         guard let entry = entries.first(where: { $0.id == id }) else {
-            let known = entries.isEmpty ? "none exists" : entries.map(\.id).joined(separator: ", ")
-            throw DrillError("there is no sandbox \(id)", lastSeen: known, next: "see `drillctl list`")
+            let existingIDs = entries.isEmpty ? "none exists" : entries.map(\.id).joined(separator: ", ")
+            throw DrillError("there is no sandbox \(id)", lastSeen: existingIDs, next: "see `drillctl list`")
         }
         return entry
     }

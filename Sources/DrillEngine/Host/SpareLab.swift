@@ -1,7 +1,7 @@
 import Boundary
 package import Machines
 
-/// Restores a sandbox in advance, so that the next case can start at once.
+/// Starts a spare sandbox from the checkpoint in advance, so that the next case does not have to wait for one.
 ///
 /// The spare sandbox is deleted as soon as another sandbox waits for room on this host.
 package actor SpareLab {
@@ -14,12 +14,14 @@ package actor SpareLab {
         let age: Duration
     }
 
-    /// The age at which a spare is replaced, because its scheduled jobs make it differ from a fresh lab over time.
+    /// The age at which a spare sandbox is replaced by a new one.
+    ///
+    /// Scheduled jobs run in the sandbox while it waits. So over time it differs from a lab that has just started.
     private static let lifetime = Duration.seconds(900)
 
     /// The task that replaces a spare that is too old.
     private var renewing: Task<Void, Never>?
-    /// The task that restores the spare, and has the sandbox as its result.
+    /// The task that starts the spare sandbox from the checkpoint; its result is that sandbox, or nil after an error.
     private var restoring: Task<Sandbox?, Never>?
     /// The task that checks whether the spare must be deleted or replaced.
     private var monitoring: Task<Void, Never>?
@@ -27,7 +29,9 @@ package actor SpareLab {
     private var reading: Task<Void, Never>?
     private var began = ContinuousClock.now
     private var latest: EarlyReading?
-    /// Whether the restore and the first survey have ended, so that the spare puts little load on the host.
+    /// Whether the spare sandbox has started and its first survey has ended.
+    ///
+    /// From then on, the sandbox puts little load on the host.
     package private(set) var isReady = false
 
     package init() {}
@@ -45,7 +49,7 @@ package actor SpareLab {
         restoring = Task {
             try? await builder.restore(checkpoint, purpose: "ready for the next saved section")
         }
-        reading = Task { await keepReading(profile) }
+        reading = Task { await keepSurveying(profile) }
         monitoring = Task { await monitor(checkpoint, of: profile, by: builder) }
     }
 
@@ -54,12 +58,12 @@ package actor SpareLab {
         async
     {
         while await sleepUnlessCancelled(for: .seconds(1)) {
-            // If the queue cannot be read, the count is nil, and the spare is deleted too.
+            // If the number of waiting sandboxes cannot be read, it is nil. To be safe, the spare is then deleted too.
             let waitingSandboxes = try? await builder.waiting()
             if waitingSandboxes != 0, !Task.isCancelled { await discard() }
             let isTooOld = ContinuousClock.now > began + Self.lifetime
             if isTooOld, !Task.isCancelled {
-                // The replacement needs its own task, because `handOver()` cancels the current one.
+                // `renew` calls `handOver()`, which cancels this monitoring task. So `renew` needs a task of its own.
                 renewing = Task { await renew(checkpoint, of: profile, by: builder) }
                 return
             }
@@ -78,19 +82,23 @@ package actor SpareLab {
         (try? await Task.sleep(for: duration)) != nil
     }
 
-    /// Repeats the survey, because with an old survey a case would be blamed for changes that the lab made by itself.
-    private func keepReading(_ profile: any Profile) async {
+    /// Surveys the spare sandbox again and again, so that the latest survey is always recent.
+    ///
+    /// A case compares the lab with that survey. If the survey were old, the case would be blamed for the changes that
+    /// the lab has made by itself since then.
+    private func keepSurveying(_ profile: any Profile) async {
         guard let sandbox = await restoring?.value else { return }
         repeat {
-            let found = try? await EarlyReading(of: sandbox, profile: profile)
+            let newSurvey = try? await EarlyReading(of: sandbox, profile: profile)
+            // After a cancellation, the sandbox is no longer the spare, so its survey must not be kept.
             if !Task.isCancelled {
-                latest = found
+                latest = newSurvey
                 isReady = true
             }
         } while await sleepUnlessCancelled(for: .seconds(30) * sandbox.provider.slowdown)
     }
 
-    /// Closes the spare sandbox, or cancels its restore.
+    /// Deletes the spare sandbox, even if it is still starting.
     package func discard() async {
         renewing?.cancel()
         await renewing.take()?.value
@@ -101,16 +109,17 @@ package actor SpareLab {
 
     /// Gives the spare sandbox to the caller, who must close it; returns nil if there is none or it has stopped.
     func take() async -> Taken? {
-        // `handOver()` clears these two properties, so they are copied first.
+        // `handOver()` clears `latest` and `reading`, so they are copied first.
         let latestSurvey = latest
-        let reading = reading
+        let surveyTask = reading
         guard let restoring = handOver() else { return nil }
         let sandbox = await withTaskCancellationHandler {
             await restoring.value
         } onCancel: {
             restoring.cancel()
         }
-        await reading?.value
+        // The survey task is cancelled, but must have ended before the caller uses the sandbox.
+        await surveyTask?.value
         if let sandbox, sandbox.namespace.isOpen {
             return Taken(sandbox: sandbox, reading: latestSurvey, age: began.duration(to: .now))
         }
@@ -118,7 +127,7 @@ package actor SpareLab {
         return nil
     }
 
-    /// Stops monitoring and surveying the spare, and returns the task that has its sandbox.
+    /// Stops monitoring and surveying the spare sandbox, forgets it, and returns the task whose result is that sandbox.
     private func handOver() -> Task<Sandbox?, Never>? {
         monitoring.take()?.cancel()
         reading.take()?.cancel()

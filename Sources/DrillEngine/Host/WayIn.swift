@@ -4,9 +4,9 @@ import Machines
 
 /// The details that a person needs to enter a sandbox that another process owns.
 ///
-/// The owner writes them into the sandbox's folder as soon as people may enter. The lab is then being built,
-/// healthy (`drillctl up`), kept after a failure, or about to be broken for a person to recover (`drillctl
-/// break`).
+/// The owner writes these details into the sandbox's folder as soon as people may enter. People may enter a lab while
+/// it is being built, after `drillctl up`, and when it is kept after a failure. They may also enter the lab of
+/// `drillctl break`, which is broken so that a person can practise the recovery.
 public struct WayIn: Sendable, Codable {
     /// The sandbox's machines by name, each with its address.
     public let machines: [String: String]

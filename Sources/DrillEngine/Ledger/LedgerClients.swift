@@ -8,8 +8,9 @@ import Synchronization
 
 /// Controls `ledger-client`, the program that writes to the stores of a sandbox as their real users would.
 ///
-/// The program records each write in `ledger.jsonl` before it sends the write. That file is in the same folder as
-/// the case's journal, and uses the same clock. So the writes can be judged again later, without a running lab.
+/// The program records each write in `ledger.jsonl` before it sends the write. That file is saved next to the case's
+/// log of events, and both files count time from the same start. So the writes can be judged again later, without a
+/// running lab.
 package final class LedgerClients: Sendable {
     /// The names of the stores that the clients write to.
     let stores: [String]
@@ -23,13 +24,15 @@ package final class LedgerClients: Sendable {
     private let plan: LedgerPlan
     private let planName: String
     private let planFile: String
-    /// The write numbers that are reserved for the first of the two faults in the variant "struck twice".
+    /// The numbers that the writes get during the first of the two faults in the variant "struck twice".
+    ///
+    /// Every write has a number. A case normally counts from 1, so it does not reach this range.
     private static let firstRound = 800_001..<900_001
 
-    /// Creates the clients of a case, which measure time from the same start as the case's journal.
+    /// Creates the clients of a case; they record their times as seconds since the start of that case.
     ///
-    /// The variant "struck twice" has two rounds. The writes of the first round are not saved as evidence, and
-    /// the second round does not read them back.
+    /// The variant "struck twice" injects the fault twice, and each fault with its recovery is one round. The writes of
+    /// the first round are not saved as evidence, and the second round does not read them back.
     convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: CaseLab.Round)
         throws
     {
@@ -44,12 +47,12 @@ package final class LedgerClients: Sendable {
             earlier: round == .second ? Self.firstRound : nil)
     }
 
-    /// Writes the program's plan into the sandbox; nothing is started yet.
+    /// Writes the settings file of `ledger-client` into the sandbox; the program is not started yet.
     ///
     /// - Parameters:
     ///   - epoch: The moment from which the program counts time, in nanoseconds of the monotonic clock.
     ///   - first: The number of the first write.
-    ///   - earlier: The numbers of writes that are not read back.
+    ///   - earlier: The numbers of writes that other clients made before in this lab. These writes are not read back.
     package init(
         in sandbox: Sandbox, journal: URL, epoch: UInt64, stores: Stores, first: Int = 1,
         earlier: Range<Int>? = nil
@@ -76,8 +79,9 @@ package final class LedgerClients: Sendable {
 
     /// Begins to write, and waits until every store has acknowledged a write.
     package func begin() async throws {
+        // Without stores, no program is started. The file is still created, because later phases read it.
         guard !stores.isEmpty else { return try Data().write(to: journal) }
-        let client = try await client("write")
+        let client = try await startClient("write")
         process.withLock { $0 = client }
         try await waitUntilEach(of: stores, "has acknowledged a write", writer: client) { history in
             !history.acknowledged.isEmpty
@@ -86,10 +90,11 @@ package final class LedgerClients: Sendable {
 
     /// Writes to every store while `work` runs, without recording the writes in the ledger of any case.
     ///
-    /// No case may read its writes back from this lab afterwards, because its ledger would not know these writes.
+    /// After this call, no case may read its writes back from this lab. It would find writes that its ledger does not
+    /// list.
     ///
-    /// - Parameter turn: A number that must differ for each call on the same lab. It selects the numbers of the
-    ///   writes, because a store may refuse the same write twice.
+    /// - Parameter turn: A number that must differ for each call on the same lab. Each turn numbers its writes from
+    ///   a different start, because a store may refuse a write whose number it already has.
     static func write(
         to system: any SystemUnderTest, turn: Int = 0, during work: () async throws -> Void = {}
     ) async throws {
@@ -115,11 +120,12 @@ package final class LedgerClients: Sendable {
 
     /// Waits until each store has accepted a write after the fault, or has shown that it cannot accept one.
     ///
-    /// Without this wait, it would depend on chance whether there is a new write that a restore could lose.
+    /// A restore from a backup can lose the writes that a store accepted after the fault. This wait makes sure that
+    /// such a write is tried before the recovery begins. Otherwise the drill would find that loss only by chance.
     ///
     /// - Parameters:
     ///   - injected: The time at which the fault was injected, in seconds since the start of the case.
-    ///   - confirmed: The time at which the fault was confirmed. Only a write that was sent later counts.
+    ///   - confirmed: The time at which the fault was confirmed. The wait is for a write that was sent later.
     ///   - now: Returns the current time on the same clock.
     func tryEveryStore(
         broken injected: Double, since confirmed: Double, now: @escaping @Sendable () -> Double
@@ -131,7 +137,7 @@ package final class LedgerClients: Sendable {
                     || history.showsEffectOfFault(injected: injected, confirmed: confirmed)
             }
         } catch is WaitError {
-            // The timeout is ignored, because a store that gets very few writes must not delay the recovery.
+            // The wait has timed out. That is no error, because a store that is rarely written to must not stop the case.
         }
     }
 
@@ -155,11 +161,14 @@ package final class LedgerClients: Sendable {
 
     /// Ends the writing, and lets the clients finish the writes in progress.
     ///
-    /// The clients get 270 s for this, because git is slow. A push may take twice the store's timeout, or four times
-    /// (120 s) if it must clone first. One such push may be in progress. A second one may begin just before the end of
-    /// the plan's `lastTries`, the period in which the clients retry a failed write.
+    /// The clients get 270 s for this, which is enough for the slowest store, git. One push may take twice the store's
+    /// timeout. If it must clone first, it may take four times that timeout, which is 120 s. In the worst case:
     ///
-    /// - Throws: ``DrillEnding`` if the clients had ended before, perhaps in the middle of a write.
+    /// 1. The push in progress fails after 120 s.
+    /// 2. The client sends more writes for up to 25 s (`LedgerPlan.lastTries`).
+    /// 3. The last of these writes takes another 120 s.
+    ///
+    /// - Throws: ``DrillEnding`` if the clients had already exited, perhaps in the middle of a write.
     package func end() async throws {
         guard let client = process.withLock({ $0.take() }) else { return }
         if let exit = client.exit {
@@ -173,10 +182,10 @@ package final class LedgerClients: Sendable {
     /// - Returns: Whether at least one store could be read.
     func readBackBrokenLab() async -> Bool {
         guard !Task.isCancelled, !OpenSandboxes.areClosing else { return false }
-        // This short time is enough for a working store to answer the write in progress.
+        // The clients get only a fifteenth of the timeout to stop. A working store answers a write within that time.
         await process.withLock { $0.take() }?.terminate(grace: timeout / 15)
         do {
-            try shortenReadings()
+            try shortenReadTimeouts()
             try await readBack()
             let accounts = try LedgerJournal(contentsOf: journal.path).accounts()
             return accounts.contains { account in account.judgement.unread == nil }
@@ -185,32 +194,33 @@ package final class LedgerClients: Sendable {
         }
     }
 
-    /// Removes the lab's output from the journal after the clients have ended, because it may quote a real
-    /// backup.
+    /// Removes the texts that came from the lab, such as error messages, from the file of recorded writes.
     ///
-    /// The data that the clients wrote themselves is kept, so that the ledger can be judged again with the same
-    /// result.
+    /// If the case has restored a backup of production, these texts may contain real data. The test data that the
+    /// clients wrote is kept, so that the ledger can be judged again with the same result. Call this only after the
+    /// clients have ended.
     func withholdOutput() throws {
         guard let data = FileManager.default.contents(atPath: journal.path) else { return }
-        var kept = Data()
+        var cleanedJournal = Data()
         var prefix = ""
         for bytes in data.split(separator: UInt8(ascii: "\n")) {
             guard var line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
+            // Only some lines name the prefix of the test data. It also applies to the lines after them.
             prefix = line.prefix ?? prefix
             if line.event != .began, line.detail != nil { line.detail = CaseRecord.withheld }
             if let content = line.content {
-                let ownContent = LedgerContent.of(
+                let testData = LedgerContent.of(
                     store: line.store ?? "", prefix: prefix, number: line.number ?? 0)
-                if content != ownContent { line.content = CaseRecord.withheld }
+                if content != testData { line.content = CaseRecord.withheld }
             }
-            kept += try line.encoded()
+            cleanedJournal += try line.encoded()
         }
-        try kept.write(to: journal)
+        try cleanedJournal.write(to: journal)
     }
 
     /// Shortens the read timeout of each store whose last write failed, because such a store will probably not
     /// answer.
-    private func shortenReadings() throws {
+    private func shortenReadTimeouts() throws {
         let stores = try LedgerJournal(contentsOf: journal.path).stores
         var plan = plan
         plan.clients = plan.clients?.map { client in
@@ -229,27 +239,28 @@ package final class LedgerClients: Sendable {
         await process.withLock { $0.take() }?.kill()
     }
 
-    /// Reads all writes back from every store, and records the results in the journal.
+    /// Reads all writes back from every store, and adds the results to the file of recorded writes.
     func readBack() async throws {
         let recordedStores = try LedgerJournal(contentsOf: journal.path).stores.values
         let writeCount = recordedStores.map(\.history.writes.count).reduce(0, +)
-        // Some stores can only be read one write at a time, which takes 0.1 s each on a slow host.
+        // The limit grows with the writes. Some stores are read one write at a time, at 0.1 s each on a slow host.
         let readTimeout = Duration.seconds(150) + .milliseconds(300 * writeCount)
-        let reader = try await client("read")
+        let reader = try await startClient("read")
         do {
             try await eventually("every store is read back", within: readTimeout) { () -> Void? in
                 reader.exit == nil ? nil : ()
             }
         } catch {
-            // The reader must not write any more, because the journal's digest will be recorded with the verdict.
+            // The verdict will record a checksum of the file of writes, so the reader must not add to that file later.
             await reader.kill()
             throw error
         }
     }
 
     /// Starts `ledger-client` in the sandbox; `verb` is "write" or "read".
-    private func client(_ verb: String) async throws -> NamespaceProcess {
-        // A cancelled task would still start the client, which might write to the journal after its digest was taken.
+    private func startClient(_ verb: String) async throws -> NamespaceProcess {
+        // Starting the client does not check for cancellation. In a cancelled case, the client could then change the
+        // file of writes after the verdict has recorded the file's checksum.
         try Task.checkCancellation()
         return try await namespace.start(
             [LedgerProgram.inside, verb, "--plan", "/sandbox/\(planName)"],
@@ -270,13 +281,15 @@ package final class LedgerClients: Sendable {
         do {
             try await eventually(description, within: timeout, every: .milliseconds(150)) {
                 let ledger = try Self.read(journal, writtenBy: writer)
-                let waiting = stores.filter { name in
+                let pendingStores = stores.filter { name in
                     !condition(ledger.stores[name]?.history ?? WriteHistory())
                 }
-                let reasons = waiting.map { name in
+                let reasons = pendingStores.map { name in
                     "\(name) (\(ledger.stores[name]?.lastError ?? "no answer yet"))"
                 }
-                guard waiting.isEmpty else { throw NotYet("not yet: \(reasons.joined(separator: ", "))") }
+                guard pendingStores.isEmpty else {
+                    throw NotYet("not yet: \(reasons.joined(separator: ", "))")
+                }
             }
         } catch let error as WaitError where error.hopeless || writer?.exit != nil {
             // The case is unproven, because a failure of the client says nothing about the lab.
@@ -284,7 +297,7 @@ package final class LedgerClients: Sendable {
         }
     }
 
-    /// Reads the journal while the clients write to it.
+    /// Reads the file of recorded writes while the clients still add to it.
     ///
     /// - Throws: `Hopeless` if a line is invalid or the writer has exited, because more waiting would not help.
     private static func read(_ journal: URL, writtenBy writer: NamespaceProcess?) throws -> LedgerJournal {
@@ -311,6 +324,9 @@ extension WriteHistory {
     }
 
     /// Whether the answers since the fault show clearly that the store accepts writes, or that it does not.
+    ///
+    /// The last answered write must have been sent after the fault was confirmed. It must either be acknowledged, or be
+    /// at least the second failure since the fault was injected.
     fileprivate func showsEffectOfFault(injected: Double, confirmed: Double) -> Bool {
         let answered = writes.filter { write in write.answered != nil && write.ended >= injected }
         guard let last = answered.last, last.sent >= confirmed else { return false }
@@ -320,7 +336,7 @@ extension WriteHistory {
         return failureCount > 1
     }
 
-    /// Whether the store has acknowledged a write that was sent after `moment`, and also its last answered write.
+    /// Whether the store has acknowledged a write that was sent after `moment`, and its latest answer is no failure.
     fileprivate func acceptsWrites(since moment: Double) -> Bool {
         let hasNewWrite = writes.contains { write in write.sent >= moment && write.outcome == .acknowledged }
         let lastAnswered = writes.last { $0.answered != nil }

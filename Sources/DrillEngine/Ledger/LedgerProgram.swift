@@ -4,8 +4,8 @@ import Foundation
 
 /// Locates `ledger-client`, the program that writes test data to the stores and reads it back.
 ///
-/// The program runs inside a sandbox, but not on one of its machines. It is built into the same folder as
-/// `drillctl`.
+/// The program runs in the sandbox's network, and not on one of the lab's machines. The build puts it into the same
+/// folder as `drillctl`.
 package enum LedgerProgram {
     private static let name = "ledger-client"
     private static let file = HostFiles.built(name)

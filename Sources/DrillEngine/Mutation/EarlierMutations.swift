@@ -9,7 +9,9 @@ struct EarlierMutations: Sendable {
     /// Creates an empty list, so that every mutation is run.
     init() {}
 
-    /// Reads the verdicts of all runs in a store that used the same files, checkpoint and program.
+    /// Reads the verdicts of earlier runs from an evidence folder.
+    ///
+    /// A run counts only if it used the same playbooks, runbook files, checkpoint and program as `digests` describes.
     init(in store: EvidenceStore, madeWith digests: Digests) {
         let runNames = (try? store.runs()) ?? []
         for name in runNames.sorted(by: >) {
@@ -21,9 +23,10 @@ struct EarlierMutations: Sendable {
         }
     }
 
-    /// Returns the verdict that an earlier run gave this alteration; nil if it must be run now.
+    /// Returns the verdict that an earlier run gave the same case with this alteration; nil if it must be run now.
     ///
-    /// - Parameter begun: A blank verdict of the planned run. It identifies the case, the mutation and the section.
+    /// - Parameter begun: The verdict of the planned run, which has no result yet. It names the case, the mutation
+    ///   and the section to look for.
     func verdict(of alteration: some Alteration, like begun: Verdict) -> Verdict? {
         verdicts.first { earlier in Self.isSameTest(earlier, begun) && alteration.isAnswered(by: earlier) }
     }

@@ -1,13 +1,13 @@
 import Evidence
 public import Runbooks
 
-/// A change to one run of a case: a mutation, or the removal of an exemption.
+/// Something that is done differently in one run of a case: a ``Mutation``, or the removal of an ``Exemption``.
 protocol Alteration: Sendable {
     /// Changes the plan of the case, for example by removing a step.
     func apply(to plan: inout DrillPlan)
     /// Returns the changed scenario of the case, for example without its fault.
     func applied(to scenario: Scenario) -> Scenario
-    /// Whether a verdict shows the effect of this change, so that the case need not be run again.
+    /// Whether the verdict of a run with this alteration is clear enough that the case need not be run again.
     func isAnswered(by verdict: Verdict) -> Bool
 }
 
@@ -40,7 +40,7 @@ extension Mutation: Alteration {
         return self == .faultOff && verdict.cause == .notConfirmed
     }
 
-    /// Names the mutation in the plan, and removes the steps that it leaves out.
+    /// Records the mutation's name in the plan, and removes from the plan's section the steps that must not run.
     func apply(to plan: inout DrillPlan) {
         plan.mutation = name
         switch self {
@@ -53,8 +53,8 @@ extension Mutation: Alteration {
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
         if self == .faultOff { scenario.fault = scenario.fault.switchedOff }
-        // An empty section cannot print the required notice about lost data. That alone would fail the case, and
-        // hide that the lab has healed by itself.
+        // A case can require that its section prints a notice about lost data. An empty section prints nothing, so it
+        // would always fail such a case. That would hide a lab that heals by itself, so the requirement is dropped.
         if self == .emptySection { scenario.lossNotice = nil }
         return scenario
     }

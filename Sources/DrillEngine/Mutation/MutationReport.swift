@@ -3,7 +3,9 @@ import Runbooks
 
 /// The results of the mutations of one drill.
 public struct MutationReport: Sendable, Encodable {
-    /// The result of one case with a mutation whose correct verdict is known in advance.
+    /// The result of a case that ran as written, with an empty section, or without its fault.
+    ///
+    /// For these three runs, the correct verdict is known in advance. For example, an empty section should fail.
     public struct Control: Sendable, Encodable {
         /// The case.
         public let `case`: String
@@ -37,7 +39,7 @@ public struct MutationReport: Sendable, Encodable {
         public enum Need: String, Sendable, Encodable {
             /// At least one case fails without the step.
             case needed
-            /// Every case passes without the step, and its commands only read.
+            /// Every case passes without the step, but the step only runs commands that change nothing, such as a check.
             case onlyLooks = "only looks"
             /// Every case passes without the step.
             case notNeeded = "not needed"
@@ -53,7 +55,7 @@ public struct MutationReport: Sendable, Encodable {
         public let finding: Need
         /// The case that failed or was unproven without the step; nil if all cases passed.
         public let `case`: String?
-        /// The reason in the verdict of that case.
+        /// Why the case in ``case`` failed or was unproven without the step; nil if all cases passed.
         public let reason: String?
 
         init(_ step: Step, without verdicts: [Verdict]) {
@@ -76,7 +78,7 @@ public struct MutationReport: Sendable, Encodable {
         }
     }
 
-    /// The result of the drill without one exemption.
+    /// The result of running a drill without one of its exemptions, such as `skipRestart`.
     package struct ExemptionResult: Sendable, Encodable {
         package let exemption: String
         /// The names of the cases that the exemption applies to.
@@ -94,7 +96,10 @@ public struct MutationReport: Sendable, Encodable {
     public var steps: [StepResult] = []
     package var exemptions: [ExemptionResult] = []
 
-    /// Whether every control came out as expected, every step is needed or only looks, and every exemption is needed.
+    /// Whether the mutations have found nothing wrong with the drill or its section.
+    ///
+    /// Every control must have its expected verdict. Every step must be needed, unless its commands change nothing.
+    /// Every exemption must be needed.
     public var isSound: Bool {
         let controlsAreRight = controls.allSatisfy(\.asExpected)
         let stepsAreUseful = steps.allSatisfy { $0.finding == .needed || $0.finding == .onlyLooks }

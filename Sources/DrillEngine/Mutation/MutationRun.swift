@@ -6,8 +6,8 @@ import Synchronization
 
 /// Mutation testing for a runbook: runs a drill with an empty section, without its fault, and without each step.
 ///
-/// The evidence is stored apart from normal verdicts. The gate may require the verdict of the empty section, and an
-/// interrupted run can resume from this evidence.
+/// The verdicts of these runs are saved, but apart from normal verdicts. They have two uses. The gate may require proof
+/// that a drill fails with an empty section. And an interrupted mutation run can resume from them.
 public final class MutationRun: Sendable {
     /// The kinds of mutation.
     public enum Part: String, Sendable, CaseIterable {
@@ -23,9 +23,9 @@ public final class MutationRun: Sendable {
     private struct Progress {
         /// The number of mutations that have a verdict, including verdicts from an earlier run.
         var done = 0
-        /// The number of mutations that were really run.
+        /// The number of mutations that this process has run itself, without those that an earlier run has answered.
         var drilled = 0
-        /// The largest number of mutations that may be needed in total.
+        /// The total number of mutations to run, at most; it goes down when some of them turn out to be unnecessary.
         var most = 0
     }
 
@@ -35,7 +35,7 @@ public final class MutationRun: Sendable {
     private let run: CurrentRun
     private let earlier: EarlierMutations
     private let progress = Mutex(Progress())
-    /// The verdict of each unchanged case, kept because several exemptions are compared with it.
+    /// The verdict of each case with nothing altered; it is kept because the tests of several exemptions need it.
     private let unaltered = Mutex<[DrillCase: Verdict]>([:])
     private let began = ContinuousClock.now
 
@@ -74,7 +74,7 @@ public final class MutationRun: Sendable {
         return report
     }
 
-    /// Pairs each case with each selected mutation whose correct verdict is known in advance.
+    /// Pairs each case with each selected control: the run as written, with an empty section, or without the fault.
     private func plannedControls() -> [(mutation: Mutation, one: DrillCase)] {
         var mutations: [Mutation] = []
         if parts.contains(.steps) { mutations.append(.none) }
@@ -101,7 +101,9 @@ public final class MutationRun: Sendable {
         return MutationReport.Control(mutation, of: one, verdict)
     }
 
-    /// Runs the cases one after another without a step, and stops at the first case that fails.
+    /// Finds out whether a step is needed, by running the cases one after another with that step left out.
+    ///
+    /// One failed case proves that the step is needed, so the remaining cases are not run.
     private func result(of step: Step, in cases: [DrillCase]) async throws -> MutationReport.StepResult {
         var verdicts: [Verdict] = []
         for one in cases {
@@ -113,7 +115,7 @@ public final class MutationRun: Sendable {
         return MutationReport.StepResult(step, without: verdicts)
     }
 
-    /// Tests for each exemption of the cases whether it is needed.
+    /// Finds out which exemptions of the cases, such as `skipRestart`, are really needed, by running without each one.
     package func exemptions() async throws -> [MutationReport.ExemptionResult] {
         let casesOfExemption = try casesByExemption()
         let trials = casesOfExemption.flatMap { exemption, cases in cases.flatMap(exemption.trials) }
@@ -141,9 +143,11 @@ public final class MutationRun: Sendable {
         return casesOfExemption
     }
 
-    /// Runs the unchanged case of each exemption's first trial, and keeps its verdict.
+    /// Runs in advance the unchanged cases that the tests of the exemptions will need first.
     ///
-    /// The exemptions are then tested at the same time. Without this step, several of them could run the same case.
+    /// The test of an exemption compares a run without it to a run of the unchanged case. That unchanged verdict is
+    /// cached, but only after its run has ended. All exemptions are tested at the same time, so without this
+    /// preparation several tests could each run the same unchanged case.
     private func runFirstCasesAsWritten(of casesOfExemption: [Exemption: [DrillCase]]) async throws {
         var firstCases: Set<DrillCase> = []
         for (exemption, cases) in casesOfExemption {
@@ -152,21 +156,26 @@ public final class MutationRun: Sendable {
         _ = try await Self.sideBySide(Array(firstCases)) { one in try await self.asWritten(one) }
     }
 
-    /// Runs the trials of an exemption one after another, and stops at the first trial that needs the exemption.
+    /// Finds out whether an exemption is needed, by comparing runs without it to runs with it.
+    ///
+    /// The comparisons are made one after another, until one of them shows that the exemption is needed.
     private func result(of exemption: Exemption, in cases: [DrillCase]) async throws
         -> MutationReport.ExemptionResult
     {
         var result = MutationReport.ExemptionResult(exemption: exemption.name, cases: cases.map(\.name))
         var remaining = ArraySlice(cases.flatMap(exemption.trials))
         while result.finding != .needed, let trial = remaining.popFirst() {
-            let without = try await verdict(of: exemption, in: trial.without)
-            let passedWithoutWarning = without.result == .passed && without.warnings == nil
+            let verdictWithout = try await verdict(of: exemption, in: trial.without)
+            let passedWithoutWarning = verdictWithout.result == .passed && verdictWithout.warnings == nil
+            // A pass without a warning cannot be worse than the run with the exemption, so no comparison is needed.
             if passedWithoutWarning { continue }
-            let written = try await asWritten(trial.asWritten)
-            if let reason = exemption.need(in: without, asWritten: written) {
+            let verdictWith = try await asWritten(trial.asWritten)
+            if let reason = exemption.need(in: verdictWithout, asWritten: verdictWith) {
                 result.finding = .needed
                 result.reason = reason
-            } else if let reason = Self.whyUnproven(exemption, without: without, asWritten: written) {
+            } else if let reason = Self.whyUnproven(
+                exemption, without: verdictWithout, asWritten: verdictWith)
+            {
                 result.finding = .unproven
                 result.reason = reason
             }
@@ -175,10 +184,15 @@ public final class MutationRun: Sendable {
         return result
     }
 
-    /// Explains why a trial leaves it unknown whether an exemption is needed; nil if the trial raises no doubt.
+    /// Explains why two runs leave it unknown whether an exemption is needed; nil if they raise no doubt.
+    ///
+    /// - Parameters:
+    ///   - without: The verdict of the run without the exemption.
+    ///   - asWritten: The verdict of the run with the exemption.
     private static func whyUnproven(_ exemption: Exemption, without: Verdict, asWritten: Verdict) -> String? {
         guard without.result != .passed else { return nil }
-        // A bad-night variant that also fails with the `mayDiffer` entry says nothing about the entry, and is ignored.
+        // A `mayDiffer` entry is also tested in the bad-night variants of its case. If a variant fails even with the
+        // entry, it fails for another reason. So it raises no doubt about the entry.
         if case .mayDiffer = exemption, asWritten.badNight != nil, asWritten.result == .failed { return nil }
         return asWritten.result == .passed
             ? without.reason : "it does not pass as written: \(asWritten.reason)"
@@ -186,7 +200,7 @@ public final class MutationRun: Sendable {
 
     /// Returns the verdict of the unchanged case, and runs the case only if that verdict is not known yet.
     private func asWritten(_ one: DrillCase) async throws -> Verdict {
-        if let known = unaltered.withLock({ $0[one] }) { return known }
+        if let cachedVerdict = unaltered.withLock({ $0[one] }) { return cachedVerdict }
         let verdict = try await verdict(of: Mutation.none, in: one)
         unaltered.withLock { $0[one] = verdict }
         return verdict
@@ -198,11 +212,11 @@ public final class MutationRun: Sendable {
         plan.caseName = one.name
         plan.variant = one.variant
         alteration.apply(to: &plan)
-        let blank = plan.naming(Verdict(drill: one.drill, case: one.name))
-        let known = earlier.verdict(of: alteration, like: blank)
+        let blankVerdict = plan.naming(Verdict(drill: one.drill, case: one.name))
+        let earlierVerdict = earlier.verdict(of: alteration, like: blankVerdict)
         let verdict: Verdict
-        if let known {
-            verdict = known
+        if let earlierVerdict {
+            verdict = earlierVerdict
         } else {
             let ending = try await fixture.drill(plan, in: run) { caseRun in
                 let scenario = try caseRun.system.scenario(of: one.plain)
@@ -210,7 +224,7 @@ public final class MutationRun: Sendable {
             }
             verdict = ending.verdict
         }
-        announce("\(plan.title): \(verdict.result.rawValue)", wasDrilled: known == nil)
+        announce("\(plan.title): \(verdict.result.rawValue)", wasDrilled: earlierVerdict == nil)
         return verdict
     }
 

@@ -1,13 +1,13 @@
 import Boundary
 import Synchronization
 
-/// The file `known_hosts` in a sandbox's secret store, with one SSH host key for each machine.
+/// The file `known_hosts` in a sandbox's folder of secrets, with one SSH host key for each machine.
 package struct KnownHosts {
     private let path: SharedPath
     /// The lock for changes of the file; several machines may be replaced at once, and each adds a line.
     private static let change = Mutex(())
 
-    /// Refers to the file in the secret store at this path.
+    /// Refers to the file `known_hosts` in `safe`, which is the path of the sandbox's folder of secrets.
     package init(in safe: String) { path = SharedPath("\(safe)/known_hosts") }
 
     /// Replaces the file with these lines, which must end in a newline; only the owner can read the file.
@@ -21,7 +21,7 @@ package struct KnownHosts {
     /// Replaces the line of one machine, or adds it if the machine has none.
     package func learn(_ line: String, of machine: String) throws {
         try Self.change.withLock { _ in
-            let otherLines = try lines().filter { known in !known.hasPrefix("\(machine),") }
+            let otherLines = try lines().filter { oldLine in !oldLine.hasPrefix("\(machine),") }
             try write(otherLines + [line])
         }
     }

@@ -2,9 +2,10 @@ package import Evidence
 package import Machines
 
 extension Sandbox {
-    /// Runs a script that prints the log of each machine, and returns the logs sorted by machine.
+    /// Runs a script on every machine to print that machine's log, and returns the logs sorted by machine.
     ///
-    /// This takes at most half a minute. If a machine is off or does not answer, the error replaces its log.
+    /// This takes at most half a minute. If a machine is off or does not answer, the error message is returned as its
+    /// log.
     package func lastLogs(by script: String) async -> [JournalEntry.Logged] {
         let texts = try? await askEveryMachine { machine in
             do {

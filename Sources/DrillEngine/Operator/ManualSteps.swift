@@ -25,7 +25,7 @@ public struct ManualSteps: Sendable {
         switch step {
         case .bringBack: try await bringBack()
         case .powerCycle: try await powerCycle()
-        case .replace: try await forDarkMachines("put a blank machine in the place of", replace)
+        case .replace: try await forMachinesThatAreOff("put a blank machine in the place of", replace)
         case .fetchDisk, .takeDiskBack, .tellBox: nil
         }
     }
@@ -45,7 +45,7 @@ public struct ManualSteps: Sendable {
     /// Switches on the machines that are off, plugs in loose network cables, and power-cycles hanging machines.
     private func bringBack() async throws -> ManualActionReport {
         let hung = try await machines(where: { try await $0.isHanging })
-        var report = try await forDarkMachines("switched on", switchOn)
+        var report = try await forMachinesThatAreOff("switched on", switchOn)
         let loose = try await machines(where: { await !$0.isPluggedIn })
         for name in loose { try await sandbox.machine(name).plugIn() }
         if !loose.isEmpty {
@@ -60,7 +60,7 @@ public struct ManualSteps: Sendable {
         return report
     }
 
-    /// Power-cycles the machines whose disk light stays on.
+    /// Switches off and on each machine whose disk is constantly busy; a person sees that its disk light stays on.
     private func powerCycle() async throws -> ManualActionReport {
         let busy = try await machines(where: { await $0.isDiskBusy })
         for name in busy { try await switchOffAndOn(name) }
@@ -80,7 +80,7 @@ public struct ManualSteps: Sendable {
     /// Runs `act` for all machines that are off, at the same time.
     ///
     /// - Parameter deed: The words that describe the action in the report, such as "switched on".
-    private func forDarkMachines(
+    private func forMachinesThatAreOff(
         _ deed: String, _ act: @escaping @Sendable (String) async throws -> Void
     ) async throws -> ManualActionReport {
         let dark = try await machines(where: { await !$0.isOn })

@@ -2,7 +2,9 @@ import DrillManifest
 package import Machines
 
 extension Machine {
-    /// Runs a command that must succeed, as root through the machine's agent, and returns what it printed.
+    /// Runs a command that must succeed, as root on this machine, and returns its standard output.
+    ///
+    /// The command is sent to the agent, which is the drill's own helper program on the machine.
     ///
     /// - Parameter failing: The error's message if the command fails.
     /// - Throws: ``DrillError`` with the command's error output, if its exit status is not 0.

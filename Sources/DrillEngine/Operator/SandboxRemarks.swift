@@ -3,19 +3,21 @@ import Judges
 import Operator
 
 extension CaseRecord {
-    /// Copies the remarks of `run_ansible.py` from the output of the steps into the verdict.
+    /// Copies the lines `sandbox warning: …` and `sandbox note: …` from the output of the steps into the verdict.
     ///
-    /// That script prints a line such as `sandbox warning: …` if a step had easier conditions in the sandbox than
-    /// it would have in production.
+    /// In a sandbox, the script `run_ansible.py` runs the Ansible commands of a step. It prints such a line if the step
+    /// had easier conditions than in production. For example, Ansible found its inventory only because the sandbox
+    /// supplies it.
     mutating func addSandboxRemarks(of outcome: SectionOutcome) {
+        // After a restore of a production backup, the output may contain real data, which must not reach the verdict.
         guard !mayQuoteBackup else { return }
         for step in outcome.steps {
             let lines = "\(step.stdout)\n\(step.stderr)".split(whereSeparator: \.isNewline)
             for line in lines where line.hasPrefix("sandbox ") {
                 guard let match = line.wholeMatch(of: /sandbox (warning|note): (.+)/) else { continue }
-                let (_, weight, words) = match.output
+                let (_, severity, words) = match.output
                 let sentence = "\(outcome.file):\(step.line): \(words)"
-                if weight == "warning" { draft.warn(sentence) } else { draft.noteOnce(sentence) }
+                if severity == "warning" { draft.warn(sentence) } else { draft.noteOnce(sentence) }
             }
         }
     }

@@ -2,7 +2,7 @@ public import Boundary
 import DrillManifest
 public import Machines
 
-/// Runs the commands of probes, faults and provisioners inside a sandbox.
+/// Runs commands inside a sandbox, for the code that builds the lab, checks its health, or injects a fault.
 public struct Testbed: Sendable {
     /// The result of a command.
     public struct Output: Sendable {
@@ -15,8 +15,8 @@ public struct Testbed: Sendable {
 
         /// The last line of output that is not blank; nil if the command printed nothing.
         ///
-        /// If the command failed, standard error is preferred. If a playbook failed, this describes the failed
-        /// task.
+        /// If the command failed, the line is taken from standard error, unless that is empty. If an Ansible playbook
+        /// failed, the result is a description of the failed task instead.
         public var lastLine: String? {
             guard exit != 0 else { return LastWords.of(stdout) }
             return FailedTask.of(stdout) ?? LastWords.of(stderr) ?? LastWords.of(stdout)
@@ -71,8 +71,7 @@ public struct Testbed: Sendable {
                 input: input.map { Array($0.utf8) }, deadline: timeout * slowdown, outputLimit: 16 << 20)
             return Output(exit: Int(result.exit), stdout: result.text, stderr: result.errorText)
         } catch BoundaryError.deadline(_, let after, let partial) {
-            // The original error is replaced, because it names the wrapper that enters the sandbox, and not the
-            // command.
+            // The original error names the wrapper program that enters the sandbox. The new error names the command.
             var error = DrillError(
                 "\(command[0]) did not end within \(after.inWords)", lastSeen: partial.lastWords)
             error.isTimeout = true

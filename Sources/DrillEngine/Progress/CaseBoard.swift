@@ -14,7 +14,7 @@ struct CaseBoard {
     private struct Row {
         let id: Int
         let title: String
-        /// The case's latest progress message and the time of its first one; nil while the case waits for its turn.
+        /// The case's latest progress message, and the time of its first message; nil while the case waits to start.
         var phase: (words: String, since: ContinuousClock.Instant)?
     }
 
@@ -58,7 +58,7 @@ struct CaseBoard {
         }
         var parts: [String] = []
         if !counts.isEmpty { parts.append(counts.joined(separator: ", ")) }
-        // "0 to go" is not printed, because with `--no-parallel` later cases are not on the board yet.
+        // "0 to go" is not printed, because it may be wrong. With `--no-parallel`, a case is added only when it starts.
         if !rows.isEmpty { parts.append("\(rows.count) to go") }
         return parts.joined(separator: "; ")
     }

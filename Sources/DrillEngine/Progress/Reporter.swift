@@ -12,9 +12,9 @@ package final class Reporter: Sendable {
     package enum Level: Sendable {
         /// Prints only errors.
         case quiet
-        /// Shows live lines at a terminal; without a terminal, prints a line only every few minutes.
+        /// At a terminal, shows one updating line for each case; elsewhere, prints a line only every few minutes.
         case brief
-        /// Shows live lines at a terminal; without a terminal, prints every progress message.
+        /// At a terminal, shows one updating line for each case; elsewhere, prints every progress message.
         case normal
         /// Prints every progress message, even at a terminal, and also the output of each step of the runbook.
         case verbose
@@ -27,9 +27,9 @@ package final class Reporter: Sendable {
     /// The reminder may be up to a second late, because the time is checked once a second.
     static let longestSilence = Duration.seconds(65)
 
-    /// The pauses between reminders at the level `brief`; the last pause repeats.
+    /// The pauses between the reminders that the run is still going on, at the level `brief`; the last pause repeats.
     ///
-    /// Some CI services end a job that is silent for 10 minutes.
+    /// No pause reaches 10 minutes, because some CI services end a job that is silent for that long.
     private static let briefSilences: [Duration] = [.seconds(120), .seconds(240), .seconds(480)]
 
     /// The id of the case that the current task belongs to; nil outside a case.
@@ -41,16 +41,16 @@ package final class Reporter: Sendable {
         var level = Level.normal
         var showsCases = false
         var board = CaseBoard()
-        /// A description of the run's work before the first case begins.
+        /// The work in progress before the first case begins, in words; it is printed after a long silence.
         var preparation: String?
-        var lastLine = ContinuousClock.now
-        /// The number of reminders that were printed about running cases.
+        var lastPrintedAt = ContinuousClock.now
+        /// How often a reminder that cases are still running was printed; at the level `brief`, the pauses grow with it.
         var reminders = 0
         var ticker: (any DispatchSourceTimer)?
 
         var isAtTerminal: Bool { screen.size() != nil }
 
-        /// The time without output after which the next reminder is printed.
+        /// The time without output after which the reporter prints a reminder that the run is still going on.
         var allowedSilence: Duration {
             guard level == .brief else { return Reporter.longestSilence }
             let pauses = Reporter.briefSilences
@@ -84,22 +84,23 @@ package final class Reporter: Sendable {
     /// The level of detail that the user has chosen.
     package var level: Level { state.withLock(\.level) }
 
-    /// Prints an error or an instruction, at every level.
+    /// Prints an error or an instruction, even if the user has chosen the level `quiet`.
     package func tell(_ line: String) {
         state.withLock { state in Self.show(["\(state.program): \(line.withoutControls)"], in: &state) }
     }
 
-    /// Reports a progress message; inside a case, the message becomes the text of that case's live line.
+    /// Reports a progress message; inside a case, the message replaces the text of that case's line at a terminal.
     package func say(_ line: String) {
         let line = line.withoutControls
         state.withLock { state in
             guard state.level != .quiet else { return }
-            guard let id = Self.currentCase, let titled = state.board.note(line, of: id, at: .now) else {
+            guard let id = Self.currentCase, let lineWithTitle = state.board.note(line, of: id, at: .now)
+            else {
                 return Self.show(["\(state.program): \(line)"], in: &state)
             }
             let printsEveryMessage =
                 state.level == .verbose || (state.level == .normal && !state.isAtTerminal)
-            Self.show(printsEveryMessage ? [titled] : [], in: &state)
+            Self.show(printsEveryMessage ? [lineWithTitle] : [], in: &state)
         }
     }
 
@@ -110,8 +111,7 @@ package final class Reporter: Sendable {
         state.withLock { Self.show(lines, in: &$0) }
     }
 
-    /// Runs work that comes before the first case, and prints `words` as a reminder if nothing is printed for
-    /// long.
+    /// Runs work that comes before the first case; after each long silence, prints `words` to show what is going on.
     package nonisolated(nonsending) func preparing<Value>(_ words: String, _ body: () async throws -> Value)
         async rethrows -> Value
     {
@@ -120,9 +120,11 @@ package final class Reporter: Sendable {
         return try await body()
     }
 
-    /// Runs work that prepares a case; at the level `brief`, this work gets a live line of its own.
+    /// Runs work that prepares a case, such as building its lab.
     ///
-    /// - Parameter log: The file with the full output. Its path is printed if the work fails.
+    /// At the level `brief`, the progress display shows this work like a case, in one line that is updated in place.
+    ///
+    /// - Parameter log: The file with the full output. At the level `brief`, its path is printed if the work fails.
     nonisolated(nonsending) func showingPreparation<Value>(
         of title: String, logged log: String? = nil, _ body: () async throws -> Value
     ) async throws -> Value {
@@ -163,15 +165,19 @@ package final class Reporter: Sendable {
         }
     }
 
-    /// Updates the times in the live lines; without live lines, prints the current activity after a long silence.
+    /// Refreshes the progress display; a timer calls this once a second.
+    ///
+    /// At a terminal, this updates the running time of each case. Without a terminal, or before the first case, it
+    /// prints the current activity after a long silence.
     func tick(at now: ContinuousClock.Instant) {
         state.withLock { state in
             guard state.level != .quiet else { return }
-            let needsReminder = state.lastLine.duration(to: now) >= state.allowedSilence
+            let needsReminder = state.lastPrintedAt.duration(to: now) >= state.allowedSilence
             if state.board.isEmpty {
                 guard needsReminder, let words = state.preparation else { return }
                 Self.show(["\(state.program): \(words) …"], in: &state)
             } else if state.isAtTerminal {
+                // There are no new lines to print. This only redraws the line of each running case.
                 Self.show([], in: &state)
             } else if needsReminder {
                 state.reminders += 1
@@ -180,7 +186,9 @@ package final class Reporter: Sendable {
         }
     }
 
-    /// Returns a line for each running case, or only for the first one at the level `brief`.
+    /// Returns the lines that say after a long silence what each running case is doing.
+    ///
+    /// At the level `brief`, only the first running case gets a line.
     private static func reminderLines(of state: State, at now: ContinuousClock.Instant) -> [String] {
         let running = state.board.running(at: now)
         guard !running.isEmpty else { return ["\(state.program): waiting for a slot; \(state.board.tally)"] }
@@ -188,9 +196,9 @@ package final class Reporter: Sendable {
         return shown.map { one in "\(one.title): \(one.phase) … \(one.time) so far" }
     }
 
-    /// Prints lines that stay on the screen, and redraws the live lines below them.
+    /// Prints lines that stay on the screen; at a terminal, also redraws the status of the running cases below them.
     private static func show(_ lines: [String], in state: inout State) {
-        if !lines.isEmpty { state.lastLine = .now }
+        if !lines.isEmpty { state.lastPrintedAt = .now }
         state.screen.show(lines, live: liveLines(of: state))
     }
 

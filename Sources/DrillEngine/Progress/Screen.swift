@@ -11,7 +11,7 @@ struct Screen {
     var size: () -> (columns: Int, rows: Int)?
     var takesColor: Bool
     var write: (String) -> Void
-    /// How many live lines are shown now.
+    /// How many live lines are on the screen now; these are the status lines that the next output erases and redraws.
     private(set) var drawn = 0
 
     private static let turnWrappingOff = "\u{1B}[?7l"
@@ -20,11 +20,12 @@ struct Screen {
     /// Returns the terminal codes that move the cursor up by `count` lines and erase everything below it.
     private static func erase(lastLines count: Int) -> String { "\r\u{1B}[\(count)A\u{1B}[J" }
 
-    /// Prints lines that stay on the screen, and replaces the live lines.
+    /// Prints `lines`, which stay on the screen, and below them the status lines `live`, which the next call erases.
     mutating func show(_ lines: [String], live: [String]) {
         var text = drawn > 0 ? Self.erase(lastLines: drawn) : ""
         for line in lines { text += line + "\n" }
-        // The live lines must fit on the screen and must not wrap. Otherwise they could not be erased later.
+        // The next call erases the live lines by moving the cursor up one row for each. That works only if they all fit
+        // on the screen and none of them wraps.
         let rows = size()?.rows ?? 0
         let shown = live.suffix(max(0, rows - 1))
         if !shown.isEmpty {

@@ -7,18 +7,20 @@ import Judges
 /// every step. If it fails, each further attempt has only one break, and runs in a fresh sandbox. In the end, the case
 /// gets the verdict and the evidence of just one attempt.
 struct BreakSearch {
-    /// The attempt that failed with many breaks; nil if no search is in progress.
+    /// The first attempt, which started over several times and failed; nil if no search is in progress.
     private(set) var first: Attempt?
-    /// The numbers of the steps whose breaks are still to be tried, counted from 1.
+    /// The steps, counted from 1, that are still to be tried as the only point at which the operator starts over.
     private var untried: ArraySlice<Int> = []
 
-    /// The step after which the next attempt has its only break; nil for the first attempt.
+    /// The only step after which the operator starts over in the next attempt; nil for the first attempt.
     var step: Int? { untried.first }
 
-    /// Returns the attempt that gives the case its verdict; nil if another attempt is needed.
+    /// Takes a finished attempt, and returns the attempt that gives the case its verdict; nil if another one is needed.
+    ///
+    /// The search ends at the first attempt with a single break that does not pass, or when every step has been tried.
     mutating func conclusion(after attempt: Attempt) throws -> Attempt? {
         guard let first else {
-            let hasBegunSearch = try begin(with: attempt)
+            let hasBegunSearch = try beginIfNeeded(with: attempt)
             return hasBegunSearch ? nil : attempt
         }
         untried.removeFirst()
@@ -26,7 +28,8 @@ struct BreakSearch {
         if result == .passed, !untried.isEmpty { return nil }
 
         defer { self.first = nil }
-        // A loss of data may depend on the timing of a write. So it fails the case even if it does not happen again.
+        // The first attempt may have lost data only because of the timing of a write. That loss is still real. So the
+        // first attempt gives the verdict, even though no later attempt has failed.
         if result != .failed, first.hasLostSomething {
             var failure = try giveUp()
             failure?.verdict.note("No single break was seen to repeat this loss.")
@@ -42,8 +45,8 @@ struct BreakSearch {
         return first
     }
 
-    /// Begins the search if the attempt has failed after several breaks, and returns whether it has begun.
-    private mutating func begin(with attempt: Attempt) throws -> Bool {
+    /// Begins the search if the attempt has failed after starting over more than once; returns whether it has begun.
+    private mutating func beginIfNeeded(with attempt: Attempt) throws -> Bool {
         let section = attempt.record.section
         guard attempt.verdict.result == .failed, section.breaks.count > 1, let lastBreak = section.breaks.last
         else {
@@ -53,8 +56,8 @@ struct BreakSearch {
         attempt.say("looking for the step after which starting over fails, in a fresh sandbox")
         try attempt.evidence.setAside()
         first = attempt
-        // The last break before the failure is the most likely cause, so the search goes backwards from there.
-        // For example, with 5 steps and a failure after break 3, the order is 3, 2, 1, 4, 5.
+        // The search begins with the last step after which the operator started over, because that is the most likely
+        // cause. For example, with 5 steps and a failure when starting over after step 3, the order is 3, 2, 1, 4, 5.
         let earlierSteps = (1...lastBreak).reversed()
         let laterSteps = (1...section.lines.count).dropFirst(lastBreak)
         untried = ArraySlice(earlierSteps) + laterSteps
@@ -63,8 +66,8 @@ struct BreakSearch {
 
     /// Returns `attempt` with a warning that quotes the failure of the first attempt.
     ///
-    /// That failure is only a warning, because many breaks in a row can reach a limit that a real operator would not
-    /// reach, such as systemd's limit on restarts.
+    /// In the first attempt, the operator started over many times in a row. That can reach a limit that a real operator
+    /// would not reach, such as systemd's limit on restarts. So that failure is only a warning.
     private static func addingWarning(about first: Attempt, to attempt: Attempt) -> Attempt {
         var attempt = attempt
         let finding =
@@ -76,7 +79,7 @@ struct BreakSearch {
 }
 
 extension Attempt {
-    /// Whether the attempt has lost a write, or has left a difference in the survey.
+    /// Whether a write was lost in this attempt, or the survey after the recovery differs from the one before the fault.
     fileprivate var hasLostSomething: Bool {
         verdict.cause == .ledger || verdict.survey?.differences.isEmpty == false
             || LedgerCheck.all(in: record).contains(where: \.showsLoss)

@@ -12,10 +12,10 @@ struct StartingOver {
     let plan: DrillPlan
     let player: SectionPlayer
 
-    /// The only step after which the operator starts over, counted from 1; nil if there is a break after every step.
+    /// The only step after which the operator starts over, counted from 1; nil if that happens after every step.
     private var onlyBreak: Int? { plan.onlyBreak ?? plan.variant?.afterStep }
 
-    /// Runs all passes, and returns the output of each step that ran.
+    /// Runs the section with all its interruptions and then once to its end; returns the output of each step that ran.
     func follow(in lab: CaseLab, _ record: inout CaseRecord) async throws -> [String] {
         let stepCount = plan.section.steps.count
         let lastBreak = onlyBreak ?? stepCount
@@ -24,7 +24,7 @@ struct StartingOver {
         var finishedSteps = 0
         var section = plan.section
         while finishedSteps < lastBreak {
-            // A finished step that is marked `once` is no longer in `section`, so this pass does not repeat it.
+            // `section` no longer has the finished steps that the operator skips because they are marked `once`.
             let skippedSteps = stepCount - section.steps.count
             let repeatedSteps = finishedSteps - skippedSteps
             let passPlayer = playerForPass(repeating: repeatedSteps, in: lab)
@@ -38,22 +38,23 @@ struct StartingOver {
             section = sectionToRepeat(after: finishedSteps, notingIn: &record.draft)
         }
         if onlyBreak == nil { noteStepsWithoutBreak(in: &record) }
-        // The passes so far do not count as recovery time.
+        // Only the last, uninterrupted run of the section counts as recovery time. So the time until now is taken out.
         record.draft.addWait(lab.now - began)
         record.section.humanSeconds = 0
         return try await outputs + player.follow(section, filling: &record)
     }
 
-    /// Returns a player that stops at the next break.
+    /// Returns a player that runs the section from its first step until the operator is interrupted again.
     ///
-    /// A pass normally repeats the finished steps and runs one new step. If repeating is slow, the pass continues
-    /// for as long as the new steps change nothing in the lab.
+    /// The player normally repeats the finished steps, and then runs one new step. If repeating was slow, it saves
+    /// time: it goes on with further steps until one of them changes the lab.
     private func playerForPass(repeating repeatedSteps: Int, in lab: CaseLab) -> SectionPlayer {
         let passBegan = lab.now
         var passPlayer = player
         passPlayer.goesOn = { [onlyBreak] stepsInPass in
             if let onlyBreak { return stepsInPass < onlyBreak }
             if stepsInPass < repeatedSteps { return true }
+            // All finished steps have been repeated, and the first new step comes next. That step always runs.
             if stepsInPass == repeatedSteps {
                 let secondsOfRepeating = (lab.now - passBegan) / Double(lab.slowdown)
                 await lab.stepWatch.begin(ifWorth: secondsOfRepeating)
@@ -64,10 +65,11 @@ struct StartingOver {
         return passPlayer
     }
 
-    /// Waits until the lab is healthy and accepts writes, before the last pass begins.
+    /// Waits until the lab is healthy and accepts writes, before the whole section is run for the last time.
     ///
-    /// Without this check, the last pass could hide a step that undoes its own work when it is repeated. Also, a
-    /// second restore would lose new writes only by chance.
+    /// The wait has two purposes. First, a step may undo its own work each time that it is repeated, like a toggle. The
+    /// last run could then repair the lab again, and hide that mistake. Second, the wait makes sure that there are new
+    /// writes. If the last run restores a backup again and loses them, the drill then always notices it.
     private func waitUntilRecovered(_ lab: CaseLab) async throws {
         try await Settle(fault: nil, expectation: scenario.expect, plan: plan).awaitService(in: lab)
     }
@@ -94,10 +96,10 @@ struct StartingOver {
                 + "nothing: line \(lines.joined(separator: ", ")). They were repeated all the same.")
     }
 
-    /// Decides whether the operator skips a finished step in the next pass, and explains that in the verdict.
+    /// Decides whether the operator skips a finished step when starting over, and explains that in the verdict.
     ///
-    /// A step is skipped if it is marked `once` and its text warns the reader not to repeat it. Before `schema: 4`,
-    /// the mark alone is enough.
+    /// A step is skipped if it is marked `once` and its text warns the reader not to repeat it. If the manifest's
+    /// `schema` is below 4, the mark alone is enough.
     private func isSkipped(_ step: Step, notingIn verdict: inout Verdict) -> Bool {
         guard let once = step.once else { return false }
         let place = "\(plan.section.file):\(step.line)"
@@ -115,7 +117,9 @@ struct StartingOver {
     }
 }
 
-/// The phase that finds out which data the clients change, so that ``StepWatch`` does not blame a step for it.
+/// The phase that finds out which data the ledger's clients change by writing to the stores.
+///
+/// ``StepWatch`` needs this to tell those changes from the changes that a step of the runbook makes.
 struct LearnUsualChanges: Phase {
     let cause = Verdict.Cause.start
     let plan: DrillPlan
@@ -127,7 +131,9 @@ struct LearnUsualChanges: Phase {
         await lab.stepWatch.learn(since: first) { try? await system.survey(withData: true, after: first) }
     }
 
-    /// Whether the operator starts over after every step, in a section that is long enough to leave out some breaks.
+    /// Whether the drill may save time by not starting over after a step that changes nothing.
+    ///
+    /// That needs the variant "started over" with an interruption after every step, and a section with enough steps.
     private var mayLeaveOutBreaks: Bool {
         guard let variant = plan.variant, variant.kind == .startedOver else { return false }
         let hasSingleBreak = plan.onlyBreak != nil || variant.afterStep != nil

@@ -2,52 +2,55 @@ import Surveys
 
 /// Uses surveys to find out whether a step of the runbook changes the lab.
 ///
-/// If a step changes nothing, starting over after it tests the same as starting over before it. So the variant
-/// "started over" can leave out that repetition, and save time.
+/// In the variant "started over", the operator begins the section again after each step, which can be slow. If step 3
+/// changes nothing, starting over after step 3 tests the same as starting over after step 2. So it can be left out.
 actor StepWatch {
     /// In a section with fewer steps than this, the operator starts over after every step, even if that is slow.
     static let fewestSteps = 5
-    /// If repeating the finished steps takes at most this many seconds, it is cheaper than taking surveys.
+    /// The seconds that repeating the finished steps may take before it is worth taking surveys to avoid a repetition.
     private static let slowPass = 20.0
 
     /// Takes a survey of the lab.
     ///
-    /// It returns nil until ``learn(since:read:)`` is called. Until then, every step is assumed to change the
+    /// This closure returns nil until ``learn(since:read:)`` sets it. Until then, every step is assumed to change the
     /// lab.
     private var read: @Sendable () async -> LabSurvey? = { nil }
-    /// The names of the changes that the clients cause by themselves, without any step.
-    private var usual: Set<String> = []
+    /// The changes that the ledger's clients cause by writing to the stores, named as in `changes(from:to:)`.
+    private var changesByClients: Set<String> = []
     /// The parts of the lab that even the first survey could not read.
     private var unread: [LabSurvey.Unread] = []
     /// The survey from before the current step; nil if none was taken.
-    private var last: LabSurvey?
+    private var previousSurvey: LabSurvey?
 
-    /// Surveys the healthy lab again, and records the changes since the first survey as caused by the clients.
+    /// Learns which changes the ledger's clients cause, by comparing a new survey of the healthy lab with `first`.
     func learn(since first: LabSurvey, read: @escaping @Sendable () async -> LabSurvey?) async {
         let second = await read() ?? first
-        // The clients may go on writing to the items that they have added.
+        // The clients may later change an item that they have just added, so such a change is expected too.
         let added = Set(Self.byName(second).keys).subtracting(Self.byName(first).keys)
-        usual = Self.changes(from: first, to: second).union(added)
+        changesByClients = Self.changes(from: first, to: second).union(added)
         self.read = read
         unread = first.unread
     }
 
-    /// Surveys the lab before a step, but only if the survey can save time.
+    /// Surveys the lab before a step, so that ``seesNoChange()`` can tell afterwards whether the step changed it.
+    ///
+    /// If repeating the finished steps is fast, no survey is taken, because it would not save time.
     ///
     /// - Parameter seconds: The time that it takes to repeat the finished steps.
     func begin(ifWorth seconds: Double) async {
-        last = seconds > Self.slowPass ? await read() : nil
+        previousSurvey = seconds > Self.slowPass ? await read() : nil
     }
 
-    /// Surveys the lab again, and returns whether only the clients have changed it since the last survey.
+    /// Surveys the lab again, and returns whether only the ledger's clients have changed it since the previous survey.
     ///
-    /// The answer is false if a survey failed or could not read the same parts as the first one.
+    /// The answer is false if either survey is missing. It is also false if the parts of the lab that either survey
+    /// could not read differ from those that the case's first survey could not read.
     func seesNoChange() async -> Bool {
-        guard let before = last.take(), before.unread == unread, let after = await read() else {
+        guard let before = previousSurvey.take(), before.unread == unread, let after = await read() else {
             return false
         }
-        last = after
-        return after.unread == unread && Self.changes(from: before, to: after).isSubset(of: usual)
+        previousSurvey = after
+        return after.unread == unread && Self.changes(from: before, to: after).isSubset(of: changesByClients)
     }
 
     private static func byName(_ survey: LabSurvey) -> [String: [LabSurvey.Item]] {
@@ -56,8 +59,8 @@ actor StepWatch {
 
     /// Returns a name for each item that was added, changed or removed between two surveys.
     ///
-    /// An added item is named after its container, such as its folder, because the clients add different items
-    /// each time.
+    /// The name of an added item says only its kind and where it is, such as a new file in a certain folder. The
+    /// clients add files with different names each time, and these must all count as the same change.
     private static func changes(from before: LabSurvey, to after: LabSurvey) -> Set<String> {
         let old = byName(before)
         let new = byName(after)
