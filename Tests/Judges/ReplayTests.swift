@@ -146,6 +146,7 @@ struct ReplayTests {
         let printed = VerdictList(run: "RUN", with: verdict).table(color: false, length: .brief)
         #expect(printed.split(separator: "\n", omittingEmptySubsequences: false).count <= 25)
         #expect(printed.matches(of: /\d+ of \d+ tables are unchanged/).count == 3)
+        #expect(printed.contains("is now required"))
         #expect(verdict.warnings?.count { $0.contains("is newly linked") } == 1)
     }
 

@@ -65,9 +65,14 @@ extension VerdictList {
         }
         var shown = remarks
         if shown.count > Self.briefLines.remarks {
-            // The warnings come last, so notes are the first to go.
-            let hidden = shown.count - Self.briefLines.remarks + 1
-            shown = shown.dropFirst(hidden) + ["`drillctl report` has \(hidden) more notes or warnings."]
+            // Notes are the first to go, and then the last warnings.
+            let kept = Self.briefLines.remarks - 1
+            let warnings = shown.filter { $0.hasPrefix("warning: ") }.prefix(kept)
+            let notes = shown.filter { !$0.hasPrefix("warning: ") }.prefix(kept - warnings.count)
+            shown =
+                Array(notes + warnings) + [
+                    "`drillctl report` has \(shown.count - kept) more notes or warnings."
+                ]
         }
         return verdicts.map { Self.effects(of: $0, within: Self.briefLines.all - shown.count) } + [shown]
     }
