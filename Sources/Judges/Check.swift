@@ -66,12 +66,16 @@ struct JudgedCase {
     /// They do not include the objections from the survey right after the recovery or the change.
     var laterObjections: [Objection] { surveys.dropFirst().flatMap(\.objections) }
 
-    /// Whether the reboot is blamed for one of ``laterObjections``.
+    /// Whether the reboot is blamed for an objection from the survey that follows the scheduled jobs and the reboot.
     ///
     /// The reboot is not blamed if a scheduled job was seen to cause the damage.
     func isDueToBoot(_ objection: Objection) -> Bool {
-        guard record.rebooted != nil, destructiveJobs.isEmpty else { return false }
-        return isChange ? objection.result == .failed : objection.cause != .notSeen
+        let hasRebooted = record.rebooted != nil
+        guard hasRebooted, destructiveJobs.isEmpty else { return false }
+        // After a change, the reboot is blamed only for failures, and not for what makes the case unproven.
+        if isChange { return objection.result == .failed }
+        // In a drill, the reboot is blamed for everything except items that the survey was not able to compare.
+        return objection.cause != .notSeen
     }
 }
 

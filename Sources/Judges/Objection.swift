@@ -7,9 +7,9 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     package struct Wait: Codable, Sendable, Equatable {
         /// The start and the end of the wait, in seconds since the start of the case.
         let span: ClosedRange<Double>
-        /// The number of seconds by which the wait is taken to have been too short.
+        /// An estimate of how many more seconds the case would have had to wait for success.
         ///
-        /// If a busy or paused host took at least this many seconds of the wait, the runbook is not blamed.
+        /// If the host was busy or paused for at least this long during the wait, the runbook is not blamed.
         let lacking: Double
 
         /// Creates a wait between two times, in seconds since the start of the case.
@@ -24,7 +24,9 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     package internal(set) var result: Verdict.Result
     package var cause: Verdict.Cause
     package var explanation: Explanation
-    /// How many facts of the explanation also appear under `survey` in the verdict.
+    /// The number of facts in ``explanation`` that the verdict's `survey` part repeats.
+    ///
+    /// It is nil unless the explanation lists findings of the survey.
     var listedFacts: Int?
     /// A version of the explanation that quotes no output of the lab.
     ///
@@ -35,6 +37,11 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
     /// It is set only if the timeout is the only thing that went wrong.
     package private(set) var wait: Wait?
 
+    /// Returns an objection that fails the case.
+    ///
+    /// - Parameters:
+    ///   - withoutOutput: A version of the explanation that quotes no output of the lab.
+    ///   - wait: The wait that timed out, if that timeout is the only thing that went wrong.
     package static func failed(
         _ cause: Verdict.Cause, _ explanation: Explanation, withoutOutput: Explanation? = nil,
         after wait: Wait? = nil
@@ -43,6 +50,9 @@ package struct Objection: Error, Codable, Sendable, Equatable, Explained, Custom
             result: .failed, cause: cause, explanation: explanation, withoutOutput: withoutOutput, wait: wait)
     }
 
+    /// Returns an objection that makes the case unproven.
+    ///
+    /// - Parameter next: Advice on what to do next. It is used if the explanation has no advice of its own.
     package static func unproven(_ cause: Verdict.Cause, _ explanation: Explanation, next: String? = nil)
         -> Self
     {

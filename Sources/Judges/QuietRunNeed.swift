@@ -10,33 +10,32 @@ import Surveys
 package struct QuietRunNeed: Sendable {
     /// The index in ``SurveyRecord/readings`` of the survey whose differences no quiet run has explained yet.
     package let reading: Int
-    /// The simplest plan whose quiet run the case has not used yet, and which may come from the cache.
+    /// The simplest plan of a quiet run that the case has not tried yet.
     ///
-    /// It is nil if the case has used every plan, and needs a new run of ``goal`` that does not come from the cache.
+    /// A run of this plan may be taken from the cache. The value is nil if the case has tried every plan. Then ``goal``
+    /// must run again in a new sandbox.
     package let next: QuietRun.Plan?
-    /// The plan to run in a new sandbox if the cache cannot help.
+    /// The plan to run in a new sandbox if the cache does not have the quiet run that is needed.
     ///
-    /// The sandbox goes through the plan's stages, and stops early once the differences are explained.
+    /// The run is checked at several points (``QuietRun/Plan/stages``), and stops early once the differences are explained.
     package let goal: QuietRun.Plan
 
     /// Finds the next quiet run; nil if every difference is explained, or if no further quiet run can change the result.
     package init?(of record: CaseRecord) {
         guard let survey = record.survey, let rules = record.rules else { return nil }
-        // True once an earlier reading has left the case unproven. After that, only a failure changes the result.
-        var isUnproven = false
+        var isAlreadyUnproven = false
         for index in survey.readings.indices {
             let compared = ComparedReading(at: index, of: survey, in: record, by: rules)
-            let needsExplanation = isUnproven ? !compared.all.differences.isEmpty : compared.all.hasFindings
-            guard needsExplanation else { continue }
+            guard compared.mayWorsenResult(ofUnprovenCase: isAlreadyUnproven) else { continue }
             if compared.failsDespiteQuietRuns { return nil }
             if let need = compared.nextNeed {
                 self = need
                 return
             }
-            // No quiet run is left for this reading. A difference that remains decides the result, so later readings
-            // do not matter. Without such a difference, the search goes on, because a later reading may still fail.
+            // No quiet run is left for this survey. If it still has a difference, that decides the result.
             guard compared.counted.differences.isEmpty else { return nil }
-            isUnproven = true
+            // Its other findings can only make the case unproven, so a later survey may still fail the case.
+            isAlreadyUnproven = true
         }
         return nil
     }
@@ -62,6 +61,7 @@ private struct ComparedReading {
     /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
     let counted: SurveyComparison
 
+    /// Compares the survey at `index` in `survey.readings` with the survey from before the fault or the change.
     init(at index: Int, of survey: SurveyRecord, in record: CaseRecord, by rules: RecoveryRules) {
         self.record = record
         self.survey = survey
@@ -70,6 +70,13 @@ private struct ComparedReading {
         reading = survey.readings[index]
         all = survey.compare(reading.after, at: index, by: rules)
         counted = rules.counted(of: all)
+    }
+
+    /// Whether this survey has a finding that makes the result worse, unless a quiet run explains it.
+    ///
+    /// If an earlier survey has made the case unproven, only a difference matters, because only that can fail the case.
+    func mayWorsenResult(ofUnprovenCase isUnproven: Bool) -> Bool {
+        isUnproven ? !all.differences.isEmpty : all.hasFindings
     }
 
     /// Whether the case fails no matter what a quiet run shows.
@@ -92,7 +99,7 @@ private struct ComparedReading {
         let nextPlan = (plainPlan.stages + casePlan.stages).first { !usedPlans.contains($0) }
         let wantsFreshRun = needsFreshRun(after: usedRuns.filter { $0.plan == casePlan })
         guard reading.quietRuns.last?.doubt == nil, nextPlan != nil || wantsFreshRun else { return nil }
-        // If the next plan is only a stage of the simplest plan, a run of `casePlan` would never produce it.
+        // A run of `casePlan` gives results only for its own stages. Any other plan needs a run of `plainPlan`.
         if let nextPlan, !casePlan.stages.contains(nextPlan) {
             return QuietRunNeed(reading: index, next: nextPlan, goal: plainPlan)
         }
@@ -101,7 +108,7 @@ private struct ComparedReading {
 
     /// The plan that is closest to the case itself, with the same backup, requests, restart and length.
     private var planLikeTheCase: QuietRun.Plan {
-        // After a change, the scheduled jobs run between reading 0 and reading 1, and the backups are among them.
+        // After a change, the scheduled jobs, which include the backups, run before the second survey (index 1).
         let followsJobsOfChange = record.change != nil && index > 0
         return QuietRun.Plan(
             takesBackup: record.backedUp != nil || followsJobsOfChange,
@@ -110,19 +117,22 @@ private struct ComparedReading {
             seconds: QuietRun.Plan.length(covering: reading.length))
     }
 
-    /// Whether ``planLikeTheCase`` should run once more, in a new sandbox, because a difference may be due to chance.
+    /// Whether the quiet run that imitates the case should be repeated, because a difference may be due to chance.
     ///
-    /// One quiet run can miss a job that starts at a fixed time. A run from the cache can also be too old to show that
-    /// some rows expire. So a drill gets two runs: the first may come from the cache, and the second is always new.
+    /// One quiet run can miss a job that starts at a fixed time, and a cached run can be too old to show that rows expire.
     ///
-    /// A drill gets the second run even if the first was new too. Otherwise it would get two chances when the cache
-    /// has the first run, and only one chance when the cache is empty.
-    ///
-    /// - Parameter earlierRuns: The runs of that plan that the case has already used.
+    /// - Parameter earlierRuns: The runs of ``planLikeTheCase`` that the case has already used.
     private func needsFreshRun(after earlierRuns: [QuietRun]) -> Bool {
-        // A person is waiting for the verdict on a change. So a change gets no second run if its first run was new.
-        let isEnoughForChange = record.change != nil && earlierRuns.contains { $0.isFresh == true }
-        let hasEnoughRuns = earlierRuns.count >= 2 || isEnoughForChange
-        return rules.areEnforced && counted.mayBeChance && !hasEnoughRuns
+        rules.areEnforced && counted.mayBeChance && !areEnough(earlierRuns)
+    }
+
+    /// Whether these quiet runs of one plan are as many as a case may get.
+    ///
+    /// A drill gets two, whether or not the first came from the cache, so that the cache does not affect its verdict.
+    /// For a change, one run that is not from the cache is enough too, because a person is waiting for the verdict.
+    private func areEnough(_ runs: [QuietRun]) -> Bool {
+        let isChange = record.change != nil
+        let hasUncachedRun = runs.contains { $0.isFresh == true }
+        return runs.count >= 2 || (isChange && hasUncachedRun)
     }
 }

@@ -20,29 +20,45 @@ package enum Ruling {
     /// Returns the verdict on a drill's case, an applied change, or a fidelity gate (a test that the lab is like prod).
     package static func verdict(on record: CaseRecord) -> Verdict {
         var verdict = record.draft
-        let objectionsOfChecks = Self.objections(to: JudgedCase(record), filling: &verdict)
-        let objections: [Objection]
-        if let cutOff = record.cutOff {
-            // An interrupted run says nothing about the runbook, so the objections of the checks are dropped.
-            objections = [cutOff]
-        } else {
-            let prefixed = prefixingVariant(to: objectionsOfChecks, in: &verdict, of: record)
-            objections = record.host.excusing(prefixed, ofDrill: record.isDrill)
+        let objectionsOfChecks = objections(to: JudgedCase(record), filling: &verdict)
+        let remaining = remainingObjections(among: objectionsOfChecks, of: record, filling: &verdict)
+        guard let gravest = remaining.gravest else {
+            markAsPassed(&verdict, of: record)
+            return verdict
         }
-        if let gravest = objections.gravest {
-            verdict.result = gravest.result
-            verdict.cause = gravest.cause
-            verdict.explain(gravest.explanation)
-            verdict.survey?.factsInReason = gravest.listedFacts
-            // A recovery time would suggest that the lab was recovered. Keep it only if the recovery was just too slow.
-            if objectionsOfChecks.gravest?.cause != .budget { verdict.recoverySeconds = nil }
-        } else {
-            let words =
-                record.isDrill ? CourseCheck.success(of: verdict, in: record) : ListCheck.success(of: verdict)
-            verdict.result = .passed
-            verdict.reason = record.section.prefix(for: verdict.badNight) + words
-        }
+        decide(&verdict, by: gravest)
+        // A recovery time would suggest that the lab was recovered. Keep it only if the recovery was just too slow.
+        let wasOnlyTooSlow = objectionsOfChecks.gravest?.cause == .budget
+        if !wasOnlyTooSlow { verdict.recoverySeconds = nil }
         return verdict
+    }
+
+    /// Returns the objections that remain once an interruption and the problems of the host are taken into account.
+    private static func remainingObjections(
+        among objections: [Objection], of record: CaseRecord, filling verdict: inout Verdict
+    ) -> [Objection] {
+        // An interrupted run says nothing about the runbook, so the interruption replaces all other objections.
+        if let interruption = record.cutOff { return [interruption] }
+        if !objections.isEmpty { recordStepOfStartingOver(in: &verdict, of: record) }
+        let nameOfVariant = record.section.prefix(for: verdict.badNight)
+        let prefixed = objections.map { $0.led(by: nameOfVariant) }
+        return record.host.excusing(prefixed, ofDrill: record.isDrill)
+    }
+
+    /// Gives the verdict the result, the cause and the explanation of an objection.
+    private static func decide(_ verdict: inout Verdict, by objection: Objection) {
+        verdict.result = objection.result
+        verdict.cause = objection.cause
+        verdict.explain(objection.explanation)
+        verdict.survey?.factsInReason = objection.listedFacts
+    }
+
+    /// Sets the result to `passed`, and says why the case has passed.
+    private static func markAsPassed(_ verdict: inout Verdict, of record: CaseRecord) {
+        let words =
+            record.isDrill ? CourseCheck.success(of: verdict, in: record) : ListCheck.success(of: verdict)
+        verdict.result = .passed
+        verdict.reason = record.section.prefix(for: verdict.badNight) + words
     }
 
     /// Returns an objection to the writes or to crashing services; nil if there is none, or if the case is not a drill.
@@ -60,6 +76,7 @@ package enum Ruling {
     package static func hasFailedEarly(_ record: CaseRecord) -> Bool {
         guard !record.isDrill else { return false }
         var verdict = record.draft
+        // This call is made only to add the checks `outage` and `ledger` to the copy of the verdict.
         _ = ListCheck.objections(to: record, filling: &verdict)
         return verdict.checks?.allSatisfy(\.holds) == false
     }
@@ -77,25 +94,36 @@ package enum Ruling {
 
     /// Runs all checks, and returns their objections with the most useful first.
     ///
-    /// If the case has restored a real backup, any text that could quote production's data is removed.
+    /// The checks also add their reports, notes and warnings to `verdict`.
     private static func objections(to judged: JudgedCase, filling verdict: inout Verdict) -> [Objection] {
-        let record = judged.record
-        let change = ChangeCheck(judged)
-        change?.fill(&verdict)
-        let unranked = runChecks(on: judged, filling: &verdict)
-        var all = ranked(unranked, in: judged)
-        if let advice = judged.summary?.advice(on: all.gravest?.cause) { verdict.advise(advice) }
-        if record.mayQuoteBackup { all = withheld(all, of: judged, filling: &verdict) }
-        if let change { return change.namingWayBack(in: all, of: verdict) }
-        // A fidelity gate has no fault and no section, so the remaining checks do not apply to it.
-        guard record.isDrill else { return all }
-        noteSecondFailure(among: all, in: &verdict)
-        return all + CourseCheck.objections(to: record)
+        if let change = ChangeCheck(judged) {
+            change.fill(&verdict)
+            let objections = commonObjections(to: judged, filling: &verdict)
+            return change.namingWayBack(in: objections, of: verdict)
+        }
+        let objections = commonObjections(to: judged, filling: &verdict)
+        // Only a drill has a fault and a section, which the remaining checks are about.
+        guard judged.record.isDrill else { return objections }
+        noteSecondFailure(among: objections, in: &verdict)
+        return objections + CourseCheck.objections(to: judged.record)
     }
 
-    /// If a difference in the survey decides the result, adds a note about a second failure with another cause.
+    /// Runs the checks that every kind of case gets, and returns their objections with the most useful first.
     ///
-    /// A case does not stop at a difference that a quiet run may still explain. So a later phase can fail too.
+    /// If the case has restored a real backup, any text that could quote production's data is removed.
+    private static func commonObjections(to judged: JudgedCase, filling verdict: inout Verdict) -> [Objection]
+    {
+        let unranked = runChecks(on: judged, filling: &verdict)
+        let objections = ranked(unranked, in: judged)
+        if let advice = judged.summary?.advice(on: objections.gravest?.cause) { verdict.advise(advice) }
+        guard judged.record.mayQuoteBackup else { return objections }
+        return withheld(objections, of: judged, filling: &verdict)
+    }
+
+    /// If the case does not pass because of its survey, adds a note about the first failure that has another cause.
+    ///
+    /// There can be two failures, because a case goes on after its survey has found a difference. At that time, a quiet
+    /// run may still show that the difference is harmless.
     private static func noteSecondFailure(among objections: [Objection], in verdict: inout Verdict) {
         guard objections.gravest?.cause == .survey else { return }
         let otherFailure = objections.first { $0.result == .failed && $0.cause != .survey }
@@ -123,9 +151,11 @@ package enum Ruling {
     /// survey could not see comes last.
     private static func ranked(_ objections: [Objection], in judged: JudgedCase) -> [Objection] {
         let isLossCertain = isDataLossCertain(in: judged)
+        /// Returns the place of an objection in the list; a lower number comes earlier.
         func rank(_ objection: Objection) -> Int {
             switch objection.cause {
-            case .survey where isLossCertain, .answers: 0
+            case .answers: 0
+            case .survey: isLossCertain ? 0 : 1
             case .notSeen: 2
             default: 1
             }
@@ -137,13 +167,14 @@ package enum Ruling {
     ///
     /// If a change has left a database server down, the survey cannot read its data, which then only seems to be lost.
     private static func isDataLossCertain(in judged: JudgedCase) -> Bool {
-        if !judged.isChange || judged.record.holds { return true }
+        let hasChangeFailedACheck = judged.isChange && !judged.record.holds
+        guard hasChangeFailedACheck else { return true }
         let differences = judged.surveys.first?.all.differences ?? []
-        let areServersUp = !differences.contains { $0.item.kind == .server }
-        // Every server is as before, so an item with fewer rows or files has really lost them.
-        if areServersUp, differences.contains(where: \.hasShrunk) { return true }
-        // A server that is down cannot explain the loss of an item that belongs to no server.
-        return differences.contains { $0.isCertain && $0.item.server == nil }
+        let areServersAsBefore = !differences.contains { $0.item.kind == .server }
+        let hasFewerRowsOrFiles = differences.contains(where: \.hasShrunk)
+        // A server that is down cannot explain the loss of an item that belongs to no server, such as a volume.
+        let hasLossOutsideServers = differences.contains { $0.isCertain && $0.item.server == nil }
+        return (areServersAsBefore && hasFewerRowsOrFiles) || hasLossOutsideServers
     }
 
     /// Removes the lab's output from the objections and from the verdict, because it could quote a real backup.
@@ -164,39 +195,44 @@ package enum Ruling {
     }
 
     /// Reports each entry of `mayDiffer` that matched nothing, because such an entry could hide a loss later.
+    ///
+    /// - Parameter usedEntries: The entries that have allowed a difference in one of the checks.
     private static func nameUnusedDeclarations(
         besides usedEntries: [String], of judged: JudgedCase, in verdict: inout Verdict
     ) {
-        let record = judged.record
-        guard let rules = record.rules, rules.areEnforced, !judged.surveys.isEmpty else { return }
-        // If a drill was not compared to its end, an unused entry may belong to the part that was left out.
-        let wasCheckedInFull =
-            !judged.hasDifferences && record.ending == nil && record.surveysData && verdict.badNight == nil
-        let usedByPlans = record.draft.change?.mayDiffer ?? []
-        for entry in rules.mayDiffer where !usedEntries.contains(entry) && !usedByPlans.contains(entry) {
-            if judged.isChange {
+        guard let rules = judged.record.rules, rules.areEnforced, !judged.surveys.isEmpty else { return }
+        let usedByOpenTofuPlans = judged.record.draft.change?.mayDiffer ?? []
+        let unusedEntries = rules.mayDiffer.filter {
+            !usedEntries.contains($0) && !usedByOpenTofuPlans.contains($0)
+        }
+        if judged.isChange {
+            for entry in unusedEntries {
                 verdict.noteOnce("The entry `\(entry)` of --may-differ matched nothing.")
-            } else if wasCheckedInFull {
-                verdict.warn(
-                    "The entry `\(entry)` of `mayDiffer` matched nothing in this run. The section may have forgotten to change that. If it need not, remove the entry."
-                )
             }
+            return
+        }
+        // An entry may be meant for a part of the lab that was not compared, or for the main case and not its variant.
+        let isMainCase = verdict.badNight == nil
+        guard isMainCase, wasComparedInFull(judged) else { return }
+        for entry in unusedEntries {
+            verdict.warn(
+                "The entry `\(entry)` of `mayDiffer` matched nothing in this run. The section may have forgotten to change that. If it need not, remove the entry."
+            )
         }
     }
 
-    /// If the case is a bad night (a harder variant of another case), begins each reason with the variant's name.
+    /// Whether the case ran to its end, and its surveys compared the lab's data without finding a difference.
+    private static func wasComparedInFull(_ judged: JudgedCase) -> Bool {
+        let hasRunToItsEnd = judged.record.ending == nil
+        return hasRunToItsEnd && judged.record.surveysData && !judged.hasDifferences
+    }
+
+    /// Records the step after which the operator stopped and began the section again, if that happened exactly once.
     ///
-    /// In one variant, the operator stops after a step and starts the section again. If that happened exactly once,
-    /// and there is an objection, the verdict also records the number of that step.
-    private static func prefixingVariant(
-        to objections: [Objection], in verdict: inout Verdict, of record: CaseRecord
-    )
-        -> [Objection]
-    {
-        let breaks = record.section.breaks
-        if !objections.isEmpty, breaks.count == 1 { verdict.badNight?.afterStep = breaks[0] }
-        let prefix = record.section.prefix(for: verdict.badNight)
-        return objections.map { $0.led(by: prefix) }
+    /// The operator does this only in a bad night, which is a harder variant of a case.
+    private static func recordStepOfStartingOver(in verdict: inout Verdict, of record: CaseRecord) {
+        let steps = record.section.breaks
+        if steps.count == 1 { verdict.badNight?.afterStep = steps[0] }
     }
 }
 

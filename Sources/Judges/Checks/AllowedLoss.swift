@@ -14,7 +14,8 @@ struct AllowedLoss {
     let followed: Double
     /// The time from which writes may be lost; nil if no write from before the fault may be lost.
     ///
-    /// It is the start of the backup. For a failover to a replica that may be behind, it is 0.
+    /// Usually this is the time at which the backup began. If the store fails over to a replica that may lag behind, it is
+    /// 0, which means the start of the case.
     let since: Double?
     /// Whether the writes between the fault and the restore may be lost.
     let discards: Bool
@@ -23,31 +24,38 @@ struct AllowedLoss {
 
     /// Returns the end of the period whose writes may be lost; nil if no lost write is early enough to be allowed.
     ///
-    /// The period ends with the last lost write that is early enough, but not before the fault.
-    ///
-    /// It must not end later. Inside the period, a write may be lost only if no newer write has survived. The writes
-    /// after a restore do survive, so a period that included them would forbid the loss.
+    /// The period is kept as short as possible, because a write in it may be lost only if no newer write in it has
+    /// survived. For example, the fault is at 10 s, the last lost write ends at 12 s, and a write at 15 s survives.
+    /// The period then ends at 12 s. It never ends before the fault.
     func end(of lost: [WriteHistory.Write]) -> Double? {
-        guard since != nil || discards else { return nil }
-        let latestAllowed = discards ? followed : confirmed
-        let earlyWrites = lost.filter { $0.sent <= latestAllowed }
-        return earlyWrites.map { max($0.ended, injected) }.max()
+        guard allowsAnyLoss else { return nil }
+        let mayLoseWritesSentUntil = discards ? followed : confirmed
+        let earlyWrites = lost.filter { $0.sent <= mayLoseWritesSentUntil }
+        guard let endOfLastWrite = earlyWrites.map(\.ended).max() else { return nil }
+        return max(endOfLastWrite, injected)
     }
+
+    /// Whether the store may lose any writes, either from before the fault or from after it.
+    private var allowsAnyLoss: Bool { since != nil || discards }
 
     /// Explains how many writes are lost, when they were made, and why the loss is not allowed.
     func words(for lost: [WriteHistory.Write]) -> Explanation {
-        // The store acknowledged a write during the fault, so it was working, and the section has destroyed that write.
-        // Do not suggest `allowedLoss` or `discards` here, because they would hide this mistake of the section.
-        if since == nil, !discards, lost.contains(where: { $0.number == firstInFault?.number }) {
-            return Explanation(
-                [
-                    "\(store): the section has rolled this store back, although it kept working through the fault",
-                    "\(lost.count == 1 ? "1 write is" : "\(lost.count) writes are") lost",
-                ], next: "restore only what was damaged")
-        }
+        let hasLostWriteFromDuringFault = lost.contains { $0.number == firstInFault?.number }
+        if !allowsAnyLoss, hasLostWriteFromDuringFault { return needlessRollback(losing: lost.count) }
         let writesByReason = Dictionary(grouping: lost, by: reasonAgainstLosing)
-        let groups = writesByReason.sorted { left, right in left.value[0].number < right.value[0].number }
-        return Explanation(groups.map { reason, writes in describe(writes, reason: reason) })
+        let oldestFirst = writesByReason.sorted { $0.value[0].number < $1.value[0].number }
+        return Explanation(oldestFirst.map { reason, writes in describe(writes, reason: reason) })
+    }
+
+    /// Explains that the section has destroyed writes in a store that kept working during the fault.
+    ///
+    /// The advice does not suggest `allowedLoss` or `discards`, because these settings would hide the section's mistake.
+    private func needlessRollback(losing count: Int) -> Explanation {
+        Explanation(
+            [
+                "\(store): the section has rolled this store back, although it kept working through the fault",
+                "\(count == 1 ? "1 write is" : "\(count) writes are") lost",
+            ], next: "restore only what was damaged")
     }
 
     /// Describes a group of lost writes, together with the reason why their loss is not allowed.
@@ -64,15 +72,26 @@ struct AllowedLoss {
         "\(abs(time - injected).asTime) \(time < injected ? "before" : "after")"
     }
 
+    /// Says why the loss of a write is not allowed, in words that follow "it is".
     private func reasonAgainstLosing(_ write: WriteHistory.Write) -> String {
-        if write.sent > followed { return "newer than the recovery" }
-        if write.sent > confirmed, !discards {
+        let isSentAfterSection = write.sent > followed
+        if isSentAfterSection { return "newer than the recovery" }
+        let isSentAfterFault = write.sent > confirmed
+        if isSentAfterFault, !discards {
             return "newer than the fault, and the case has no `discards: [\(store)]`"
         }
-        let isDiscardable = discards && write.ended >= injected
-        guard let allowedFrom = since ?? (isDiscardable ? injected : nil) else {
+        guard let allowedFrom = startOfAllowedLoss(for: write) else {
             return "acknowledged, and the case has no `allowedLoss: [\(store)]`"
         }
-        return write.ended < allowedFrom ? "older than the backup" : "older than a write that is still there"
+        if write.ended < allowedFrom { return "older than the backup" }
+        // The write is in the allowed period. But there, a write may be lost only if all newer writes are lost too.
+        return "older than a write that is still there"
+    }
+
+    /// Returns the time from which writes may be lost; nil if the case has no setting that could cover this write.
+    private func startOfAllowedLoss(for write: WriteHistory.Write) -> Double? {
+        if let since { return since }
+        // The setting `discards` covers only the writes that ended after the fault was injected.
+        return discards && write.ended >= injected ? injected : nil
     }
 }

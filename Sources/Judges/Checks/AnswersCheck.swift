@@ -3,7 +3,7 @@ import Evidence
 import Questions
 import Surveys
 
-/// Checks that the requests that worked in the base still work, and that refused requests are still refused.
+/// Checks that requests that worked before the change or the fault still work, and that refused ones are still refused.
 struct AnswersCheck: Check {
     /// The largest number of answers that the reason of a failure lists.
     ///
@@ -12,25 +12,28 @@ struct AnswersCheck: Check {
 
     private let judged: JudgedCase
     private let asked: AnswersRecord
-    /// One comparison with the earlier answers for each round, in which every service was asked once.
+    /// For each round of requests, the comparison of its answers with those from before the change or the fault.
     private let comparisons: [AnswerComparison]
 
+    /// Compares each round of answers with the answers from before the change or the fault.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let asked = judged.record.answers, !asked.rounds.isEmpty else { return CheckResult() }
         let comparisons = asked.rounds.map { AnswerComparison(of: $0.answers, with: asked.base) }
         let check = AnswersCheck(judged: judged, asked: asked, comparisons: comparisons)
         check.fill(&verdict)
+        let usedEntriesOfMayDiffer = check.differences.flatMap { $0.entries(among: judged.declarations) }
+        // With a manifest that is older than `schema: 4`, the objections of this check are only warnings.
+        let hasSchema4 = judged.record.rules?.accountsForDamage == true
         return CheckResult(
             name: "answers", objections: [check.failure, check.doubt].compactMap(\.self),
-            success: check.success,
-            usedDeclarations: check.differences.flatMap { $0.entries(among: judged.declarations) },
-            isEnforced: judged.isEnforced && judged.record.rules?.accountsForDamage == true)
+            success: check.success, usedDeclarations: usedEntriesOfMayDiffer,
+            isEnforced: judged.isEnforced && hasSchema4)
     }
 
     /// The answers that differ from the earlier answers in any round of requests, without duplicates.
     ///
-    /// If the lab is not healthy, missing answers are expected. The list then has only the requests that were refused
-    /// before and now succeed.
+    /// If an earlier check has already failed, missing answers are no surprise, and are left out. The list then has only the
+    /// requests that used to be refused and now succeed.
     private var differences: [AnswerDifference] {
         var collected: [AnswerDifference] = []
         for comparison in comparisons {
@@ -44,15 +47,14 @@ struct AnswersCheck: Check {
         return collected.filter { judged.record.holds || $0.weight == .opened }
     }
 
-    /// Whether an error in a service's log appears every time that the services are asked.
+    /// Whether an error appears in a service's log in every round of requests, so that it is probably not chance.
     ///
-    /// A service may log an error after one start but not after the next, so a single error can be chance.
-    ///
-    /// The log from before the change or the fault covers only a short time, and may lack some of the usual errors. So if
-    /// the service had any error there, the services must have been asked at least twice.
+    /// If the same log had errors even before the change or the fault, one round is not enough. The error may then be a
+    /// usual one, which the short earlier log happened to miss.
     private func isPersistent(_ error: Answer) -> Bool {
-        let hasEnoughRounds = asked.rounds.count > 1 || !asked.base.hasErrors(in: error.label)
-        return hasEnoughRounds && asked.rounds.allSatisfy { $0.answers.has(error) }
+        let hadErrorsBefore = asked.base.hasErrors(in: error.label)
+        if hadErrorsBefore, asked.rounds.count < 2 { return false }
+        return asked.rounds.allSatisfy { $0.answers.has(error) }
     }
 
     private func isDeclared(_ difference: AnswerDifference) -> Bool {
@@ -105,17 +107,16 @@ struct AnswersCheck: Check {
 
     /// Returns the entry of `mayDiffer` that would allow a failed answer.
     ///
-    /// This is the label of the answer. If the answer no longer works, and many others fail on the same port, it is the
-    /// label of that port.
+    /// This is usually the label of the answer. But if a request has stopped working, and many requests fail on its port,
+    /// one entry for the whole port is returned.
     private func entry(allowing failure: AnswerDifference, among failures: [AnswerDifference]) -> String {
-        let countAtSamePort = failures.count { $0.answer.portLabel == failure.answer.portLabel }
-        guard failure.weight == .lost, countAtSamePort > Self.listLimit, let port = failure.answer.portLabel
-        else {
-            return failure.answer.label
-        }
-        return port
+        let hasStoppedWorking = failure.weight == .lost
+        guard hasStoppedWorking, let port = failure.answer.portLabel else { return failure.answer.label }
+        let failuresOnPort = failures.count { $0.answer.portLabel == port }
+        return failuresOnPort > Self.listLimit ? port : failure.answer.label
     }
 
+    /// Advises the user to correct the section or the change, or else to allow these failures with `mayDiffer`.
     private func advice(on failures: [AnswerDifference]) -> String {
         let entries = failures.map { entry(allowing: $0, among: failures) }.distinct
         guard judged.isChange else {
@@ -150,13 +151,14 @@ struct AnswersCheck: Check {
         }
     }
 
-    /// Returns the entry for the change's list of effects; nil if the difference is not listed there.
+    /// Converts a differing answer into an entry of the change's list of effects; nil if it does not belong in that list.
     private func effect(of difference: AnswerDifference) -> Verdict.ChangeReport.Effect? {
         let answer = difference.answer
         if difference.isFailure {
-            return .init(isDeclared(difference) ? .declared : .lost, answer.label, difference.detail)
+            let isAllowedByUser = isDeclared(difference)
+            return .init(isAllowedByUser ? .declared : .lost, answer.label, difference.detail)
         }
-        // The survey already lists the ports that open or close, and a line in a log is not an effect.
+        // The survey already lists the ports that open or close, and an error in a log is not an effect.
         if [.port, .error].contains(answer.kind) { return nil }
         return .init(.changed, answer.label, difference.detail)
     }

@@ -62,18 +62,25 @@ extension BackupCheck {
 
     /// Returns the longest time between two backups, before and now, for each database or folder that a job saves.
     ///
-    /// Several jobs may take turns to save the same data, as a weekly full backup and a daily incremental backup do. So the
-    /// time between any two backups of the data matters. The job's own schedule is used only if that time is unknown.
+    /// If none of these times is known, the result is the time between two runs of the job. The result is empty if the
+    /// job runs at least as often as before.
     private func pauses(of job: SavedData.Job) -> [Pause] {
-        let pauseOfJob = ownPause(of: job)
-        // A job that only starts at another hour, or on another day, runs as often as before.
-        if let pauseOfJob, pauseOfJob.now <= pauseOfJob.was { return [] }
+        guard let pauseOfJob = ownPause(of: job) else { return pausesOfData(savedBy: job) }
+        let runsLessOften = pauseOfJob.now > pauseOfJob.was
+        guard runsLessOften else { return [] }
+        let pauses = pausesOfData(savedBy: job)
+        return pauses.isEmpty ? [pauseOfJob] : pauses
+    }
+
+    /// Returns the longest time between two backups by any jobs, for each database or folder that this job saves.
+    ///
+    /// Several jobs may take turns to save the same data, as a weekly full backup and a daily incremental backup do.
+    private func pausesOfData(savedBy job: SavedData.Job) -> [Pause] {
         let savedParts = before.parts.filter { $0.savers?.contains(job.id) == true }
-        let pausesOfData = savedParts.compactMap { old in
+        return savedParts.compactMap { old in
             let new = after.parts.first { part in part.label == old.label }
             return Pause(was: old.longestPause, now: new?.longestPause)
         }
-        return pausesOfData.isEmpty ? [pauseOfJob].compactMap(\.self) : pausesOfData
     }
 
     /// Returns the longest pause between two runs of the job itself; nil if the job fails or is gone.

@@ -22,10 +22,10 @@ struct BackupCheck {
         let what: String
         /// The description of the problem.
         let words: String
-        /// The entry of `mayDiffer` that allows this problem.
+        /// The text that the user can add to `mayDiffer` to allow this problem.
         ///
-        /// For a backup that no longer works, the entry is `backup of LABEL`. The label alone would allow only the data
-        /// itself to differ.
+        /// If the backup of `shop` no longer works, the text is `backup of shop`. The entry `shop` alone would only allow
+        /// the data in `shop` to differ.
         var entry: String { kind == .endedBackup ? "backup of \(what)" : what }
     }
 
@@ -139,7 +139,7 @@ struct BackupCheck {
     /// Whether the job is new, which means that no earlier job had the same name and the same command.
     func isNew(_ job: SavedData.Job) -> Bool { !before.jobs.contains { $0.id == job.id } }
 
-    /// The labels of the data that no job was seen to save, neither in the base nor now.
+    /// The labels of the data that no job was seen to save, neither before the change nor after it.
     var neverSaved: [String] {
         let unsavedNow = after.parts.filter(\.saved.isEmpty).map(\.label)
         let unsavedBefore = before.parts.filter { part in
@@ -154,19 +154,25 @@ struct BackupCheck {
         return saved.isEmpty ? "no job was seen to save data" : "these are saved: \(saved.inWords)"
     }
 
-    /// Returns the labels of the data whose backup job has changed.
+    /// Returns the labels of the data whose backup job has changed, or may have changed.
     ///
-    /// For some data, the lab cannot see which job saves it, for example if a server sends it from memory. If a changed
-    /// job writes a copy of unknown data, all such data is included, because that job may be its backup.
+    /// - Parameter effects: The effects of the change, which show the changed systemd units and CronJobs.
     func labelsOfDataWithChangedBackup(given effects: [Effect]) -> Set<String> {
-        let changedJobs = before.jobs.filter { $0.leavesCopy && hasChanged($0, by: effects) }.map(\.id)
-        let hasJobWithUnknownData = !Set(changedJobs).isSubset(of: before.parts.flatMap(\.jobs))
-        let affectedParts = before.parts.filter { part in
-            let jobsOfPart = part.jobs + [part.likelyJob ?? ""]
-            return jobsOfPart.contains(where: changedJobs.contains)
-                || (hasJobWithUnknownData && !part.isWatched)
+        let changedJobIDs = Set(before.jobs.filter { $0.leavesCopy && hasChanged($0, by: effects) }.map(\.id))
+        let partsOfChangedJobs = before.parts.filter { part in
+            !changedJobIDs.isDisjoint(with: part.jobs + [part.likelyJob ?? ""])
         }
-        return Set(affectedParts.map(\.label))
+        return Set((partsOfChangedJobs + partsPerhapsSaved(by: changedJobIDs)).map(\.label))
+    }
+
+    /// Returns the data that one of these jobs may save without the lab seeing it.
+    ///
+    /// The lab cannot watch some data, for example data that a server sends from memory. A job that was not seen to save
+    /// anything may be the backup of any such data.
+    private func partsPerhapsSaved(by jobIDs: Set<String>) -> [SavedData.Part] {
+        let jobsSeenToSaveData = before.parts.flatMap(\.jobs)
+        if jobIDs.isSubset(of: jobsSeenToSaveData) { return [] }
+        return before.parts.filter { !$0.isWatched }
     }
 
     /// Whether a job is gone, fails, reads a file that the change wrote, or has a changed systemd unit or CronJob.
@@ -176,11 +182,16 @@ struct BackupCheck {
         guard let new = after.jobs.first(where: { $0.id == old.id }) else { return true }
         if new.failure != nil || new.readsChangedFile { return true }
         // A job does not read its own systemd unit or CronJob, so `readsChangedFile` misses an edit to either.
-        let unit = "/\(old.name.prefix { $0 != "@" })"
-        return effects.map(\.item.name).contains { name in
-            let isUnitFile = name.contains("/systemd/") && name.contains(unit)
-            return isUnitFile || name.hasSuffix(" \(old.name)")
-        }
+        return effects.contains { effect in isDefinition(named: effect.item.name, of: old) }
+    }
+
+    /// Whether the surveyed item with this name is the systemd unit file or the CronJob that defines a job.
+    private func isDefinition(named itemName: String, of job: SavedData.Job) -> Bool {
+        // The job `backup@db` is defined by the file `backup@.service`, so only the part before the `@` is compared.
+        let unitName = job.name.prefix { $0 != "@" }
+        let isUnitFile = itemName.contains("/systemd/") && itemName.contains("/\(unitName)")
+        let isCronJob = itemName.hasSuffix(" \(job.name)")
+        return isUnitFile || isCronJob
     }
 
     /// Returns the current version of an earlier job, found by its id, its name or its title; nil if the job is gone.
@@ -189,11 +200,14 @@ struct BackupCheck {
         let newJobs = after.jobs.filter(isNew)
         if let sameName = newJobs.first(where: { $0.name == old.name }) { return sameName }
         guard let title = old.title else { return nil }
-        // The same title is not enough. If only one of the two jobs writes a copy, they are different jobs. But a job
-        // that fails is accepted, because its failure may be the reason why it wrote no copy.
-        return newJobs.first { new in
-            new.title == title && (new.failure != nil || new.leavesCopy == old.leavesCopy)
-        }
+        return newJobs.first { new in new.title == title && mayHaveSamePurpose(new, as: old) }
+    }
+
+    /// Whether a new job may do the work of an old job, because either both write a backup copy or neither does.
+    ///
+    /// This is always true if the new job fails, because a failed run does not show whether the job writes a copy.
+    private func mayHaveSamePurpose(_ new: SavedData.Job, as old: SavedData.Job) -> Bool {
+        new.failure != nil || new.leavesCopy == old.leavesCopy
     }
 
     /// Returns a problem if the job that probably saved this data is gone, and no new job has taken its place.
@@ -201,42 +215,60 @@ struct BackupCheck {
     /// An incremental backup reads only some of the files, so the lab cannot be sure that it saves the data. Such a job
     /// is recorded only as the data's `likelyJob`.
     private func gapOfIncrementalJob(in part: SavedData.Part) -> Gap? {
-        guard let job = before.jobs.first(where: { $0.id == part.likelyJob }), successor(of: job) == nil
+        guard let oldJob = before.jobs.first(where: { $0.id == part.likelyJob }),
+            let partNow = after.parts.first(where: { $0.label == part.label })
         else { return nil }
-        guard let now = after.parts.first(where: { $0.label == part.label }), now.saved.isEmpty
-        else { return nil }
-        let hasNewLikelyJob = now.likelyJob != nil && !before.jobs.contains { $0.id == now.likelyJob }
-        if hasNewLikelyJob { return nil }
-        return Gap(what: part.label, words: "no longer saved, since \(job.name) is no longer scheduled")
+        let isOldJobGone = successor(of: oldJob) == nil
+        let isSavedNow = !partNow.saved.isEmpty
+        guard isOldJobGone, !isSavedNow, !hasNewLikelyJob(partNow) else { return nil }
+        return Gap(what: part.label, words: "no longer saved, since \(oldJob.name) is no longer scheduled")
+    }
+
+    /// Whether this data is probably saved by a job that did not exist before.
+    private func hasNewLikelyJob(_ part: SavedData.Part) -> Bool {
+        guard let jobID = part.likelyJob else { return false }
+        return !before.jobs.contains { $0.id == jobID }
     }
 
     /// Returns a problem if a database, volume or folder was saved before, and some or all of it is no longer saved.
     private func gap(in part: SavedData.Part) -> Gap? {
         let savedBefore = part.saved.intersection(kept.data.ids)
         let unsavedCount = countNoLongerSaved(among: savedBefore)
-        let jobs = before.jobs(of: part)
-        // A file counts as saved if it was read while a job ran, but its own service may have read it by chance. So a
-        // lost backup is reported only if most files were saved before, or if one of the jobs has changed.
-        let wasMostlySaved = savedBefore.count > part.unsaved.intersection(kept.data.ids).count
-        let isCertain = wasMostlySaved || jobs.contains { hasChanged($0) }
-        guard unsavedCount > 0, isCertain, let job = jobs.first else { return nil }
-        let why = reasonForNotSaving(job)
-        let share =
-            unsavedCount < savedBefore.count
-            ? "\(unsavedCount.withCommas) of \(savedBefore.count.counting("file")) are " : ""
-        return Gap(what: part.label, words: "\(share)no longer saved, since \(job.name) \(why)")
+        guard unsavedCount > 0, let job = before.jobs(of: part).first else { return nil }
+        guard !mayHaveLookedSavedByChance(part) else { return nil }
+        let words = "no longer saved, since \(job.name) \(reasonForNotSaving(job))"
+        if unsavedCount == savedBefore.count { return Gap(what: part.label, words: words) }
+        let share = "\(unsavedCount.withCommas) of \(savedBefore.count.counting("file"))"
+        return Gap(what: part.label, words: "\(share) are \(words)")
     }
 
-    /// Counts the items that no job saves now.
+    /// Whether the earlier backup of this data may have been only a mistake of the measurement.
     ///
-    /// An item is also saved if a job saves its replica or its new location.
+    /// A file counts as saved if it was read while a job ran. But the file's own service may have read it at that time.
+    /// This is assumed if at most half of the files counted as saved, and none of their jobs has changed.
+    private func mayHaveLookedSavedByChance(_ part: SavedData.Part) -> Bool {
+        let savedCount = part.saved.intersection(kept.data.ids).count
+        let unsavedCount = part.unsaved.intersection(kept.data.ids).count
+        return savedCount <= unsavedCount && !before.jobs(of: part).contains { hasChanged($0) }
+    }
+
+    /// Counts the items that still exist, but that no job saves now.
     private func countNoLongerSaved(among ids: Set<String>) -> Int {
         let savedNow = Set(after.parts.flatMap(\.saved))
         let unsavedNow = Set(after.parts.flatMap(\.unsaved))
         return ids.count { id in
-            let currentIDs: Set<String> = copies[id] ?? [kept.moves[id]?.id ?? id]
-            return savedNow.isDisjoint(with: currentIDs) && !unsavedNow.isDisjoint(with: currentIDs)
+            let places = currentIDs(ofItem: id)
+            let isSaved = places.contains(where: savedNow.contains)
+            let isListedAsUnsaved = places.contains(where: unsavedNow.contains)
+            return isListedAsUnsaved && !isSaved
         }
+    }
+
+    /// Returns the ids under which a job may now save an item: those of its replicas, of its new location, or its own.
+    private func currentIDs(ofItem id: String) -> Set<String> {
+        if let replicas = copies[id] { return replicas }
+        if let moved = kept.moves[id] { return [moved.id] }
+        return [id]
     }
 
     /// Says why a job no longer saves its data.

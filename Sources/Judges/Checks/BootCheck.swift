@@ -4,48 +4,65 @@ import Surveys
 
 /// Decides whether the lab is still healthy, and still has its data and its writes, after a reboot.
 enum BootCheck: Check {
+    /// Judges the reboot that follows a change or a recovery.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
-        let record = judged.record
-        var objections = [failedBoot(in: record, filling: &verdict)].compactMap(\.self)
-        let surveyObjections = judged.laterObjections.filter(judged.isDueToBoot)
-        objections += surveyObjections.map { $0.afterBoot(in: record) }
-        let ledgerObjections = LedgerCheck.all(in: record).compactMap(\.objection)
-        objections += ledgerObjections.filter { $0.cause == .restart }
         var result = CheckResult(
-            name: judged.isChange ? "reboot" : "restart after the recovery", objections: objections,
-            isEnforced: judged.isEnforced)
-        guard let machines = record.rebooted?.inWords else { return result }
+            name: judged.isChange ? "reboot" : "restart after the recovery",
+            objections: objections(to: judged, filling: &verdict), isEnforced: judged.isEnforced)
+        guard let rebootedMachines = judged.record.rebooted?.inWords else { return result }
         if judged.isChange {
-            result.success = "the lab is healthy after a reboot of \(machines)"
-            noteUnstartedServices(in: record, filling: &verdict)
+            result.success = "the lab is healthy after a reboot of \(rebootedMachines)"
+            noteUnstartedServices(in: judged.record, filling: &verdict)
         } else if !judged.hasDifferences {
-            result.success = "all checks still pass after a reboot of \(machines)"
+            result.success = "all checks still pass after a reboot of \(rebootedMachines)"
         }
         return result
     }
 
-    /// Returns the objection to a failed reboot; nil if there is none.
-    ///
-    /// A change is not blamed if the lab fails in the same way without the change. A quiet run with a reboot shows that.
+    /// Returns the objections to the reboot itself, and to the data and the writes that the reboot has damaged.
+    private static func objections(to judged: JudgedCase, filling verdict: inout Verdict) -> [Objection] {
+        let record = judged.record
+        let toReboot = [failedBoot(in: record, filling: &verdict)].compactMap(\.self)
+        let toData = judged.laterObjections.filter(judged.isDueToBoot).map { $0.afterBoot(in: record) }
+        let toWrites = LedgerCheck.all(in: record).compactMap(\.objection).filter { $0.cause == .restart }
+        return toReboot + toData + toWrites
+    }
+
+    /// Returns the objection to a failed reboot; nil if no reboot failed, or if it fails in the same way without the change.
     private static func failedBoot(in record: CaseRecord, filling verdict: inout Verdict) -> Objection? {
-        guard var failure = record.ending, failure.cause == .restart else { return nil }
-        let failedQuietRun = record.survey?.plainRuns.first { $0.plan.restarts && $0.doubt != nil }
-        // A quiet run that only lacked some services after its reboot does not excuse the change.
-        guard let change = record.change, let failedQuietRun, failedQuietRun.churn.boot.late.isEmpty else {
+        guard let failure = record.ending, failure.cause == .restart else { return nil }
+        guard let change = record.change, let runWithoutChange = quietRunWithFailedBoot(in: record) else {
             return failure
         }
-        if let failedInBase = failedQuietRun.failedAtBoot, let failedNow = change.failedAtBoot {
-            guard failedNow.isSubset(of: failedInBase) else { return failure }
-            verdict.warn(
-                "The lab does not survive a boot even without the change, so that was not checked. "
-                    + "These fail then: \(failedInBase.sorted().inWords).")
-            return nil
+        guard let failedWithoutChange = runWithoutChange.failedAtBoot,
+            let failedWithChange = change.failedAtBoot
+        else {
+            // Both reboots have failed, but it is not known whether the same probes and units failed in them.
+            return unproven(failure, becauseOf: runWithoutChange)
         }
-        // Both reboots have failed, but it is not known whether the same probes and units failed in them.
-        failure.result = .unproven
-        failure.explanation =
-            "the lab does not survive a boot even without the change: \(failedQuietRun.doubt ?? "")"
-        return failure
+        let hasChangeBrokenMore = !failedWithChange.isSubset(of: failedWithoutChange)
+        if hasChangeBrokenMore { return failure }
+        verdict.warn(
+            "The lab does not survive a boot even without the change, so that was not checked. "
+                + "These fail then: \(failedWithoutChange.sorted().inWords).")
+        return nil
+    }
+
+    /// Returns the quiet run that shows that a reboot fails even without the change; nil if there is none.
+    ///
+    /// A run does not count if some of its services had not started yet, because they may only have been slow.
+    private static func quietRunWithFailedBoot(in record: CaseRecord) -> QuietRun? {
+        let failedRun = record.survey?.plainRuns.first { $0.plan.restarts && $0.doubt != nil }
+        guard let failedRun, failedRun.churn.boot.late.isEmpty else { return nil }
+        return failedRun
+    }
+
+    /// Turns a failed reboot into an unproven result, because the reboot in a quiet run has failed too.
+    private static func unproven(_ failure: Objection, becauseOf quietRun: QuietRun) -> Objection {
+        var doubt = failure
+        doubt.result = .unproven
+        doubt.explanation = "the lab does not survive a boot even without the change: \(quietRun.doubt ?? "")"
+        return doubt
     }
 
     /// Adds a note about the services that do not start after a reboot, even without the change.

@@ -18,27 +18,33 @@ struct ChangeCheck {
         summary = judged.summary
     }
 
-    /// Adds to each failure that a revert will not undo the change, and names the runbook sections that restore the data.
+    /// Adds a warning to each failure: a revert will not undo the change, so a restore is needed.
     ///
     /// This applies only to the variant `taken back`, which applies the change and then reverts it. In any other case,
     /// the objections are returned unchanged.
     func namingWayBack(in all: [Objection], of verdict: Verdict) -> [Objection] {
-        guard verdict.badNight?.variant == Verdict.ChangeVariant.takenBack.rawValue, record.injected != nil
-        else { return all }
-        let drills = summary?.restoringDrills(among: change.drills) ?? [:]
-        let sectionTitles = drills.keys.sorted().compactMap { change.sections?[$0] }
-        let sections = sectionTitles.distinct.map { "\"\($0)\"" }.inWords
-        let next =
-            sectionTitles.isEmpty
-            ? "No drill restores what it has changed. Write down the way back before you deploy it."
-            : "The way back is a restore, by the section \(sections). Take a backup just before you deploy this change."
-        let warning = Explanation(["a revert will not undo this change"], next: next)
+        let isRevertVariant = verdict.badNight?.variant == Verdict.ChangeVariant.takenBack.rawValue
+        let hasBegunToApply = record.injected != nil
+        guard isRevertVariant, hasBegunToApply else { return all }
+        let warning = Explanation(["a revert will not undo this change"], next: adviceOnWayBack)
         return all.map { objection in
             guard objection.result == .failed else { return objection }
             var extended = objection
             extended.explanation = warning + objection.explanation
             return extended
         }
+    }
+
+    /// Advice that names the runbook sections which restore the data that the change has touched.
+    private var adviceOnWayBack: String {
+        let drills = summary?.restoringDrills(among: change.drills) ?? [:]
+        let sectionTitles = drills.keys.sorted().compactMap { change.sections?[$0] }
+        guard !sectionTitles.isEmpty else {
+            return "No drill restores what it has changed. Write down the way back before you deploy it."
+        }
+        let sections = sectionTitles.distinct.map { "\"\($0)\"" }.inWords
+        return
+            "The way back is a restore, by the section \(sections). Take a backup just before you deploy this change."
     }
 
     /// Adds the report on the change to the verdict, with its notes and warnings.
@@ -60,18 +66,24 @@ struct ChangeCheck {
         return report
     }
 
-    /// Names the files that did not take effect.
+    /// Names the changed files that did not take effect: in a warning if production uses them, and otherwise in a note.
     ///
     /// If no file took effect, ``nothingApplied`` names them instead.
     private func mentionUnappliedFiles(in verdict: inout Verdict) {
-        guard change.notApplied.count < change.fileCount else { return }
-        // A file without a reason is one that production does not read. The manifest is such a file, but it is not
-        // named, because it does take effect: the lab uses its probes.
-        let files = change.notApplied.filter { $0.reason != nil || $0.path.fileName != "profile.yml" }
+        let hasAnyFileTakenEffect = change.notApplied.count < change.fileCount
+        guard hasAnyFileTakenEffect else { return }
+        // The manifest is never deployed, but it does take effect, because the lab uses its probes.
+        let files = change.notApplied.filter { !Self.isUndeployedManifest($0) }
         for group in Self.groups(of: files) {
             let sentence = "This did not take effect in the lab: \(group.words)."
             if group.isForProduction { verdict.warn(sentence) } else { verdict.note(sentence) }
         }
+    }
+
+    /// Whether a file is the lab's manifest, and was left out only because production does not read it.
+    private static func isUndeployedManifest(_ file: Verdict.ChangeReport.UnappliedFile) -> Bool {
+        let isReadByProduction = file.reason != nil
+        return !isReadByProduction && file.path.fileName == "profile.yml"
     }
 
     /// Files that did not take effect for the same reason.
@@ -83,6 +95,8 @@ struct ChangeCheck {
     }
 
     /// Groups the files that did not take effect by their reason.
+    ///
+    /// The reason is nil for a file that production does not read, such as a document.
     private static func groups(of files: [Verdict.ChangeReport.UnappliedFile]) -> [FileGroup] {
         let reasons = files.map(\.reason).distinct
         return reasons.map { reason in

@@ -4,14 +4,17 @@ extension ChangeSummary {
     /// Returns the names of the drills that would restore the changed data from a real backup; nil if there are none.
     func realBackupDrills(in record: CaseRecord) -> [String]? {
         guard let drills = record.change?.realBackupDrills, !drills.isEmpty,
-            let parts = record.survey?.harmlessEffects?.kept.data.parts
+            let allData = record.survey?.harmlessEffects?.kept.data.parts
         else { return nil }
-        let touched = drills.filter { name, targets in
-            // A fault such as `dropdb shop` does not say what it destroys, so its drill may restore any data.
-            let restored = parts.contains(where: targets.touches) ? targets : Targets(allOf: parts)
-            return !restoringDrills(among: [name: restored]).isEmpty
+        var names: [String] = []
+        for (name, targets) in drills {
+            // A fault that is a command, such as `dropdb shop`, names no data. Its drill is assumed to restore all data.
+            let namesItsData = allData.contains(where: targets.touches)
+            let restoredData = namesItsData ? targets : Targets(allOf: allData)
+            let restoresChangedData = !restoringDrills(among: [name: restoredData]).isEmpty
+            if restoresChangedData { names.append(name) }
         }
-        return touched.isEmpty ? nil : touched.keys.sorted()
+        return names.isEmpty ? nil : names.sorted()
     }
 }
 
@@ -20,6 +23,7 @@ extension Targets {
     fileprivate init(allOf parts: [LabData.Part]) {
         self.init()
         machines = Set(parts.flatMap(\.files).map(\.machine))
-        databases[""] = Set(parts.compactMap(\.database))
+        let anyMachine = ""
+        databases[anyMachine] = Set(parts.compactMap(\.database))
     }
 }

@@ -18,9 +18,13 @@ struct ChangeSummary {
     /// The comparison of the scheduled jobs; nil unless they have run both before and after the change.
     private(set) var backups: BackupCheck?
 
+    /// Sorts the effects of a change into findings that may fail it, and harmless effects.
+    ///
     /// Returns nil if the lab was not surveyed after the change.
+    ///
+    /// - Parameter comparisons: For each survey after the change, in order, its comparison with the unchanged lab.
     init?(of record: CaseRecord, comparisons: [SurveyComparison]) {
-        guard let survey = record.survey, let harmless = survey.harmlessEffects, let last = comparisons.last
+        guard let survey = record.survey, let harmless = survey.harmlessEffects, !comparisons.isEmpty
         else { return nil }
         self.record = record
         self.comparisons = comparisons
@@ -28,26 +32,39 @@ struct ChangeSummary {
         groups = EffectGroups(of: harmless)
         before = survey.before
         allowed = Declarations(patterns: record.rules?.mayDiffer ?? [])
-        let unseen = Self.merged(\.unseen, of: comparisons)
-        let declared = Self.merged(\.declared, of: comparisons)
-        findings =
-            Effect.all(.lost, of: last.differences) + Effect.all(.notSeen, of: unseen)
-            + Effect.all(.declared, of: declared)
+        findings = Self.findings(in: comparisons)
         others = harmless.each
-        if let savedBefore = record.change?.savedBefore, let savedAfter = record.change?.savedAfter,
-            var origins = survey.origins?.afterTheChange
-        {
-            origins.backups.merge(savedAfter.copies) { old, new in old.union(new) }
-            let data = DataItems(in: survey.readings[0].after, origins: origins)
-            backups = BackupCheck(
-                before: savedBefore, after: savedAfter, kept: harmless.kept, data: data, copies: before.copies
-            )
-        }
+        backups = Self.compareJobs(of: record, survey: survey, kept: harmless.kept)
     }
 
-    /// Joins the same list of findings, such as `unseen`, from all comparisons.
+    /// Returns one effect for each item that is lost, that could not be checked, or that the user has allowed to differ.
+    private static func findings(in comparisons: [SurveyComparison]) -> [Effect] {
+        let lost = Effect.all(.lost, of: comparisons.last?.differences ?? [])
+        let unchecked = Effect.all(.notSeen, of: merged(\.unseen, of: comparisons))
+        let allowedByUser = Effect.all(.declared, of: merged(\.declared, of: comparisons))
+        return lost + unchecked + allowedByUser
+    }
+
+    /// Compares the scheduled jobs before and after the change; nil unless they have run both times.
     ///
-    /// If the last comparison has a finding for an item, the earlier findings for that item are left out.
+    /// - Parameter kept: The data that the lab had before the change.
+    private static func compareJobs(of record: CaseRecord, survey: SurveyRecord, kept: KeptData)
+        -> BackupCheck?
+    {
+        guard let savedBefore = record.change?.savedBefore, let savedAfter = record.change?.savedAfter,
+            var origins = survey.origins?.afterTheChange
+        else { return nil }
+        // The files that the jobs write after the change are backups, and must not be taken for data.
+        origins.backups.merge(savedAfter.copies) { old, new in old.union(new) }
+        let dataAfterChange = DataItems(in: survey.readings[0].after, origins: origins)
+        return BackupCheck(
+            before: savedBefore, after: savedAfter, kept: kept, data: dataAfterChange,
+            copies: survey.before.copies)
+    }
+
+    /// Collects one kind of findings from all comparisons, and prefers the last comparison's findings for each item.
+    ///
+    /// - Parameter list: Picks that kind of findings from a comparison, such as `\.unseen`.
     private static func merged(
         _ list: (SurveyComparison) -> [SurveyComparison.ItemFinding], of comparisons: [SurveyComparison]
     ) -> [SurveyComparison.ItemFinding] {
@@ -151,32 +168,45 @@ struct ChangeSummary {
         return notes + ["No job was seen to save these, with or without the change: \(unsaved.inWords)."]
     }
 
-    /// Returns advice for the objection that decides the result; nil if the objection's reason says enough.
+    /// Returns advice that lists the `--may-differ` options which would allow the lost data and the broken backups.
+    ///
+    /// Returns nil if there is nothing to allow, or if the change does not pass for another reason.
+    ///
+    /// - Parameter cause: The cause of the objection that decides the result; nil if there is no objection.
     func advice(on cause: Verdict.Cause?) -> String? {
-        let undeclared = findings.filter { $0.kind != .declared }
-        let entries = (undeclared.entries + gaps.map(\.entry)).distinct
-        guard !entries.isEmpty, [.survey, .notSeen, .backup].contains(cause) else { return nil }
+        let notYetAllowed = findings.filter { $0.kind != .declared }
+        let entries = (notYetAllowed.entries + gaps.map(\.entry)).distinct
+        guard !entries.isEmpty else { return nil }
         let options = entries.asMayDifferOptions
-        return cause == .notSeen
-            ? "Check this data yourself, and then add \(options)"
-            : "Correct the change. Only if production can do without all of this, add \(options)"
+        switch cause {
+        case .notSeen: return "Check this data yourself, and then add \(options)"
+        case .survey, .backup:
+            return "Correct the change. Only if production can do without all of this, add \(options)"
+        default: return nil
+        }
     }
 
     /// Finds the drills that restore data which the change has touched.
     ///
-    /// - Returns: For the name of each such drill, the labels of the touched data that the drill restores.
+    /// - Parameter drills: For the name of each drill, the things that its faults damage.
+    /// - Returns: For the name of each drill that was found, the labels of the touched data that the drill restores.
     func restoringDrills(among drills: [String: Targets]) -> [String: [String]] {
-        let data = harmless.kept.data
-        let labels = Set(data.parts(touchedBy: findings + others, in: before).map(\.label))
-            .union(backups?.labelsOfDataWithChangedBackup(given: others) ?? [])
-            .union(emptyTables.filter(\.isMigrated).map(\.database))
+        let touchedLabels = labelsOfTouchedData
         var labelsByDrill: [String: [String]] = [:]
-        for part in data.parts where labels.contains(part.label) {
+        for part in harmless.kept.data.parts where touchedLabels.contains(part.label) {
             for drill in Self.bestDrills(restoring: part, among: drills) {
                 labelsByDrill[drill, default: []].append(part.label)
             }
         }
         return labelsByDrill
+    }
+
+    /// The labels of the data that the change has altered, whose backup it has altered, or whose empty tables it migrated.
+    private var labelsOfTouchedData: Set<String> {
+        let altered = harmless.kept.data.parts(touchedBy: findings + others, in: before).map(\.label)
+        let withAlteredBackup = backups?.labelsOfDataWithChangedBackup(given: others) ?? []
+        let migratedWhileEmpty = emptyTables.filter(\.isMigrated).map(\.database)
+        return Set(altered).union(withAlteredBackup).union(migratedWhileEmpty)
     }
 }
 

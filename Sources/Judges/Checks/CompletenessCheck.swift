@@ -2,14 +2,26 @@ import Evidence
 
 /// Objects if a phase could not complete its checks, or if a change had nothing to apply.
 enum CompletenessCheck: Check {
+    /// Objects to everything that has left the case incomplete, unless another check reports it.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let record = judged.record
-        // If the case stopped in an early phase, HealthCheck reports that. If it stopped in the reboot, BootCheck does.
-        var ending: [Objection] = []
-        if let reason = record.ending, reason.isOfLaterPhase, reason.cause != .restart { ending = [reason] }
-        // For a case that is not a drill, ListCheck reports the doubts of the early phases.
-        let doubts = record.doubts.filter { record.isDrill || $0.isOfLaterPhase }
         let nothingApplied = ChangeCheck(judged)?.nothingApplied ?? []
-        return CheckResult(objections: ending + doubts + nothingApplied, isEnforced: judged.isEnforced)
+        let objections = unreportedEnding(of: record) + unreportedDoubts(of: record) + nothingApplied
+        return CheckResult(objections: objections, isEnforced: judged.isEnforced)
+    }
+
+    /// Returns the reason why the case stopped early; empty if it did not stop, or if another check reports the reason.
+    private static func unreportedEnding(of record: CaseRecord) -> [Objection] {
+        guard let ending = record.ending else { return [] }
+        let isReportedByHealthCheck = !ending.isOfLaterPhase
+        let isReportedByBootCheck = ending.cause == .restart
+        return isReportedByHealthCheck || isReportedByBootCheck ? [] : [ending]
+    }
+
+    /// Returns the objections of the phases that could not check something, except those that ListCheck reports.
+    ///
+    /// ListCheck judges only cases that are not drills, and covers their phases up to the ledger check.
+    private static func unreportedDoubts(of record: CaseRecord) -> [Objection] {
+        record.isDrill ? record.doubts : record.doubts.filter(\.isOfLaterPhase)
     }
 }

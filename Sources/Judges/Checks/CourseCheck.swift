@@ -23,23 +23,27 @@ enum CourseCheck {
                 "the section brought the lab back"
             }
         guard verdict.hasNoStore != true else { return who }
-        guard verdict.ledger.conceded == 0 else { return "\(who); \(allowedLoss(in: verdict.ledger))" }
+        let hasAllowedLoss = verdict.ledger.conceded != 0
+        if hasAllowedLoss { return "\(who); \(allowedLoss(in: verdict.ledger))" }
         let stores = verdict.outageSeconds.keys.sorted().joined(separator: ", ")
         return "\(who), and nothing was lost" + (stores.isEmpty ? "" : " from \(stores)")
     }
 
     /// Describes the lost writes that the case was allowed to lose.
+    ///
+    /// An example is `18 writes are lost, no more than the backups allow: rows the last 4.0 s of 45.0 s`.
     private static func allowedLoss(in ledger: Verdict.Ledger) -> String {
-        let losses = ledger.recoveryPointSeconds.sorted { $0.key < $1.key }
-        let stores = losses.map { store, seconds in
-            let loss = "\(store) the last \(seconds.asTime)"
-            guard let allowed = ledger.concededSeconds[store] else { return loss }
-            return "\(loss) of \(allowed.asTime)"
+        let lostSecondsByStore = ledger.recoveryPointSeconds.sorted { $0.key < $1.key }
+        let losses = lostSecondsByStore.map { store, lostSeconds in
+            let loss = "\(store) the last \(lostSeconds.asTime)"
+            guard let allowedSeconds = ledger.concededSeconds[store] else { return loss }
+            return "\(loss) of \(allowedSeconds.asTime)"
         }
-        let limit = ledger.concededUntil == nil ? "the backups allow" : "the case allows"
-        let writesAre = ledger.conceded == 1 ? "write is" : "writes are"
-        return "\(ledger.conceded) \(writesAre) lost, no more than \(limit): "
-            + stores.joined(separator: ", ")
+        let isLimitSetByCase = ledger.concededUntil != nil
+        let limit = isLimitSetByCase ? "the case allows" : "the backups allow"
+        let lostCount = ledger.conceded
+        let writesAre = lostCount == 1 ? "write is" : "writes are"
+        return "\(lostCount) \(writesAre) lost, no more than \(limit): " + losses.joined(separator: ", ")
     }
 
     /// Returns an objection if the recovery took longer than the allowed recovery time (RTO).
@@ -78,10 +82,9 @@ enum CourseCheck {
     /// was altered on purpose, for example emptied, to test the drill.
     private static func objectionToIdleSection(in record: CaseRecord) -> Objection? {
         let section = record.section
-        guard !section.hasSucceededStep, !section.isByHand, !section.healsItself, record.draft.mutation == nil
-        else {
-            return nil
-        }
+        let isAlteredOnPurpose = record.draft.mutation != nil
+        let needsNoStep = section.isByHand || section.healsItself || isAlteredOnPurpose
+        if section.hasSucceededStep || needsNoStep { return nil }
         return .unproven(
             .section,
             "no step of the section \(record.draft.steps.isEmpty ? "ran" : "succeeded"), so the lab came back by itself",

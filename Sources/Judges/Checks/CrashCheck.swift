@@ -4,27 +4,31 @@ import Evidence
 ///
 /// The section is not blamed for crashes that began earlier.
 enum CrashCheck {
+    /// Returns an objection if services keep crashing.
+    ///
+    /// Crashes that began after the fault fail the case. Older crashes make it unproven, or only cause a note.
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let crashes = record.crashes
-        let complaint = "the lab did not stay healthy"
-        guard crashes.dying.isEmpty else {
-            let names = crashes.dying.joined(separator: ", ")
-            return [
-                .failed(
-                    .health, "\(complaint): these keep crashing: \(names)",
-                    withoutOutput: Explanation([complaint]))
-            ]
-        }
-        let earlierCrashes = crashes.stillDying.map { "\($0) was already crashing before the fault" }
-        if crashes.mustBeginCalm, let words = earlierCrashes.first {
+        if !crashes.dying.isEmpty { return [objection(toNewCrashes: crashes.dying)] }
+        let olderCrashes = crashes.stillDying.map { "\($0) was already crashing before the fault" }
+        if crashes.mustBeginCalm, let words = olderCrashes.first {
             return [.unproven(.health, "the lab was not healthy at the start: \(words)")]
         }
-        // The notes below describe crashes in the lab's own words, which could quote a real backup.
-        guard !record.withholdsOutput else { return [] }
-        for words in earlierCrashes {
-            verdict.note("The \(words). With `schema: 2` this case would be unproven.")
+        // These notes describe crashes in the lab's own words, which could quote a real backup.
+        if !record.withholdsOutput {
+            for words in olderCrashes {
+                verdict.note("The \(words). With `schema: 2` this case would be unproven.")
+            }
+            for service in crashes.down { verdict.note("The \(service) has not been started again yet.") }
         }
-        for service in crashes.down { verdict.note("The \(service) has not been started again yet.") }
         return []
+    }
+
+    /// Returns the failure for services that keep crashing now, but did not crash before the fault.
+    private static func objection(toNewCrashes services: [String]) -> Objection {
+        let complaint = "the lab did not stay healthy"
+        let names = services.joined(separator: ", ")
+        return .failed(
+            .health, "\(complaint): these keep crashing: \(names)", withoutOutput: Explanation([complaint]))
     }
 }

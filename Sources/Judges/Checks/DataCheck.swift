@@ -6,21 +6,32 @@ import Surveys
 ///
 /// After a recovery, the lab must also have its old settings.
 enum DataCheck: Check {
+    /// Adds the surveys to the verdict, and returns the objections to their differences.
+    ///
+    /// There are no objections if the manifest's `schema` is so old that a difference does not fail a case.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let firstSurvey = judged.surveys.first else { return CheckResult() }
-        if judged.isChange {
-            verdict.survey = judged.surveys.last?.summary
-        } else {
-            for (index, survey) in judged.surveys.enumerated() {
-                survey.fill(&verdict, isFirstReading: index == 0)
-            }
-        }
+        addSurveys(of: judged, to: &verdict)
         guard judged.record.rules?.areEnforced == true else { return CheckResult() }
+        // Only the verdict on a change shows this check in its list of checks.
+        let listedName = judged.isChange ? "data" : nil
         return CheckResult(
-            name: judged.isChange ? "data" : nil,
+            name: listedName,
             objections: firstSurvey.objections + objectionsAfterJobs(in: judged),
             success: judged.summary?.success,
             usedDeclarations: judged.surveys.flatMap(\.all.usedDeclarations), isEnforced: judged.isEnforced)
+    }
+
+    /// Adds the report on the last survey to the verdict, and for a recovery also the notes and warnings of the surveys.
+    private static func addSurveys(of judged: JudgedCase, to verdict: inout Verdict) {
+        if judged.isChange {
+            // ChangeCheck adds the notes and warnings of a change.
+            verdict.survey = judged.surveys.last?.summary
+            return
+        }
+        for (index, survey) in judged.surveys.enumerated() {
+            survey.fill(&verdict, isFirstReading: index == 0)
+        }
     }
 
     /// Returns the objections from the survey after the scheduled jobs, except those for which the reboot is blamed.

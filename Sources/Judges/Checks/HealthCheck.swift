@@ -6,6 +6,9 @@ enum HealthCheck: Check {
         CheckResult(objections: objections(to: judged.record, filling: &verdict))
     }
 
+    /// Returns a drill's objections to an early stop, to lost writes, and to crashing services.
+    ///
+    /// ListCheck judges any case that is not a drill.
     private static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         guard record.isDrill else { return ListCheck.objections(to: record, filling: &verdict) }
         var objections: [Objection] = []

@@ -4,25 +4,36 @@ import Surveys
 
 /// Decides whether the scheduled jobs still work, still save the same data, and still run often enough.
 enum JobsCheck: Check {
+    /// Compares the scheduled jobs before and after the case, and objects to lost data and to jobs that work worse.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         guard let backups = judged.summary?.backups ?? backups(afterRecovery: judged) else {
             return CheckResult()
         }
         let allowed = declarationsForJobs(in: judged)
-        let gaps = backups.gaps.filter { allowed.matching($0.entry).isEmpty }
-        let unreadSchedules = backups.unreadSchedules.filter { allowed.matching($0.entry).isEmpty }
         var objections = losses(in: judged, by: backups, filling: &verdict)
-        if let failure = objection(toGaps: gaps, isChange: judged.isChange) { objections.append(failure) }
-        objections += unreadSchedules.map(objection(toUnreadSchedule:))
+        objections += objectionsToProblems(in: backups, except: allowed, isChange: judged.isChange)
         // For a change, ChangeSummary reports these warnings.
         if !judged.isChange {
             for warning in backups.warningsOnTimes + backups.warningsOnCleanUpJobs { verdict.warn(warning) }
         }
-        let allGaps = backups.gaps + backups.unreadSchedules
+        let problems = backups.gaps + backups.unreadSchedules
         return CheckResult(
             name: judged.isChange ? "backups" : "scheduled jobs after the recovery",
             objections: objections, success: backups.success,
-            usedDeclarations: allGaps.flatMap { allowed.matching($0.entry) }, isEnforced: judged.isEnforced)
+            usedDeclarations: problems.flatMap { allowed.matching($0.entry) }, isEnforced: judged.isEnforced)
+    }
+
+    /// Objects to jobs that work worse than before, and to changed schedules that could not be read.
+    ///
+    /// - Parameter allowed: The entries of `mayDiffer`. A problem that matches one of them gets no objection.
+    private static func objectionsToProblems(
+        in backups: BackupCheck, except allowed: Declarations, isChange: Bool
+    ) -> [Objection] {
+        let gaps = backups.gaps.filter { allowed.matching($0.entry).isEmpty }
+        let unreadSchedules = backups.unreadSchedules.filter { allowed.matching($0.entry).isEmpty }
+        let doubts = unreadSchedules.map(objection(toUnreadSchedule:))
+        guard let failure = objection(toGaps: gaps, isChange: isChange) else { return doubts }
+        return [failure] + doubts
     }
 
     /// Returns the entries of `mayDiffer` that can allow a problem with a job.
@@ -31,7 +42,9 @@ enum JobsCheck: Check {
     private static func declarationsForJobs(in judged: JudgedCase) -> Declarations {
         let entries = judged.record.rules?.mayDiffer ?? []
         if judged.isChange { return Declarations(patterns: entries) }
-        return Declarations(patterns: entries.filter { $0.contains(/^backup of |: (schedule of )?job\b/) })
+        // This matches `backup of shop`, `office: job remind` and `office: schedule of job remind`.
+        let jobOrBackup = /^backup of |: (schedule of )?job\b/
+        return Declarations(patterns: entries.filter { $0.contains(jobOrBackup) })
     }
 
     /// Returns one failure that lists all backups and jobs that work worse than before; nil if there are none.
@@ -48,24 +61,20 @@ enum JobsCheck: Check {
             next: "If you have checked its times yourself, declare `\(gap.entry)`.")
     }
 
-    /// Reports the data that the scheduled jobs have destroyed, unless a survey after the jobs reports it.
+    /// Returns a failure for each new or edited job that has destroyed data.
     ///
-    /// There is no such survey in a drill, or if the reboot after a change has failed. Without it, no quiet run shows
-    /// what a job normally deletes every night. So only a new or edited job fails the case, and an unchanged job causes
-    /// a warning.
+    /// An unchanged job only causes a warning, because it may delete such data every night on purpose.
     private static func losses(in judged: JudgedCase, by backups: BackupCheck, filling verdict: inout Verdict)
         -> [Objection]
     {
-        guard let survey = judged.record.survey else { return [] }
-        let hasSurveyAfterJobs = judged.isChange && survey.readings.count >= 2
-        guard !hasSurveyAfterJobs else { return [] }
-        let losses = (survey.jobDamage ?? []).filter { $0.isLoss && backups.kept.data.ids.contains($0.item) }
+        let losses = unreportedLosses(in: judged, ofItems: backups.kept.data.ids)
         var objections: [Objection] = []
         for job in backups.after.jobs {
             let facts = losses.filter { $0.job == job.id }.prefix(3).map(\.words)
             guard !facts.isEmpty else { continue }
             let name = job.title ?? job.name
-            if backups.isNew(job) || job.readsChangedFile {
+            let isNewOrEdited = backups.isNew(job) || job.readsChangedFile
+            if isNewOrEdited {
                 let explanation = Explanation(
                     ["after the job \(name), data is lost"] + facts, next: "Correct this job.")
                 objections.append(.failed(.backup, explanation, withoutOutput: "a job destroys data"))
@@ -77,19 +86,38 @@ enum JobsCheck: Check {
         return objections
     }
 
+    /// Returns the losses that the scheduled jobs have caused in these items; empty if a survey reports them already.
+    ///
+    /// A change normally gets a second survey after its jobs and its reboot, and that survey reports the losses. It is
+    /// missing if the reboot has failed.
+    private static func unreportedLosses(in judged: JudgedCase, ofItems ids: Set<String>) -> [JobDamage] {
+        guard let survey = judged.record.survey else { return [] }
+        let hasSurveyAfterJobs = judged.isChange && survey.readings.count >= 2
+        guard !hasSurveyAfterJobs else { return [] }
+        return (survey.jobDamage ?? []).filter { $0.isLoss && ids.contains($0.item) }
+    }
+
     /// Compares the jobs before the fault with the jobs after the recovery.
     ///
     /// Returns nil if the jobs have not run, or if the recovery did not bring back the data that they should save.
     private static func backups(afterRecovery judged: JudgedCase) -> BackupCheck? {
         guard !judged.hasDifferences, let survey = judged.record.survey else { return nil }
-        guard let before = survey.savedBefore, let after = survey.savedAfter else { return nil }
+        guard let savedBefore = survey.savedBefore, let savedAfter = survey.savedAfter else { return nil }
         guard let lastSurvey = survey.readings.last?.after else { return nil }
+        let origins = originsOfBackupFiles(writtenIn: savedBefore, and: savedAfter)
+        let changesByItself = survey.churn(for: lastSurvey, at: 0)
+        let oldData = KeptData(from: survey.before, to: lastSurvey, origins: origins, churn: changesByItself)
+        let currentData = DataItems(in: lastSurvey, origins: origins)
+        return BackupCheck(
+            before: savedBefore, after: savedAfter, kept: oldData, data: currentData,
+            copies: survey.before.copies)
+    }
+
+    /// Marks the files that the jobs wrote in either of their two runs as backups, so that they are not taken for data.
+    private static func originsOfBackupFiles(writtenIn first: SavedData, and second: SavedData) -> Origins {
         var origins = Origins()
-        origins.backups = before.copies.merging(after.copies) { old, new in old.union(new) }
-        let churn = survey.churn(for: lastSurvey, at: 0)
-        let kept = KeptData(from: survey.before, to: lastSurvey, origins: origins, churn: churn)
-        let data = DataItems(in: lastSurvey, origins: origins)
-        return BackupCheck(before: before, after: after, kept: kept, data: data, copies: survey.before.copies)
+        origins.backups = first.copies.merging(second.copies) { old, new in old.union(new) }
+        return origins
     }
 }
 
@@ -101,9 +129,8 @@ extension JudgedCase {
         let differences = surveys.dropFirst().flatMap(\.counted.differences)
         let itemIDs = Set(differences.map(\.item.id))
         let descriptions = Set(differences.map(\.words))
-        // It is not enough that the same item differed after a job. A row may have changed by itself while the job ran,
-        // and the reboot may then have lost other rows of that table. So the item must have differed in the same way as it
-        // does now, or must have lost data during the job.
+        // A job is blamed only if the item differed in the same way right after the job, or lost data during the job.
+        // Otherwise a row that changed by itself during the job would put the blame for the reboot's losses on the job.
         let lastingDamage = (record.survey?.jobDamage ?? []).filter { damage in
             descriptions.contains(damage.words) || (damage.isLoss && itemIDs.contains(damage.item))
         }

@@ -23,6 +23,9 @@ package struct LedgerCheck {
         return checks
     }
 
+    /// Returns the objections from all readings of the stores.
+    ///
+    /// The verdict gets the counts of the last reading, and the note on the first reading.
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let checks = all(in: record)
         checks.last?.fill(&verdict)
@@ -30,18 +33,27 @@ package struct LedgerCheck {
         return checks.compactMap(\.objection)
     }
 
+    /// Judges the writes that one reading of the stores has found.
+    ///
+    /// - Parameter earlier: The check of the previous reading; nil if this reading is the first.
     private init(_ reading: LedgerRecord.Reading, of record: CaseRecord, after earlier: LedgerCheck?) {
         self.reading = reading
         self.record = record
-        ledger = earlier?.ledger ?? record.draft.ledger
-        // Only the first reading sets the allowed loss. Writes that a later restart loses are never allowed.
-        if earlier == nil { ledger.concededUntil = endsOfAllowedLoss }
-        let allowedPeriods = ledger.concessions(from: record.injected, until: record.confirmed)
-        accounts = reading.journal.accounts(since: record.injected ?? 0, conceding: allowedPeriods)
+        if let earlier {
+            // The allowed loss stays as the first reading has set it, because a later restart may lose nothing.
+            ledger = earlier.ledger
+        } else {
+            ledger = record.draft.ledger
+            ledger.concededUntil = endsOfAllowedLoss
+        }
+        let periodsOfAllowedLoss = ledger.concessions(from: record.injected, until: record.confirmed)
+        accounts = reading.journal.accounts(since: record.injected ?? 0, conceding: periodsOfAllowedLoss)
         ledger = ledger.counting(accounts)
     }
 
-    /// For each store, the end of the period whose writes may be lost; nil if no store has lost writes in such a period.
+    /// For each store that has lost writes which it was allowed to lose, the time at which that allowed loss ends.
+    ///
+    /// It is nil if there is no such store.
     private var endsOfAllowedLoss: [String: Double]? {
         var ends: [String: Double] = [:]
         for account in reading.journal.accounts() {
@@ -51,27 +63,39 @@ package struct LedgerCheck {
         return ends.isEmpty ? nil : ends
     }
 
-    /// Adds the counts of writes and the outage of each store to the verdict.
+    /// Adds the counts of writes, the outages, and the names of the stores that could not be read to the verdict.
     func fill(_ verdict: inout Verdict) {
         verdict.ledger = ledger
-        let confirmationDelay = record.confirmed.map { $0 - (record.injected ?? 0) } ?? 0
-        var longestGaps: [String: Double] = [:]
-        for account in accounts {
-            let outage = verdict.withoutWait(account.outage, confirmedAfter: confirmationDelay)
-            // The outage is nil if the store never accepted writes again. The verdict must list such a store too.
-            verdict.outageSeconds.updateValue(outage, forKey: account.store)
-            if let gap = account.longestGap { longestGaps[account.store] = (gap * 1000).rounded() / 1000 }
-        }
-        verdict.longestGapSeconds = longestGaps.isEmpty ? nil : longestGaps
+        addOutages(to: &verdict)
+        verdict.longestGapSeconds = longestGaps
         let unreadStores = accounts.filter { $0.judgement.unread != nil }.map(\.store)
         verdict.unreadStores = unreadStores.isEmpty ? nil : unreadStores
+    }
+
+    /// Adds the outage of each store to the verdict, without the time for which the drill itself delayed the recovery.
+    private func addOutages(to verdict: inout Verdict) {
+        let secondsUntilConfirmed = record.confirmed.map { $0 - (record.injected ?? 0) } ?? 0
+        for account in accounts {
+            let outage = verdict.withoutWait(account.outage, confirmedAfter: secondsUntilConfirmed)
+            // The outage is nil if the store never accepted writes again. `updateValue` stores that nil under the key.
+            verdict.outageSeconds.updateValue(outage, forKey: account.store)
+        }
+    }
+
+    /// For each store, the longest wait for an acknowledged write, in seconds with three decimals; nil if none is known.
+    private var longestGaps: [String: Double]? {
+        var gaps: [String: Double] = [:]
+        for account in accounts {
+            if let gap = account.longestGap { gaps[account.store] = (gap * 1000).rounded() / 1000 }
+        }
+        return gaps.isEmpty ? nil : gaps
     }
 
     /// Whether writes are lost or damaged, and no remaining step of the section could have restored them.
     package var showsLoss: Bool {
         if record.section.isFollowed { return accounts.hasDamagedWrites }
         guard record.ending?.result == .failed else { return false }
-        // The section stopped early, so a store that needs a restore may not have got it yet. Only the other stores count.
+        // The section stopped early, perhaps before its restore. So only the stores that need no restore are judged.
         let storesWithoutRestore = accounts.filter { ledger.concededSeconds[$0.store] == nil }
         return storesWithoutRestore.hasDamagedWrites
     }
@@ -154,7 +178,9 @@ package struct LedgerCheck {
         return .failed(.ledger, Explanation([excess]), withoutOutput: Explanation([excess]))
     }
 
-    /// For each store that the case lists under `discards`, how many seconds of writes after the fault the restore undid.
+    /// For each store, how many seconds of writes from after the fault the restore has undone.
+    ///
+    /// Only the stores that the case allows to lose such writes, with its setting `discards`, are listed.
     private var discardedSeconds: [String: Double] {
         var seconds: [String: Double] = [:]
         for (store, end) in ledger.concededUntil ?? [:] where record.rules?.discards.contains(store) == true {
@@ -187,7 +213,9 @@ package struct LedgerCheck {
         return allWrites(to: store).filter { numbers.contains($0.number) }
     }
 
-    /// The note that helps a reader to interpret the reading after the recovery; nil for any other reading.
+    /// A note that explains the lost writes, or says that no store noticed the fault.
+    ///
+    /// It is nil if neither applies, if this is not the reading right after the recovery, or if output is withheld.
     private var note: String? {
         guard reading.occasion == .recovered, !record.withholdsOutput else { return nil }
         return noteOnLoss ?? noteOnUnnoticedFault
@@ -205,7 +233,9 @@ package struct LedgerCheck {
             + (probes.isEmpty ? "" : " These probes failed: \(probes.joined(separator: ", ")).")
     }
 
-    /// A note on how much would be lost with production's backup schedule; nil if it does not apply.
+    /// A note on how much would be lost with production's backup schedule.
+    ///
+    /// It is nil unless that schedule is known, and the case has lost writes that it was allowed to lose.
     private var noteOnLoss: String? {
         guard let interval = record.ledger.backupInterval?.asTime, ledger.conceded > 0,
             let age = ledger.concededSeconds.values.max()

@@ -8,23 +8,21 @@ enum ListCheck {
     static let emulatedOutage =
         "on emulated machines, which are slower than prod's, a long outage proves nothing"
 
+    /// Adds the checks of the stores to the verdict, and returns the objections to all checks that the verdict lists.
     static func objections(to record: CaseRecord, filling verdict: inout Verdict) -> [Objection] {
         let readings = LedgerCheck.all(in: record)
         readings.last?.fill(&verdict)
         let accounts = readings.first?.accounts ?? []
-        if readings.first?.reading.occasion == .recovered {
-            // A lab without stores has no writes to check, and no store can have had an outage.
-            if verdict.hasNoStore == true {
-                verdict.change?.judgedOutageSeconds = [:]
-            } else if let doubt = addStoreChecks(for: accounts, of: record, to: &verdict) {
-                return [doubt]
-            }
+        let hasReadStoresNormally = readings.first?.reading.occasion == .recovered
+        if hasReadStoresNormally, let doubt = addStoreChecks(for: accounts, of: record, to: &verdict) {
+            return [doubt]
         }
-        let doubts = record.doubts.filter { !$0.isOfLaterPhase }
+        let earlyDoubts = record.doubts.filter { !$0.isOfLaterPhase }
         // A change that could not be applied, or left the lab unhealthy, is reported in place of the failed checks.
-        if let failure = record.change?.failure, record.earlyEnding == nil { return [failure] + doubts }
+        if let failure = record.change?.failure, record.earlyEnding == nil { return [failure] + earlyDoubts }
         let checks = verdict.checks ?? []
-        return objections(toChecks: checks, of: record, hasDamagedWrites: accounts.hasDamagedWrites) + doubts
+        return objections(toChecks: checks, of: record, hasDamagedWrites: accounts.hasDamagedWrites)
+            + earlyDoubts
     }
 
     static func success(of verdict: Verdict) -> String {
@@ -37,11 +35,10 @@ enum ListCheck {
     )
         -> [Objection]
     {
-        let problems = checks.filter { !$0.holds }.map { check in
-            let firstLine = check.seen.prefix { !$0.isNewline }
-            return "\(check.name): \(firstLine)"
-        }
-        let reason = (record.earlyEnding?.explanation ?? Explanation([])) + Explanation(problems)
+        let problems = checks.filter { !$0.holds }.map(describeInOneLine)
+        // The verdict shows only one objection. So the first two share a reason, which names the stop and the checks.
+        let reasonForStop = record.earlyEnding?.explanation ?? Explanation([])
+        let reason = reasonForStop + Explanation(problems)
         var objections: [Objection] = []
         if var ending = record.earlyEnding {
             ending.explanation = reason
@@ -57,30 +54,62 @@ enum ListCheck {
         return objections
     }
 
-    /// Adds the checks `outage` and `ledger` to the verdict.
+    /// Returns the name of a check, and the first line of what it has seen.
+    private static func describeInOneLine(_ check: Verdict.Check) -> String {
+        let firstLine = check.seen.prefix { !$0.isNewline }
+        return "\(check.name): \(firstLine)"
+    }
+
+    /// Adds the checks `outage` and `ledger` to the verdict, if the lab has stores.
     ///
-    /// - Returns: An objection that makes the case unproven, if the writes or the outage cannot be judged.
+    /// - Returns: An objection that makes the case unproven, if the writes or the outage cannot be judged; otherwise nil.
     private static func addStoreChecks(
         for accounts: [LedgerAccount], of record: CaseRecord, to verdict: inout Verdict
     ) -> Objection? {
-        let isDamaged = accounts.hasDamagedWrites
-        let complaints = accounts.compactMap(\.complaint).joined(separator: "; ")
-        let areAllWritesFound = accounts.count == record.ledger.stores.count && complaints.isEmpty
-        guard isDamaged || areAllWritesFound else {
-            return .unproven(.check, "it is not known whether writes were lost: \(complaints)")
+        if verdict.hasNoStore == true {
+            verdict.change?.judgedOutageSeconds = [:]
+            return nil
         }
+        if let doubt = doubtAboutWrites(in: accounts, of: record) { return doubt }
         let gaps = accounts.map { Gap(of: $0, in: record) }
         recordOutages(gaps, allowed: record.allowedOutage, in: &verdict)
         let outage = outageCheck(for: gaps, allowed: record.allowedOutage)
         verdict.add(outage)
-        let success = "all \(verdict.ledger.acknowledged) acknowledged writes are there"
-        verdict.add(Verdict.Check(name: "ledger", holds: !isDamaged, seen: isDamaged ? complaints : success))
+        verdict.add(ledgerCheck(for: accounts, acknowledged: verdict.ledger.acknowledged))
+        return record.host.isEmulating ? doubtAboutEmulatedOutage(outage, accounts: accounts) : nil
+    }
 
-        let areAllStoresBack = accounts.allSatisfy { $0.outage != nil }
-        let isOnlyTooSlow = !outage.holds && !isDamaged && areAllStoresBack
-        // Emulated machines are slower than production, so on them a long outage alone does not fail the case.
-        guard record.host.isEmulating, isOnlyTooSlow else { return nil }
+    /// Returns an objection if it is unknown whether writes were lost; nil if all are there, or if some are surely damaged.
+    private static func doubtAboutWrites(in accounts: [LedgerAccount], of record: CaseRecord) -> Objection? {
+        let complaints = complaints(about: accounts)
+        let areAllWritesFound = accounts.count == record.ledger.stores.count && complaints.isEmpty
+        if areAllWritesFound || accounts.hasDamagedWrites { return nil }
+        return .unproven(.check, "it is not known whether writes were lost: \(complaints)")
+    }
+
+    /// Returns an objection that makes the case unproven if a long outage is the only problem of the stores.
+    ///
+    /// This is meant for emulated machines. They are slower than production, so a long outage proves nothing there.
+    private static func doubtAboutEmulatedOutage(_ outage: Verdict.Check, accounts: [LedgerAccount])
+        -> Objection?
+    {
+        let doAllStoresWorkAgain = accounts.allSatisfy { $0.outage != nil }
+        let isOnlyTooSlow = !outage.holds && !accounts.hasDamagedWrites && doAllStoresWorkAgain
+        guard isOnlyTooSlow else { return nil }
         return .unproven(.check, Explanation([emulatedOutage, "outage: \(outage.seen)"]))
+    }
+
+    /// Returns the check `ledger`, which fails if a write is lost or damaged.
+    private static func ledgerCheck(for accounts: [LedgerAccount], acknowledged: Int) -> Verdict.Check {
+        let isDamaged = accounts.hasDamagedWrites
+        let seen =
+            isDamaged ? complaints(about: accounts) : "all \(acknowledged) acknowledged writes are there"
+        return Verdict.Check(name: "ledger", holds: !isDamaged, seen: seen)
+    }
+
+    /// Returns the problems of all stores as one line; empty if there are none.
+    private static func complaints(about accounts: [LedgerAccount]) -> String {
+        accounts.compactMap(\.complaint).joined(separator: "; ")
     }
 
     /// Records the outage of each store that was interrupted, or that acknowledged no write for longer than allowed.
@@ -95,6 +124,9 @@ enum ListCheck {
         verdict.change?.judgedOutageSeconds = secondsByStore
     }
 
+    /// Returns the check `outage`, which fails if a store acknowledged no write for more than `allowed` seconds.
+    ///
+    /// An infinite gap means that the store never accepted writes again. An empty list of gaps fails the check too.
     private static func outageCheck(for gaps: [Gap], allowed: Double) -> Verdict.Check {
         let longest = gaps.max { $0.seconds < $1.seconds }
         let store = longest?.store ?? "no store"
@@ -119,11 +151,14 @@ private struct Gap {
     /// Whether the store's client has noticed an outage.
     let wasInterrupted: Bool
 
+    /// Measures the longest gap between the acknowledged writes of one store.
     init(of account: LedgerAccount, in record: CaseRecord) {
         store = account.store
+        // The outage is 0 if the store never refused a write, and nil if it never accepted writes again.
         wasInterrupted = account.outage != 0
         let acceptsWritesAgain = account.outage != nil
-        let gap = acceptsWritesAgain ? (account.longestGap ?? .infinity) : .infinity
-        seconds = max(0, gap - record.ledger.pauses[account.store, default: 0])
+        let measuredSeconds = acceptsWritesAgain ? (account.longestGap ?? .infinity) : .infinity
+        let extraPauseOfClient = record.ledger.pauses[account.store, default: 0]
+        seconds = max(0, measuredSeconds - extraPauseOfClient)
     }
 }

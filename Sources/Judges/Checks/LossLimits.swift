@@ -5,10 +5,11 @@ import Runbooks
 extension LossBudget {
     /// Describes the lost writes that exceed this budget; nil if the loss is within the budget.
     ///
-    /// The budget in RECOVERY_MAP.md is the loss that the company can accept. A second limit is checked elsewhere: how old
-    /// the backups of a destroyed machine may be (``Lab/concessions(losing:)``). Either limit may be the stricter one.
+    /// The budget comes from RECOVERY_MAP.md, and is either a number of writes or a number of seconds. The age of the
+    /// backups is a separate limit, which is not checked here (see ``Lab/concessions(losing:)``).
     ///
-    /// - Parameter discarded: For each store, how many seconds of writes after the fault a restore has undone.
+    /// - Parameter discarded: For each store, how many seconds of writes after the fault a restore has undone. They are
+    ///   added to the seconds of writes that the store has lost from before the fault.
     func excess(of ledger: Verdict.Ledger, discarded: [String: Double] = [:]) -> String? {
         switch measure {
         case .writes(let most):
@@ -25,15 +26,19 @@ extension LossBudget {
 }
 
 extension [LedgerAccount] {
-    /// Names the stores that lost older writes than the section reports; nil if there are none.
+    /// Names the stores that have lost more seconds of writes than the section reports; nil if there are none.
     ///
-    /// A difference of up to three seconds is tolerated, because of clocks and rounding.
-    ///
-    /// - Parameter reported: How many seconds before the fault the last surviving write was made; negative if after it.
+    /// - Parameter reported: The seconds of writes before the fault that the section reports as lost. A negative number
+    ///   means that the last surviving write is newer than the fault, and counts as 0.
     func lossBeyond(reported: Double) -> String? {
-        let limit = Swift.max(0, reported) + 3
-        let excessiveLosses = filter { ($0.recoveryPoint ?? 0) > limit }.map { account in
-            "\(account.store) the last \((account.recoveryPoint ?? 0).asTime)"
+        let toleranceForClocksAndRounding = 3.0
+        let limit = Swift.max(0, reported) + toleranceForClocksAndRounding
+        var excessiveLosses: [String] = []
+        for account in self {
+            let lostSeconds = account.recoveryPoint ?? 0
+            if lostSeconds > limit {
+                excessiveLosses.append("\(account.store) the last \(lostSeconds.asTime)")
+            }
         }
         guard !excessiveLosses.isEmpty else { return nil }
         return "more was lost than the section reports: \(excessiveLosses.joined(separator: ", "))"

@@ -14,18 +14,18 @@ package enum MissedPlays: String, CaseIterable {
         objection(to: files) != nil
     }
 
-    /// Returns an objection that names the files whose plays were skipped; nil if there are none.
+    /// Returns an objection that names the files whose Ansible plays were skipped; nil if there are none.
+    ///
+    /// The objection has one line for each reason, and gives the advice for the first reason.
     static func objection(to files: [Verdict.ChangeReport.UnappliedFile]) -> Objection? {
-        let reasonsOfFiles = files.map(\.reason)
-        let reasons = allCases.filter { reasonsOfFiles.contains($0.rawValue) }
-        guard let firstReason = reasons.first else { return nil }
-        let facts = reasons.map { reason in
-            let paths = files.filter { file in file.reason == reason.rawValue }.map(\.path)
-            return "\(paths.inWords): \(reason.rawValue)"
+        func paths(skippedFor reason: MissedPlays) -> [String] {
+            files.filter { $0.reason == reason.rawValue }.map(\.path)
         }
+        let reasons = allCases.filter { !paths(skippedFor: $0).isEmpty }
+        guard let advice = reasons.first?.next else { return nil }
+        let facts = reasons.map { "\(paths(skippedFor: $0).inWords): \($0.rawValue)" }
         return .unproven(
-            .notApplied,
-            Explanation(["the plays have not run as in production"] + facts, next: firstReason.next))
+            .notApplied, Explanation(["the plays have not run as in production"] + facts, next: advice))
     }
 
     private var next: String {

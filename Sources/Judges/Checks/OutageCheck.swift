@@ -5,24 +5,33 @@ import Evidence
 ///
 /// The ledger does not show such an outage, because its clients may write directly to the database.
 enum OutageCheck: Check {
+    /// Objects if the longest outage of a page or a port during a change was longer than allowed.
+    ///
+    /// The result is empty if the case is not a change, or if one of its earlier checks has failed.
     static func result(of judged: JudgedCase, filling verdict: inout Verdict) -> CheckResult {
         let record = judged.record
         guard let change = record.change, record.holds else { return CheckResult() }
-        var result = CheckResult(name: "pages and ports", isEnforced: judged.isEnforced)
-        let allowed = record.allowedOutage
-        if let declared = record.declaredOutage {
-            result.usedDeclarations = [declared.entry]
-            verdict.change?.insert(.init(.declared, "outage", "may last for \(allowed.asTime)"))
-        }
         let outages = (change.outages ?? [:]).map { probe, span in Outage(probe: probe, span: span) }
-        for outage in outages { verdict.change?.judgedOutageSeconds?[outage.probe] = outage.seconds }
+        report(outages, of: record, in: &verdict)
+        var result = CheckResult(name: "pages and ports", isEnforced: judged.isEnforced)
+        if let userLimit = record.declaredOutage { result.usedDeclarations = [userLimit.entry] }
         guard let longest = longest(of: outages) else { return result }
+        let allowed = record.allowedOutage
         let words = "\(longest.probe) was down for \(longest.seconds.asTime); \(allowed.asTime) is allowed"
-        result.success = words
         if longest.seconds > allowed {
             result.objections = [objection(to: longest, words: words, in: record)]
         }
+        // The verdict shows this text only if there is no objection.
+        result.success = words
         return result
+    }
+
+    /// Adds the length of each outage to the verdict, and also the limit if the user has set one with `--may-differ`.
+    private static func report(_ outages: [Outage], of record: CaseRecord, in verdict: inout Verdict) {
+        if let userLimit = record.declaredOutage {
+            verdict.change?.insert(.init(.declared, "outage", "may last for \(userLimit.seconds.asTime)"))
+        }
+        for outage in outages { verdict.change?.judgedOutageSeconds?[outage.probe] = outage.seconds }
     }
 
     /// The longest period in which one probe failed without a break.
@@ -40,6 +49,9 @@ enum OutageCheck: Check {
         return sortedByProbe.first { $0.seconds == mostSeconds }
     }
 
+    /// Returns the objection to an outage that was too long, with `words` as its description.
+    ///
+    /// Emulated machines are slower than production. So on them, the objection only makes the case unproven.
     private static func objection(to outage: Outage, words: String, in record: CaseRecord) -> Objection {
         if record.host.isEmulating {
             return .unproven(.outage, Explanation([ListCheck.emulatedOutage, words]))

@@ -79,7 +79,8 @@ struct SurveyCheck {
                 "this may also change without a fault, but the quiet run that would show it has failed: \(error)"
             objection = .unproven(.survey, facts + doubt)
         } else {
-            // If every difference could end with more time, as when a service is still starting, this counts as a timeout.
+            // The failure counts as a timeout if a longer wait might have removed every difference. An example is a
+            // service that is still starting.
             let wait = counted.mayAllPass ? reading.wait : nil
             objection = .failed(.survey, facts + Explanation(likelyCauses), withoutOutput: facts, after: wait)
         }
@@ -90,8 +91,8 @@ struct SurveyCheck {
     /// The error of the last quiet run that was added to explain the differences; nil if there is no error that matters.
     private var errorOfQuietRun: String? {
         guard let lastRun = reading.quietRuns.last else { return nil }
-        // A case may have `skipRestart` because its lab does not survive a reboot. A quiet run that reboots then always
-        // goes wrong. That error is ignored, because otherwise no difference could ever fail the case.
+        // The setting `skipRestart` may mean that the lab cannot survive a reboot. Then every quiet run with a reboot
+        // has an error. If that error counted, the case would always be unproven, and could never fail.
         if rules.skipRestart != nil, lastRun.plan.restarts { return nil }
         return lastRun.doubt
     }
@@ -104,7 +105,8 @@ struct SurveyCheck {
         }
         var unrepeatedRequests = survey.otherRequests
         if quietRuns.contains(where: \.lacksRequest) { unrepeatedRequests += survey.plainRequests }
-        // No quiet run shows what these requests change. They are suspected only if values differ and nothing is gone.
+        // No quiet run has repeated these requests, so their effect is unknown. They are named as the likely cause only
+        // if values have changed and nothing is gone.
         guard counted.hasOnlyOtherValues, let request = unrepeatedRequests.last else { return [] }
         return ["\(words) \(request), which a quiet run cannot repeat"]
     }
@@ -162,24 +164,33 @@ struct SurveyCheck {
         return counts
     }
 
-    /// Adds the survey of a recovery to the verdict, including the items that the fault damaged.
+    /// Adds the survey of a recovery to the verdict, with its notes and its advice.
+    ///
+    /// - Parameter isFirstReading: Whether this is the survey right after the recovery. Only that survey adds warnings.
     func fill(_ verdict: inout Verdict, isFirstReading: Bool) {
-        var report = summary
-        if rules.areEnforced {
-            report.account(for: all.accounts.map(Verdict.Survey.Hit.init), notSeen: all.unseen.map(\.words))
-        }
+        let destruction = self.destruction
+        verdict.survey = summary(including: destruction)
         var words = SurveyWords(caseName: verdict.case, rules: rules, all: all, counted: counted)
-        if let destruction {
-            report.destroyed = destruction.whole
-            report.partlyDestroyed = destruction.partial
-            words.neverDestroyed = destruction.neverDestroyed
-        }
-        verdict.survey = report
+        words.neverDestroyed = destruction?.neverDestroyed ?? [:]
         if isFirstReading, !words.warnings.isEmpty {
             verdict.warnings = (verdict.warnings ?? []) + words.warnings
         }
         for note in words.notes(unread: unread, isFirstReading: isFirstReading) { verdict.noteOnce(note) }
         for sentence in counted.advice where rules.areEnforced { verdict.advise(sentence) }
+    }
+
+    /// Returns the `survey` part of the verdict, including what the fault has damaged and whether that is restored.
+    private func summary(including destruction: Destruction?) -> Verdict.Survey {
+        var report = summary
+        if rules.areEnforced {
+            let damagedItems = all.accounts.map(Verdict.Survey.Hit.init)
+            report.account(for: damagedItems, notSeen: all.unseen.map(\.words))
+        }
+        if let destruction {
+            report.destroyed = destruction.whole
+            report.partlyDestroyed = destruction.partial
+        }
+        return report
     }
 
     /// The data that the fault has destroyed; nil if data is not compared, or if it is unknown what the faults damage.

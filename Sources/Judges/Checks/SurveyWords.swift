@@ -11,19 +11,28 @@ struct SurveyWords {
     ///
     /// With `schema: 4` in the manifest, this equals ``all``. A lower `schema` has milder rules, and so fewer findings.
     let counted: SurveyComparison
-    /// For each service whose data this case destroyed in part, the rest of its data that no drill ever destroys.
+    /// For each service, the parts of its data that no drill destroys, so that their restore is never tested.
+    ///
+    /// A service is listed only if this case has destroyed another part of its data.
     var neverDestroyed: [String: [String]] = [:]
 
     /// Returns notes about the items that were not compared in full.
+    ///
+    /// - Parameters:
+    ///   - unread: Descriptions of the things that the survey did not read.
+    ///   - isFirstReading: Whether this is the survey right after the recovery. Only that one gets the note on empty data.
     func notes(unread: [String], isFirstReading: Bool) -> [String] {
-        let limits =
-            sentence("The survey did not read", unread)
-            + sentence("These are so large that only counts or sizes were compared", counted.onlyCounted)
-        guard rules.areEnforced else { return limits }
-        let noteOnEmptyData = sentence(
-            "The fault destroyed only data that was empty before the case", all.emptyData,
-            then: "To drill with old data, add a step that writes some to `provision`.")
-        return limits + (isFirstReading ? noteOnEmptyData : []) + all.allowances
+        var notes = sentence("The survey did not read", unread)
+        notes += sentence("These are so large that only counts or sizes were compared", counted.onlyCounted)
+        // The remaining notes matter only if a difference can fail the case.
+        guard rules.areEnforced else { return notes }
+        if isFirstReading {
+            notes += sentence(
+                "The fault destroyed only data that was empty before the case", all.emptyData,
+                then: "To drill with old data, add a step that writes some to `provision`.")
+        }
+        let notesOnAcceptedRows = all.allowances
+        return notes + notesOnAcceptedRows
     }
 
     /// Warnings about what does not fail the case, such as lost logs, or differences that need a higher `schema` to fail.
@@ -35,7 +44,9 @@ struct SurveyWords {
             + warningsOnUndrilledData
     }
 
-    /// Warnings about entries of `mayDiffer` that were needed only while the survey could not read a certain server.
+    /// Warnings about entries of `mayDiffer` that are no longer needed.
+    ///
+    /// Such an entry allows the files of a database server to differ, although the survey can now read that server's data.
     private var warningsOnOutdatedEntries: [String] {
         all.outdatedDeclarations.sorted { $0.key < $1.key }.map { server, entries in
             "In case `\(caseName)`, remove `\(entries.joined(separator: "` and `"))` from `mayDiffer`. "

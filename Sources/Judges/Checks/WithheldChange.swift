@@ -39,8 +39,8 @@ struct WithheldChange {
 
     /// Hides a check's text, because it could quote a real backup.
     ///
-    /// Two kinds of text are safe, and stay: that of the check `outage`, and that of a check which a phase has already
-    /// written into the record's unfinished verdict.
+    /// The text stays if it is known to be safe. That is so for the check `outage`, which names only a store and times, and
+    /// for the checks that the phases of the case recorded before the judging began.
     private func withheld(check: Verdict.Check) -> Verdict.Check {
         let isSafe = record.draft.checks?.contains(check) == true || check.name == "outage"
         return isSafe ? check : Verdict.Check(name: check.name, holds: check.holds, seen: CaseRecord.withheld)
@@ -52,12 +52,15 @@ struct WithheldChange {
             notRead: [], seconds: survey.seconds)
     }
 
+    /// Returns a copy of the objection without any text that could quote a real backup.
+    ///
+    /// - Parameter failedCheck: The first failed check in the verdict, whose text is already safe to show.
     private func withheld(_ objection: Objection, failedCheck: Verdict.Check?) -> Objection {
-        // The section that restores the backup has failed. Its phase has already removed the lab's output from the reason.
+        // If the section that restores the backup has failed, only that failure is shown. Its text is already safe.
         if let ending = record.ending, ending.cause == .section { return ending }
-        var safe = objection
-        safe.withoutOutput = safeExplanation(of: objection, failedCheck: failedCheck)
-        safe = safe.withheld
+        var withSafeVersion = objection
+        withSafeVersion.withoutOutput = safeExplanation(of: objection, failedCheck: failedCheck)
+        var safe = withSafeVersion.withheld
         if objection.result == .failed {
             safe.explanation.next =
                 "Correct the change. To see all output, run `git config \(CaseRecord.outputSetting) true`."

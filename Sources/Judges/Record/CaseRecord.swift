@@ -24,7 +24,9 @@ package struct CaseRecord: Codable, Sendable {
         package var humanSeconds = 0.0
         /// The steps after which the operator stopped and began the section again, counted from 1.
         package var breaks: [Int] = []
-        /// The complaint that the section did not tell the operator about lost writes; nil if it did, or did not have to.
+        /// A message that says that no step of the section has told the operator about lost writes.
+        ///
+        /// It is nil if the section has reported the loss, or did not have to report any.
         package var silence: String?
     }
 
@@ -118,11 +120,10 @@ package struct CaseRecord: Codable, Sendable {
     /// That data comes from a real backup, and no backup is read before the section begins.
     package var mayQuoteBackup: Bool { withholdsOutput && section.hasBegun }
 
-    /// Whether the survey compares the lab's data.
+    /// Whether the survey compares the lab's data; false only for a drill that restores a real backup of production.
     ///
-    /// Some drills restore a real backup of production. It replaces the lab's own data, so a comparison with the first
-    /// survey would be useless. A change on top of such a restore is compared, because its first survey follows the
-    /// restore.
+    /// That backup replaces the lab's own data, so a comparison with the first survey would be useless. For a change that
+    /// is applied after such a restore, the value is true, because there the first survey is taken after the restore.
     package var surveysData: Bool { draft.backups == nil || change != nil }
 
     /// Returns a text from the lab for use in the evidence, or a placeholder if output is withheld.

@@ -36,23 +36,34 @@ package struct HostRecord: Codable, Sendable {
     /// The runbook is not blamed for what the host may have caused. So such objections are replaced with an objection
     /// that names the host's problem, and that only makes the case unproven.
     func excusing(_ objections: [Objection], ofDrill isDrill: Bool) -> [Objection] {
-        let lastSeen: Explanation = objections.gravest.map { "last seen: \($0)" } ?? Explanation([])
         // A case in which a machine was stopped proves nothing, even if no check has objected.
         if let reasonForStop = stop { return [.unproven(.host, Explanation([reasonForStop]))] }
         // A killed machine or a full disk can explain any objection. But a case without objections still passes.
-        if let hostProblem = harm, !objections.isEmpty {
-            return [.unproven(.host, Explanation([hostProblem]) + lastSeen)]
-        }
+        if let hostProblem = harm, !objections.isEmpty { return [blamingHost(hostProblem, for: objections)] }
+        if let slept { return excusingSleep(of: slept, objections, ofDrill: isDrill) }
         // A host that stayed awake may still have been busy, which can explain only timeouts.
-        guard let slept else { return objections.map(excusingTimeout) }
-        // A case during which the host slept never passes.
+        return objections.map(excusingTimeout)
+    }
+
+    /// Returns an objection that says that the host slept, followed by the objections that sleep cannot explain.
+    private func excusingSleep(of seconds: Double, _ objections: [Objection], ofDrill isDrill: Bool)
+        -> [Objection]
+    {
         let words =
-            "this host slept for \(slept.asTime) in the middle of the drill, so the drill "
+            "this host slept for \(seconds.asTime) in the middle of the drill, so the drill "
             + "proves nothing: keep the host awake and drill again"
-        // Sleep can explain a timeout, but not a wrong command or a lost write, so a drill keeps those objections. Other
-        // cases keep none. There, sleep can also fail a check without a timeout, such as the check for a long outage.
-        let notDueToSleep = isDrill ? objections.filter { $0.wait == nil } : []
-        return [.unproven(.host, Explanation([words]) + lastSeen)] + notDueToSleep
+        let objectionToSleep = blamingHost(words, for: objections)
+        // Outside a drill, sleep may explain any objection. For example, it can make an outage look too long.
+        guard isDrill else { return [objectionToSleep] }
+        // In a drill, sleep can explain a timeout, but not a wrong command or a lost write.
+        let withoutTimeouts = objections.filter { $0.wait == nil }
+        return [objectionToSleep] + withoutTimeouts
+    }
+
+    /// Returns an objection that makes the case unproven, names the host's problem, and quotes the gravest objection.
+    private func blamingHost(_ problem: String, for objections: [Objection]) -> Objection {
+        let lastSeen: Explanation = objections.gravest.map { "last seen: \($0)" } ?? Explanation([])
+        return .unproven(.host, Explanation([problem]) + lastSeen)
     }
 
     /// Turns a timeout into an unproven result if the host was busy or paused for enough of the wait.
@@ -60,26 +71,36 @@ package struct HostRecord: Codable, Sendable {
     /// Returns any other objection unchanged.
     private func excusingTimeout(_ objection: Objection) -> Objection {
         guard let wait = objection.wait, let reason = excuse(for: wait) else { return objection }
-        // Objections to an outage or to an answer advise an entry in `mayDiffer`. That is wrong if the host is the cause.
+        // These two kinds of objection advise the user to allow the problem with `mayDiffer`. If the host is the cause,
+        // that advice is wrong, so other advice takes its place.
         let advisesDeclaration = [.outage, .answers].contains(objection.cause)
         let next = advisesDeclaration ? "Run the case again on an idle host." : nil
         return .unproven(.host, Explanation([reason], next: next) + "last seen: \(objection)")
     }
 
     /// Describes how the host delayed the case during a wait; nil if the delay is too short to explain the timeout.
+    ///
+    /// The delay must be at least one second, and at least the time by which the wait was too short.
     func excuse(for wait: Objection.Wait) -> String? {
-        var pausedSeconds = 0.0
-        var busySeconds = 0.0
-        for delay in delays {
-            let overlap = delay.span.clamped(to: wait.span)
-            let secondsTaken = (overlap.upperBound - overlap.lowerBound) * (1 - delay.share)
-            if delay.share == 0 { pausedSeconds += secondsTaken } else { busySeconds += secondsTaken }
-        }
+        let pausedSeconds = secondsLost(to: delays.filter { $0.share == 0 }, during: wait)
+        let busySeconds = secondsLost(to: delays.filter { $0.share != 0 }, during: wait)
         let lostSeconds = pausedSeconds + busySeconds
         guard lostSeconds >= max(wait.lacking, 1) else { return nil }
         let state = pausedSeconds > busySeconds ? "suspended or paused" : "busy with other work"
         let waitedSeconds = wait.span.upperBound - wait.span.lowerBound
         return "the time ran out while this host was \(state), "
             + "which took \(lostSeconds.asTime) of \(waitedSeconds.asTime)"
+    }
+
+    /// Returns how many seconds of a wait these delays have taken from the case.
+    ///
+    /// For example, if the case had only a quarter of a processor for 20 s of the wait, it has lost 15 s.
+    private func secondsLost(to delays: [Delay], during wait: Objection.Wait) -> Double {
+        var seconds = 0.0
+        for delay in delays {
+            let overlap = delay.span.clamped(to: wait.span)
+            seconds += (overlap.upperBound - overlap.lowerBound) * (1 - delay.share)
+        }
+        return seconds
     }
 }

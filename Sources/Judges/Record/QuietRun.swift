@@ -36,10 +36,11 @@ package struct QuietRun: Codable, Sendable {
             lengths.first { Double($0) >= seconds } ?? lengths[lengths.count - 1]
         }
 
-        /// The shorter plans that are completed on the way while this plan runs, in order, followed by this plan itself.
+        /// The points at which a run of this plan gives a result, in order, each described as a plan of its own.
         ///
-        /// For example, a run of 30 s also gives the results of the plans for 0 s and for 10 s.
+        /// For example, a run of 30 s gives results after 0 s, 10 s and 30 s. The last stage is this plan itself.
         package var stages: [Plan] {
+            /// Returns a copy of this plan that has the given restart and length.
             func stage(restarts: Bool, seconds: Int) -> Plan {
                 Plan(
                     takesBackup: takesBackup, repeatsRequests: repeatsRequests, restarts: restarts,
@@ -77,7 +78,9 @@ package struct QuietRun: Codable, Sendable {
     package let doubt: String?
     /// Whether the run failed to repeat one of the HTTP requests that the case's section sends.
     package var lacksRequest = false
-    /// The probes and units that failed after the run's reboot; nil unless that failure is the error in ``doubt``.
+    /// The probes and systemd units that failed after this run had rebooted the lab.
+    ///
+    /// It is set only if the run went wrong for that reason, and is nil otherwise.
     package var failedAtBoot: Set<String>?
     /// True if the run was newly made for this case, and was not taken from the cache of earlier quiet runs.
     package var isFresh: Bool?

@@ -27,15 +27,17 @@ package struct SurveyRecord: Codable, Sendable {
 
     /// The survey of the lab before the clients started.
     package let before: LabSurvey
-    /// The short quiet runs that all cases of a lab share, and that each case has before it needs any other.
+    /// The short quiet runs that every case of this lab starts with.
+    ///
+    /// They do not depend on the case, so all cases share them.
     package var plainRuns: [QuietRun]
     /// Surveys from during the case.
     ///
     /// They show which files the fault damaged.
     package var history = CaseHistory()
-    /// Where the lab's files came from, such as a playbook; nil for a recovery.
+    /// Where the lab's files came from, such as a playbook; nil unless the case is an applied change.
     ///
-    /// A change may alter settings but must keep data, and a file's origin tells which it is. A recovery must keep both.
+    /// A change may alter settings, but must keep data. The origin of a file shows whether it is a setting or data.
     package var origins: Origins?
     /// The data that a drill restored from a backup before the change was applied; nil if no drill ran first.
     ///
@@ -68,16 +70,19 @@ package struct SurveyRecord: Codable, Sendable {
 
     /// Returns the quiet runs that may explain the differences in a survey.
     ///
+    /// These are the runs that all cases share, and the runs that were added for this survey or for an earlier one.
+    ///
     /// - Parameters:
     ///   - after: The survey.
     ///   - index: The position that the survey has in ``readings``, or will have once it is added.
     func quietRuns(for after: LabSurvey, at index: Int) -> [QuietRun] {
-        let restarts = before.hasRestarted(by: after)
-        // What a reboot changes may explain a difference only if the case has restarted something too.
-        let plain = plainRuns.filter { restarts || !$0.plan.restarts }
-        let added = readings.prefix(index + 1).flatMap(\.quietRuns)
-        var runs = plain + added
+        let hasCaseRestartedSomething = before.hasRestarted(by: after)
+        // A quiet run with a reboot may explain a difference only if the case has restarted something too.
+        let sharedRuns = plainRuns.filter { hasCaseRestartedSomething || !$0.plan.restarts }
+        let addedRuns = readings.prefix(index + 1).flatMap(\.quietRuns)
+        var runs = sharedRuns + addedRuns
         if let restored {
+            // The quiet runs did not have the data from the restored backup, so they may explain nothing in that data.
             for number in runs.indices { runs[number].churn.forget(restored) }
         }
         return runs
@@ -93,22 +98,30 @@ package struct SurveyRecord: Codable, Sendable {
         return HarmlessEffects(from: before, to: after, origins: origins, churn: churn(for: after, at: 0))
     }
 
-    /// Whether the recovery changed settings, accounts or roles.
+    /// Whether the recovery changed the lab's set-up, which means its settings, accounts or roles.
     ///
     /// False if the survey already fails the case.
     package func hasOtherSetUp(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
         let comparison = compare(after, at: 0, by: rules)
-        guard !comparison.differences.contains(where: { $0.isFinal(named: named) }) else { return false }
+        guard !alreadyFailsCase(comparison) else { return false }
+        // The set-up has changed even if the user has allowed that change with `mayDiffer`.
+        let allowedFindings = comparison.declared
+        if allowedFindings.contains(where: Self.isChangeOfSetUp) { return true }
+        return SetUpChange(from: before, to: after, churn: churn(for: after, at: 0)).altersTheLab
+    }
+
+    /// Whether a finding shows a change in an item that is not data, and so belongs to the lab's set-up.
+    private static func isChangeOfSetUp(_ finding: SurveyComparison.ItemFinding) -> Bool {
         let dataKinds: [LabSurvey.Kind] = [
             .table, .sequence, .keyspace, .dump, .repository, .folder, .volume, .application,
         ]
-        // An item that is not data belongs to the set-up. It has changed even if `mayDiffer` allows the difference.
-        let hasDeclaredSetUpChange = comparison.declared.contains { finding in
-            !dataKinds.contains(finding.item.kind) && !finding.changes.isEmpty
-        }
-        if hasDeclaredSetUpChange { return true }
-        return SetUpChange(from: before, to: after, churn: churn(for: after, at: 0)).altersTheLab
+        return !dataKinds.contains(finding.item.kind) && !finding.changes.isEmpty
+    }
+
+    /// Whether the comparison has a difference that no further quiet run could explain.
+    private func alreadyFailsCase(_ comparison: SurveyComparison) -> Bool {
+        comparison.differences.contains { $0.isFinal(named: named) }
     }
 
     /// Whether the recovery changed the owner or the mode of any item.
@@ -117,7 +130,7 @@ package struct SurveyRecord: Codable, Sendable {
     package func hasOtherPermissions(by rules: RecoveryRules) -> Bool {
         guard let after = readings.first?.after else { return false }
         let comparison = compare(after, at: 0, by: rules)
-        guard !comparison.differences.contains(where: { $0.isFinal(named: named) }) else { return false }
+        guard !alreadyFailsCase(comparison) else { return false }
         let idsAndFacts = after.items.map { ($0.id, $0.facts) }
         let laterFacts = Dictionary(idsAndFacts) { first, _ in first }
         return before.items.contains { old in
@@ -132,7 +145,10 @@ package struct SurveyRecord: Codable, Sendable {
     ///
     /// The list is empty for a recovery, for a change that follows a restore, and once the tests have run.
     package func remakeTrials(by rules: RecoveryRules) -> [RemakeTrial] {
-        guard let origins, origins.remadeFiles == nil, restored == nil else { return [] }
+        let isChange = origins != nil
+        let followsRestore = restored != nil
+        let haveTestsRun = origins?.remadeFiles != nil
+        guard isChange, !followsRestore, !haveTestsRun else { return [] }
         let differences = readings.indices.flatMap { index in
             compare(readings[index].after, at: index, by: rules).differences
         }
@@ -161,42 +177,62 @@ package struct SurveyRecord: Codable, Sendable {
 
     /// Compares the survey at a position in ``readings`` with the first survey, using the quiet runs so far.
     func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules) -> SurveyComparison {
-        let hasOnlyPlainRuns = readings.allSatisfy(\.quietRuns.isEmpty)
-        // The cached comparison is out of date once a further quiet run has been added.
-        if index < readings.count, hasOnlyPlainRuns, let cached = readings[index].comparison {
-            return cached
-        }
-        let runs = quietRuns(for: after, at: index)
-        let runsWithoutRequests = runs.filter { !$0.plan.repeatsRequests }
-        var all = compare(after, at: index, by: rules, churn: runsWithoutRequests.churn)
-        // The section's own requests may do damage, which a quiet run that repeats them would hide. So such a run is
-        // compared separately, and may explain only a few changed cells.
-        if runs.contains(where: \.plan.repeatsRequests) {
-            let withRequests = compare(after, at: index, by: rules, churn: runs.churn)
-            all = all.explained(by: withRequests)
-        }
-        all.addProtection(from: before, to: after)
-        return all
+        if let cached = cachedComparison(at: index) { return cached }
+        var comparison = compareUsingQuietRuns(after, at: index, by: rules)
+        comparison.addProtection(from: before, to: after)
+        return comparison
     }
 
+    /// Returns the comparison that is kept for a reading; nil if there is none, or if a quiet run was added since.
+    private func cachedComparison(at index: Int) -> SurveyComparison? {
+        let hasAddedQuietRuns = readings.contains { !$0.quietRuns.isEmpty }
+        guard index < readings.count, !hasAddedQuietRuns else { return nil }
+        return readings[index].comparison
+    }
+
+    /// Compares a survey with the first survey, and leaves out what also changes in the quiet runs.
+    ///
+    /// Some quiet runs repeat the HTTP requests of the runbook's section. If those requests do damage, such a run would
+    /// hide it. So these runs may excuse only a few changed cells.
+    private func compareUsingQuietRuns(_ after: LabSurvey, at index: Int, by rules: RecoveryRules)
+        -> SurveyComparison
+    {
+        let allRuns = quietRuns(for: after, at: index)
+        let runsWithoutRequests = allRuns.filter { !$0.plan.repeatsRequests }
+        let strict = compare(after, at: index, by: rules, churn: runsWithoutRequests.churn)
+        guard allRuns.contains(where: \.plan.repeatsRequests) else { return strict }
+        let lenient = compare(after, at: index, by: rules, churn: allRuns.churn)
+        return strict.explained(by: lenient)
+    }
+
+    /// Compares a survey with the first survey, and ignores `churn`, which is what changes by itself.
+    ///
+    /// A change must keep only the data. A recovery must keep the settings too.
+    ///
+    /// - Parameter index: The position of the survey in ``readings``; 0 is right after the change or the recovery.
     private func compare(_ after: LabSurvey, at index: Int, by rules: RecoveryRules, churn: Churn)
         -> SurveyComparison
     {
-        // Only a change has origins. It must keep the data, whereas a recovery (below) must keep the settings too.
+        let isLaterSurvey = index > 0
+        // Only a change has origins.
         if let origins {
             var kept = KeptData(from: before, to: after, origins: origins, churn: churn)
-            if index > 0, readings[0].after.hasBooted(by: after) {
-                kept.addServices(of: readings[0].after, base: before, booted: after, churn: churn)
-            }
+            if isLaterSurvey { addServicesIfRebooted(by: after, to: &kept, churn: churn) }
             return SurveyComparison(of: kept, churn: churn, allowing: rules.mayDiffer)
         }
         var history = history
         history.destroyed = rules.destroyed
-        history.isBackedUpAgain = index > 0
+        history.isBackedUpAgain = isLaterSurvey
         return SurveyComparison(
-            from: before, to: after,
-            churn: churn,
-            allowing: rules.mayDiffer, baselines: rules.baselines, history: history)
+            from: before, to: after, churn: churn, allowing: rules.mayDiffer, baselines: rules.baselines,
+            history: history)
+    }
+
+    /// If the lab has rebooted since the change, adds the services that must run again to the things that it must keep.
+    private func addServicesIfRebooted(by laterSurvey: LabSurvey, to kept: inout KeptData, churn: Churn) {
+        let afterChange = readings[0].after
+        guard afterChange.hasBooted(by: laterSurvey) else { return }
+        kept.addServices(of: afterChange, base: before, booted: laterSurvey, churn: churn)
     }
 }
 
