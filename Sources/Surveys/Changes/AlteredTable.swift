@@ -21,18 +21,20 @@ struct AlteredTable: Sendable {
     /// The number of rows that have moved to each new partition, by the partition's name.
     private(set) var movedRows: [String: Int] = [:]
 
+    /// Compares the two versions of a table.
+    ///
     /// - Parameter others: The other tables to which columns or rows may have moved.
     init(from old: LabSurvey.Item, to new: LabSurvey.Item, beside others: [GrownTable]) {
         self.old = old
         self.new = new
         added = new.columns(missingFrom: old)
         // If the later survey has not read the columns, none of them is known to be missing.
-        if new.columns != nil {
-            for column in old.columns(missingFrom: new) { classify(missingColumn: column, beside: others) }
-        }
+        let missingColumns = new.columns == nil ? [] : old.columns(missingFrom: new)
+        for column in missingColumns { classify(missingColumn: column, beside: others) }
         restoreOldColumnNames()
-        for other in others where other.newColumns == old.columns && isPartition(other.table) {
-            takeRowsBack(from: other.table)
+        for other in others {
+            let isNewPartition = other.newColumns == old.columns && isPartition(other.table)
+            if isNewPartition { takeRowsBack(from: other.table) }
         }
     }
 
@@ -42,15 +44,16 @@ struct AlteredTable: Sendable {
         return (new.requiredColumns ?? []).filter { !requiredBefore.contains($0) }
     }
 
-    /// Whether the change has altered the columns of a table that is too large for a comparison of its rows.
+    /// Whether the rows of this table can only be counted, because it is large and the change has altered its columns.
     ///
-    /// A row's checksum covers all columns, so it changes when a column is added or dropped. Only single cells can then
-    /// be compared, but a survey records no cells of a large table. The exception is a table with `about["rows"]`: the
-    /// survey has then given each unchanged row its old checksum again.
+    /// Adding or dropping a column changes the checksum of every row. A small table is then compared cell by cell, but a
+    /// survey records no cells of a large table.
     var isOnlyCounted: Bool {
         guard (old.count ?? 0) > 0, new.count != nil, old.columns != new.columns else { return false }
         let areCellsUnknown = old.cells == nil || new.cells == nil
-        return areCellsUnknown && new.about["rows"] == nil
+        // The survey sets this entry if it could give each unchanged row its old checksum again.
+        let hasOldRowChecksums = new.about["rows"] != nil
+        return areCellsUnknown && !hasOldRowChecksums
     }
 
     /// Decides whether a column was renamed, moved to another table, or dropped.
@@ -73,28 +76,36 @@ struct AlteredTable: Sendable {
     }
 
     /// Whether the change has renamed the column `oldName` to `newName`.
-    ///
-    /// The best sign is that the server gives both columns the same id. The next is that most old values are in the new
-    /// column. The column's position decides only if there are no values to compare.
     private func isRenamed(_ oldName: String, to newName: String) -> Bool {
-        guard let oldColumns = old.columns, let oldIndex = oldColumns.firstIndex(of: oldName),
-            let newColumns = new.columns, let newIndex = newColumns.firstIndex(of: newName)
+        guard let oldIndex = old.columns?.firstIndex(of: oldName),
+            let newIndex = new.columns?.firstIndex(of: newName)
         else { return false }
+        // The database server gives each column an id, which stays when the column is renamed.
         if let id = old.columnIDs?[oldIndex], id == new.columnIDs?[newIndex] { return true }
 
-        let hasSamePosition = oldIndex == newIndex
         guard let oldValues = old.values(of: oldName), let newValues = new.values(of: newName) else {
-            // The table is too large for single cells. If no row has changed, only the name can be new.
-            return hasSamePosition && old.rows != nil && old.rows == new.rows
+            // The survey has no values of single columns, because the table is too large.
+            return oldIndex == newIndex && areAllRowsUnchanged
         }
-        if !oldValues.values.isEmpty {
-            let keptCount = oldValues.shared(with: newValues).values.count
-            return 2 * keptCount > oldValues.values.count
+        if oldValues.values.isEmpty { return oldIndex == newIndex && positionShowsRename(at: newIndex) }
+        let keptCount = oldValues.shared(with: newValues).values.count
+        let hasKeptMostValues = 2 * keptCount > oldValues.values.count
+        return hasKeptMostValues
+    }
+
+    /// Whether the checksums of the rows are known, and are the same before and after the change.
+    private var areAllRowsUnchanged: Bool { old.rows != nil && old.rows == new.rows }
+
+    /// Whether an added column counts as renamed only because it has the position of a missing column.
+    ///
+    /// That is not enough at the end of the table. If `(id, fax)` becomes `(id, email)`, the change may have dropped `fax`
+    /// and appended `email`. But `(fax, id)` becomes `(email, id)` by a rename, because `id` still follows.
+    private func positionShowsRename(at index: Int) -> Bool {
+        // If the server gives ids to columns, they would already have shown a rename.
+        guard old.columnIDs == nil, let oldColumns = old.columns, let newColumns = new.columns else {
+            return false
         }
-        // An empty column has no values to compare, so only its position is left. A column that is dropped from the end
-        // and a column that is appended also share a position. So an old column must follow the new one.
-        let isBeforeOldColumn = newColumns[newIndex...].contains { oldColumns.contains($0) }
-        return old.columnIDs == nil && hasSamePosition && isBeforeOldColumn
+        return newColumns[index...].contains { oldColumns.contains($0) }
     }
 
     /// Whether the other table is a partition of this table, or of the partitioned table that this table belongs to.
@@ -113,16 +124,19 @@ struct AlteredTable: Sendable {
         let remainingRows = new.rows ?? Checksums(values: [])
         let missingRows = oldRows.split(by: remainingRows).missing
         let movedCount = missingRows.shared(with: partitionRows).values.count
-        guard movedCount > 0, new.columns == nil || new.columns == partition.columns else { return }
+        let hasOtherColumns = new.columns != nil && new.columns != partition.columns
+        guard movedCount > 0, !hasOtherColumns else { return }
 
         movedRows[partition.name] = movedCount
         new.count = (new.count ?? 0) + movedCount
         new.rows = Checksums(values: (remainingRows.values + partitionRows.values).sorted())
-        if let remainingCells = new.cells, let partitionCells = partition.cells {
-            new.cells = Checksums(values: remainingCells.values + partitionCells.values)
-        } else {
-            new.cells = nil
-        }
+        new.cells = cells(followedByThoseOf: partition)
+    }
+
+    /// Returns the cells of ``new`` and then those of a partition, or nil if the survey lacks the cells of either.
+    private func cells(followedByThoseOf partition: LabSurvey.Item) -> Checksums? {
+        guard let ownCells = new.cells, let partitionCells = partition.cells else { return nil }
+        return Checksums(values: ownCells.values + partitionCells.values)
     }
 }
 
@@ -130,6 +144,11 @@ extension LabSurvey.Item {
     /// Returns the columns of this table that the other table does not have.
     func columns(missingFrom other: Self?) -> [String] {
         (columns ?? []).filter { other?.columns?.contains($0) != true }
+    }
+
+    /// Returns the columns of this table that the other table has too.
+    func columns(sharedWith other: Self) -> [String] {
+        (columns ?? []).filter { other.columns?.contains($0) == true }
     }
 
     /// Returns the checksums of the non-empty cells in a column, or nil if the survey did not record the cells.

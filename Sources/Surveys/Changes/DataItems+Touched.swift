@@ -27,18 +27,28 @@ private struct ReachOfChange {
     /// after the app's user.
     private let likelyDatabases: Set<String>
 
+    /// Finds the servers, namespaces, services and databases that the changed items may affect.
     init(changedItems items: [LabSurvey.Item], in survey: LabSurvey) {
         ids = Set(items.map(\.id) + items.compactMap(\.parentID))
-        let serverWideItems = items.filter { $0.within.isEmpty && $0.kind != .database }
-        serverIDs = Set(serverWideItems.map { $0.server ?? $0.id })
+        serverIDs = Self.idsOfServers(changedAsAWholeBy: items)
         namespaces = Set(items.compactMap(\.kubernetesNamespace))
 
         let programs = Self.unitsAndContainers(touchedBy: items, withIDs: ids, in: survey)
         services = Set(programs.map(\.service))
+        // A database is usually named after its app, the app's user or the app's namespace.
         let appsAndUsers = programs.flatMap { [$0.shortName] + $0.list("users") }
         likelyDatabases = Set(appsAndUsers + namespaces.map(String.init))
     }
 
+    /// Returns the ids of the servers with a change outside their databases, such as a new role.
+    ///
+    /// A changed item that belongs to no server gives its own id, because it may be a server itself.
+    private static func idsOfServers(changedAsAWholeBy items: [Item]) -> Set<String> {
+        let itemsOutsideDatabases = items.filter { $0.parentID == nil && $0.kind != .database }
+        return Set(itemsOutsideDatabases.map { $0.server ?? $0.id })
+    }
+
+    /// Whether the change may have affected a database, a volume or a data folder.
     func includes(_ part: LabData.Part) -> Bool {
         if ids.contains(part.label) { return true }
         if let server = part.server, serverIDs.contains(server.id) { return true }
@@ -46,6 +56,7 @@ private struct ReachOfChange {
         return part.files.contains { includes(file: $0) }
     }
 
+    /// Whether the change has touched a file, its volume or top folder, its service, or the namespace of its claim.
     private func includes(file: LabFile) -> Bool {
         if ids.contains(file.item.id) || ids.contains(file.root.id) { return true }
         if !services.isDisjoint(with: file.services) { return true }

@@ -13,58 +13,91 @@ package struct DataItems: Sendable {
     /// The ids of ``contents``, and of the servers, databases, Vault mounts, volumes and folders that are their parents.
     package let ids: Set<String>
 
+    /// Picks the data from a survey, and uses `origins` to tell it from settings.
     package init(in survey: LabSurvey, origins: Origins) {
         parts = Self.dataParts(in: survey, origins: origins)
-        var fileIDs: Set<String> = []
-        var files: [LabFile] = []
-        for file in parts.flatMap(\.files) where !origins.isSetting(file) {
-            if fileIDs.insert(file.item.id).inserted { files.append(file) }
-        }
-        self.files = files
-        contents = survey.items.filter { Self.containsData($0, fileIDs: fileIDs, origins: origins) }
+        files = Self.distinctFiles(of: parts, withoutSettingsOf: origins)
+        let fileIDs = Set(files.map(\.item.id))
+        contents = survey.items.filter { Self.containsData($0, dataFileIDs: fileIDs, origins: origins) }
         let idsWithParents = contents.flatMap { [$0.id, $0.parentID, $0.server] }
         ids = Set(idsWithParents.compactMap(\.self))
+    }
+
+    /// Returns the files of the parts that are not settings, each only once.
+    ///
+    /// A file can be in several parts, because the databases of one server share their files.
+    private static func distinctFiles(of parts: [LabData.Part], withoutSettingsOf origins: Origins)
+        -> [LabFile]
+    {
+        var seenIDs: Set<String> = []
+        var files: [LabFile] = []
+        for file in parts.flatMap(\.files) where !origins.isSetting(file) {
+            if seenIDs.insert(file.item.id).inserted { files.append(file) }
+        }
+        return files
     }
 
     /// Returns the items for the given files, and the tables of each file that is a database.
     func contents(of someFiles: [LabFile]) -> [LabSurvey.Item] {
         let fileIDs = Set(someFiles.map(\.item.id))
-        return contents.filter { item in
-            if fileIDs.contains(item.id) { return true }
-            // The files in a folder are not added. Only a database brings its child items along.
+        func isInDatabaseFile(_ item: LabSurvey.Item) -> Bool {
             guard !item.kind.isInFolder, let parentID = item.parentID else { return false }
             return fileIDs.contains(parentID)
         }
+        return contents.filter { item in fileIDs.contains(item.id) || isInDatabaseFile(item) }
     }
 
     /// Returns the databases, volumes and folders that contain the user's data.
     ///
-    /// The folders of the built-in cluster's own programs are left out. So is a folder that no service uses, unless the
-    /// fault of a drill names that folder. It is not enough that a fault destroys the folder's whole machine.
+    /// The folders of the built-in cluster's own programs are left out. A folder that no service uses is included only if
+    /// the fault of a drill names it.
     private static func dataParts(in survey: LabSurvey, origins: Origins) -> [LabData.Part] {
         var namedByFaults = origins.drilled
+        // A fault that destroys a whole machine does not show that each folder on it has data.
         namedByFaults.machines = []
         return LabData(in: survey, newBackups: origins.backups).parts.filter { part in
-            guard !part.isAmong(origins.ofTheBase) else { return false }
+            let isOfBuiltInCluster = part.isAmong(origins.ofTheBase)
+            guard !isOfBuiltInCluster else { return false }
             return !part.isUnused || namedByFaults.touches(part)
         }
     }
 
-    private static func containsData(_ item: LabSurvey.Item, fileIDs: Set<String>, origins: Origins) -> Bool {
+    /// Whether an item contains data, which a change must keep.
+    private static func containsData(_ item: LabSurvey.Item, dataFileIDs: Set<String>, origins: Origins)
+        -> Bool
+    {
         let isInServer = item.server != nil
-        return switch item.kind {
-        case .table, .sequence: isInServer || item.parentID.map(fileIDs.contains) == true
-        case .database: isInServer || fileIDs.contains(item.id)
-        case .keyspace, .dump: item.worth != .none
-        // A Kubernetes Secret is data only if it has a value that no repository contains, such as a password.
-        case .secret: isInServer || !origins.generatedWords(of: item).isEmpty
-        case .definition: !item.keysOfVault.isEmpty
-        default: fileIDs.contains(item.id)
+        switch item.kind {
+        case .table, .sequence:
+            let isInDataFile = item.parentID.map(dataFileIDs.contains) == true
+            return isInServer || isInDataFile
+        case .database:
+            return isInServer || dataFileIDs.contains(item.id)
+        case .keyspace, .dump:
+            let isEasyToCreateAgain = item.worth == .none
+            return !isEasyToCreateAgain
+        case .secret:
+            // A Kubernetes Secret is data only if it has a value that no repository contains, such as a password.
+            return isInServer || !origins.generatedWords(of: item).isEmpty
+        case .definition:
+            // A definition is a setting, unless it stands for a key that Vault has generated.
+            return !item.keysOfVault.isEmpty
+        default:
+            return dataFileIDs.contains(item.id)
         }
     }
 }
 
 extension LabSurvey.Item {
+    /// Whether this is a file or a folder in which a database server stores its data.
+    var isStorageOfServer: Bool { isWhole && server != nil }
+
+    /// Whether this item is a Secret of Kubernetes, for which the survey has recorded the words in its fields.
+    var isKubernetesSecret: Bool { words != nil }
+
+    /// Whether this is a table or another item into which a drill writes its test records.
+    var hasTestRecordsOfDrill: Bool { name.contains(/drill.ledger/) }
+
     /// The fields of this Vault item that identify a generated key, such as the key of a certificate authority.
     var keysOfVault: [String: String] {
         guard place == "vault" else { return [:] }

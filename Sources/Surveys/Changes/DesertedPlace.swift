@@ -73,40 +73,45 @@ private struct Search {
         return Array(placesByID.values)
     }
 
+    /// Returns a Kubernetes claim as a deserted place if it is gone, or if its last workload has stopped mounting it.
     private func desertedPlace(ofClaim claim: Item) -> DesertedPlace? {
         let files = data.files.filter { $0.claim == claim.name }
-        // A claim without data files has nothing to lose. But if the survey could not read it, it may have some.
-        guard !files.isEmpty || claim.doubt != nil else { return nil }
+        let isUnread = claim.doubt != nil
+        let mayHaveData = !files.isEmpty || isUnread
+        guard mayHaveData else { return nil }
         guard let laterClaim = later[claim.id] else {
             return DesertedPlace(item: claim, change: .gone, files: files)
         }
-        // The workloads are not compared by name, because a change may rename one or remove one of several. The claim is
-        // deserted only if some workload mounted it before, and none mounts it now.
-        guard let workload = claim.list("workloads").first, laterClaim.list("workloads").isEmpty else {
-            return nil
-        }
+        // Any workload counts, because a change may rename one or remove one of several.
+        let isMountedNow = !laterClaim.list("workloads").isEmpty
+        guard !isMountedNow, let oldWorkload = claim.list("workloads").first else { return nil }
         return DesertedPlace(
-            item: claim, change: .leftBehind("is no longer mounted by \(workload)"), files: files)
+            item: claim, change: .leftBehind("is no longer mounted by \(oldWorkload)"), files: files)
     }
 
+    /// Returns the data folders whose paths the change has replaced in a settings file.
+    ///
+    /// For example, if the file named `/srv/old` and now names the new folder `/srv/new`, the result is `/srv/old`.
     private func foldersLeftBehind(by setting: Item) -> [DesertedPlace] {
         guard let oldPaths = setting.namedFolders, let newPaths = later[setting.id]?.namedFolders else {
             return []
         }
         let machine = setting.place
         let addedPaths = newPaths.subtracting(oldPaths).sorted()
-        // The old folders count as deserted only if the file names a new folder that could replace them.
         guard let successor = addedPaths.first(where: { isNewDataFolder($0, on: machine) }) else { return [] }
         let change = ItemChange.leftBehind("is left behind, since \(setting.name) now names \(successor)")
 
-        var places: [DesertedPlace] = []
-        for path in oldPaths.subtracting(newPaths) {
-            let label = "\(machine): folder \(path)"
-            guard presentFolders.contains(label), let folder = oldFolders[label] else { continue }
+        return oldPaths.subtracting(newPaths).compactMap { path in
+            guard let folder = folderInBothSurveys(path, on: machine) else { return nil }
             let files = filesOfServices(in: path, on: machine, outside: newPaths)
-            if !files.isEmpty { places.append(DesertedPlace(item: folder, change: change, files: files)) }
+            return files.isEmpty ? nil : DesertedPlace(item: folder, change: change, files: files)
         }
-        return places
+    }
+
+    /// Returns a folder as it was before the change, or nil unless it exists both before and after the change.
+    private func folderInBothSurveys(_ path: String, on machine: String) -> Item? {
+        let label = "\(machine): folder \(path)"
+        return presentFolders.contains(label) ? oldFolders[label] : nil
     }
 
     /// Whether the change has created this folder, and no Ansible task of the change has installed a file in it.

@@ -30,7 +30,9 @@ extension [Effect] {
             {
                 return sharedEntry
             }
-            return rewrite.entries.count == 1 ? rewrite.entries[0] : rewrite.item.label(of: .values)
+            // One entry for all values of the table replaces the entries for several of its columns.
+            let entryForAllValues = rewrite.item.label(of: .values)
+            return rewrite.entries.count == 1 ? rewrite.entries[0] : entryForAllValues
         }
     }
 }

@@ -23,9 +23,12 @@ extension Effect {
         return named.map(\.withoutPrivateDetails) + counted
     }
 
+    /// Whether the name of this effect's item may be shown, because it comes from a database schema or a playbook.
+    ///
+    /// - Parameter installed: The paths that Ansible tasks have installed.
     private func hasSafeName(installed: Set<String>) -> Bool {
-        Self.kindsWithSafeNames.contains(item.kind) || installed.contains(item.name)
-            || item.about["database"] != nil
+        let hasDatabaseName = item.about["database"] != nil
+        return Self.kindsWithSafeNames.contains(item.kind) || installed.contains(item.name) || hasDatabaseName
     }
 
     /// A copy that still names the item, but has no text that could contain a user's path or value.

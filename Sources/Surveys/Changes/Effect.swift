@@ -50,11 +50,13 @@ package struct Effect: Sendable {
         return [headline(for: differences)] + lines.prefix(3) + more
     }
 
+    /// Returns a few words that say what kind of harm the differences are.
     private static func headline(for differences: [SurveyComparison.ItemFinding]) -> String {
-        if differences.allSatisfy({ $0.lapse != nil }) { return "the data is less safe than before" }
+        let areOfProtections = differences.allSatisfy { $0.lapse != nil }
+        if areOfProtections { return "the data is less safe than before" }
         if differences.allSatisfy(\.isOnlyRewritten) { return "values are overwritten, but no row is gone" }
-        let isOfServices = differences.allSatisfy { $0.item.kind.starts || $0.item.kind == .firewall }
-        return isOfServices ? "a service is missing" : "data is lost"
+        let areOfServices = differences.allSatisfy { $0.item.kind.starts || $0.item.kind == .firewall }
+        return areOfServices ? "a service is missing" : "data is lost"
     }
 
     /// Joins the effects on the files of one folder, if more than ``mostFiles`` files have the same effect.
@@ -80,42 +82,49 @@ package struct Effect: Sendable {
 
     /// Turns this effect on one file into an effect on the file's folder, such as `12 files deleted`.
     private func forFolder(fileCount: Int) -> Effect {
+        // The effect on a new file usually has no detail.
+        let verb = detail.isEmpty ? "added" : detail
         var joined = self
         joined.count = fileCount
-        if let lastSlash = item.name.lastIndex(of: "/") {
-            joined.what = "\(item.place): folder \(item.name[..<lastSlash])"
-        } else {
-            joined.what = item.parentID ?? what
-        }
-        joined.detail = "\(fileCount.counting("file")) \(detail.isEmpty ? "added" : detail)"
-        joined.entries = entries.isEmpty ? [] : [joined.what]
+        joined.what = folderTitle
+        joined.detail = "\(fileCount.counting("file")) \(verb)"
+        // If the file needed a `--may-differ` entry, one entry for the folder now covers all the files.
+        if !entries.isEmpty { joined.entries = [folderTitle] }
         return joined
+    }
+
+    /// The name that the report shows for the folder of this effect's file, such as `app: folder /srv/album`.
+    ///
+    /// A file whose name has no slash lies directly in its parent item, such as a volume.
+    private var folderTitle: String {
+        guard let lastSlash = item.name.lastIndex(of: "/") else { return item.parentID ?? what }
+        return "\(item.place): folder \(item.name[..<lastSlash])"
     }
 
     /// Returns one effect for a finding, or two for a table that has both lost rows and overwritten values.
     private static func effects(_ kind: Kind, of finding: SurveyComparison.ItemFinding) -> [Effect] {
-        guard let rewrite = finding.rewrite, finding.isOfRecords, let count = finding.item.count else {
+        guard let rewrite = finding.rewrite, finding.isOfRecords, let rowCount = finding.item.count else {
             return [Effect(kind, of: finding)]
         }
-        func effect(_ change: ItemChange) -> Effect {
-            Effect(kind, of: SurveyComparison.ItemFinding(item: finding.item, changes: [change]))
-        }
-        var overwrittenValues = effect(.otherRows(rewrite.rows, of: count, columns: rewrite.columns))
+        // Some rows were overwritten, and `rewrite` counts them apart from the rows that are gone.
+        let overwriting = ItemChange.otherRows(rewrite.rows, of: rowCount, columns: rewrite.columns)
+        var overwrittenValues = Effect(kind, of: .init(item: finding.item, changes: [overwriting]))
         overwrittenValues.isRewrite = true
         if rewrite.missingRows > 0 {
-            let lostRows = effect(.fewer(had: count, has: count - rewrite.missingRows))
-            return [lostRows, overwrittenValues]
+            let loss = ItemChange.fewer(had: rowCount, has: rowCount - rewrite.missingRows)
+            return [Effect(kind, of: .init(item: finding.item, changes: [loss])), overwrittenValues]
         }
-        // A table that has fewer rows than before is never shown as only overwritten.
+        // A table that has fewer rows than before must not look as if it was only overwritten.
         return finding.hasShrunk ? [Effect(kind, of: finding)] : [overwrittenValues]
     }
 
+    /// Creates the effect for a finding, with at most three of its differences as the detail.
     private init(_ kind: Kind, of finding: SurveyComparison.ItemFinding) {
         var details = finding.changes.map { Self.words(for: $0, of: finding.item) }
         if let doubt = finding.doubt { details.append(doubt.words) }
         self.init(kind, finding.item, details.distinct.prefix(3).joined(separator: ", "))
         entries = Self.entries(allowing: finding)
-        // For a dropped column, the report names the column and not its table.
+        // The report names a dropped column, and not its table. The first `--may-differ` entry is that column's label.
         if case .lostColumn = finding.changes.first { what = entries[0] }
     }
 
@@ -126,21 +135,22 @@ package struct Effect: Sendable {
         let item = finding.item
         // A finding without changes means that the item could not be compared.
         guard !finding.changes.isEmpty else {
+            // The rows of a large table were still counted, so only its values must be allowed to differ.
             let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
             return [isLargeTable ? item.label(of: .values) : item.label]
         }
-        var entries: [String] = []
-        for change in finding.changes {
-            switch change {
-            case .otherRows(_, _, let columns) where !columns.isEmpty:
-                entries += columns.map { item.label(of: .column($0)) }
-            case .lostColumn, .lostPart, .otherPart, .unprotected:
-                entries.append(item.label(of: change.aspect))
-            default:
-                entries.append(item.label)
-            }
+        return finding.changes.flatMap { entries(allowing: $0, of: item) }.distinct
+    }
+
+    /// Returns the arguments for `--may-differ` that allow one difference.
+    ///
+    /// They name only the affected columns or the affected aspect if that is possible, and otherwise the whole item.
+    private static func entries(allowing change: ItemChange, of item: LabSurvey.Item) -> [String] {
+        switch change {
+        case .otherRows(_, _, let columns) where !columns.isEmpty: columns.map { item.label(of: .column($0)) }
+        case .lostColumn, .lostPart, .otherPart, .unprotected: [item.label(of: change.aspect)]
+        default: [item.label]
         }
-        return entries.distinct
     }
 
     /// Describes one difference, such as `50 of 200 rows are gone`.
@@ -148,14 +158,9 @@ package struct Effect: Sendable {
         func share(_ some: Int, of all: Int) -> String {
             "\(some.withCommas) of \(all.counting(item.kind.member)) \(some == 1 ? "is" : "are")"
         }
-        func dropped(_ count: Int?, _ noun: String) -> String {
-            guard let count else { return "dropped" }
-            return count == 0
-                ? "dropped, and production may have \(noun)s in it" : "dropped with \(count.counting(noun))"
-        }
         return switch change {
-        case .gone: item.kind == .table ? dropped(item.count, "row") : "deleted"
-        case .lostColumn(_, let values): dropped(values, "value")
+        case .gone: item.kind == .table ? wordsForDrop(of: item.count, noun: "row") : "deleted"
+        case .lostColumn(_, let valueCount): wordsForDrop(of: valueCount, noun: "value")
         case .fewer(let had, let has): "\(share(had - has, of: had)) gone"
         case .otherRows(let some, let all, []): "\(share(some, of: all)) gone or overwritten"
         case .otherRows(let some, let all, let columns):
@@ -164,6 +169,15 @@ package struct Effect: Sendable {
         case .otherPart(let name) where item.kind == .secret: "\(name) has a new value"
         default: change.words(for: item.kind)
         }
+    }
+
+    /// Describes a dropped table or column, such as `dropped with 3 rows`.
+    ///
+    /// - Parameter count: The number of rows or values that it had in the lab; nil if that is not known.
+    private static func wordsForDrop(of count: Int?, noun: String) -> String {
+        guard let count else { return "dropped" }
+        if count == 0 { return "dropped, and production may have \(noun)s in it" }
+        return "dropped with \(count.counting(noun))"
     }
 }
 

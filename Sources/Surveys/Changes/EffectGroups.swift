@@ -13,25 +13,28 @@ package struct EffectGroups {
     /// The service that owns a file, by the file's id.
     private let owners: [String: String]
 
+    /// Collects the services of the lab before and after a change, and the files that they own.
     package init(of change: HarmlessEffects) {
         kept = change.kept
         let allItems = change.first.items + change.last.items
         let programs = allItems.filter { [.unit, .container].contains($0.kind) }
-        var services: [String: Set<String>] = [:]
-        var stemsByService: [String: String] = [:]
-        for program in programs {
-            services[program.place, default: []].insert(program.serviceStem)
-            if stemsByService[program.service] == nil {
-                stemsByService[program.service] = program.serviceStem
-            }
-        }
-        self.services = services
+        let programsByMachine = Dictionary(grouping: programs, by: \.place)
+        services = programsByMachine.mapValues { programs in Set(programs.map(\.serviceStem)) }
+        let allFiles = LabFile.all(in: change.first) + LabFile.all(in: change.last)
+        owners = Self.owners(of: allFiles, among: programs)
+    }
 
+    /// Returns the bare name of the service that owns each file, such as `redis`, by the file's id.
+    ///
+    /// If several services own a file, the first in alphabetical order is used.
+    private static func owners(of files: [LabFile], among programs: [LabSurvey.Item]) -> [String: String] {
+        let programsByService = Dictionary(grouping: programs, by: \.service)
         var owners: [String: String] = [:]
-        for file in LabFile.all(in: change.first) + LabFile.all(in: change.last) {
-            owners[file.item.id] = file.services.min().flatMap { stemsByService[$0] }
+        for file in files {
+            let program = file.services.min().flatMap { service in programsByService[service]?.first }
+            owners[file.item.id] = program?.serviceStem
         }
-        self.owners = owners
+        return owners
     }
 
     /// Returns the name of the effect's group, such as `club: synapse` or `club: database erp`.
@@ -64,13 +67,17 @@ package struct EffectGroups {
         }
     }
 
+    /// Returns the name under which the report groups an item, such as `nginx`; nil if no service is found for it.
     private func service(of item: LabSurvey.Item) -> String? {
         if item.isPackage { return "packages" }
         if item.place == "kubernetes" { return item.kubernetesNamespace.map { "namespace \($0)" } }
         if [.unit, .timer, .container].contains(item.kind) { return item.serviceStem }
-        if let owner = owners[item.id] { return owner }
-        // Look for the name of a service in the item's path, such as `nginx` in /etc/nginx/nginx.conf. A port has no
-        // path, so the name of the unit that listens on it is used.
+        return owners[item.id] ?? service(namedInPathOf: item)
+    }
+
+    /// Returns the first service of the item's machine whose name is in the item's path, such as `nginx` for `/etc/nginx`.
+    private func service(namedInPathOf item: LabSurvey.Item) -> String? {
+        // A port has no path, so the name of the unit that listens on it is used.
         let path = item.kind == .port ? item.about["unit", default: ""] : item.name
         let names = path.split(separator: "/").map(LabSurvey.Item.stem)
         return names.first { services[item.place]?.contains($0) == true }
@@ -86,7 +93,7 @@ extension LabSurvey.Item {
     /// Two tables are not: the table into which a drill writes its test records, and an empty table `of large objects`.
     /// The survey lists that table for every PostgreSQL database.
     fileprivate var isTableOfTheUser: Bool {
-        guard kind == .table, !name.contains(/drill.ledger/) else { return false }
+        guard kind == .table, !hasTestRecordsOfDrill else { return false }
         return name != "of large objects" || count != 0
     }
 

@@ -10,25 +10,25 @@ package struct EmptyTables {
     /// contain a `DELETE` or an `UPDATE`, whose effect cannot be seen in an empty table.
     package let isMigrated: Bool
 
-    /// Returns the empty tables of each database.
-    ///
-    /// A table that gains rows in a quiet run is left out, because it does not stay empty.
+    /// Returns the empty tables of each database, given the effects of a change.
     package static func all(in data: DataItems, after effects: [Effect], churn: Churn) -> [EmptyTables] {
         let alteredIDs = Set(effects.map(\.item.id))
         let alteredDatabases = Set(effects.compactMap(\.item.parentID))
         let touchesSQL = effects.contains { $0.item.name.hasSuffix(".sql") }
-        let emptyTables = data.contents.filter { item in
-            guard item.kind == .table, item.count == 0, !churn.hasGrown(item) else { return false }
-            return !item.name.contains(/drill.ledger|^of large objects$/)
-        }
+        let emptyTables = data.contents.filter { isEmptyTableOfTheUser($0, churn: churn) }
         let tablesByDatabase = Dictionary(grouping: emptyTables) { $0.parentID ?? $0.place }
-        var result: [EmptyTables] = []
-        for (database, tables) in tablesByDatabase.sorted(by: { $0.key < $1.key }) {
+        return tablesByDatabase.sorted { $0.key < $1.key }.map { database, tables in
             let altered = tables.filter { alteredIDs.contains($0.id) }.map(\.name).sorted()
             let others = tables.filter { !alteredIDs.contains($0.id) }.map(\.name).sorted()
             let isMigrated = touchesSQL || alteredDatabases.contains(database)
-            result.append(EmptyTables(database: database, names: altered + others, isMigrated: isMigrated))
+            return EmptyTables(database: database, names: altered + others, isMigrated: isMigrated)
         }
-        return result
+    }
+
+    /// Whether an item is a table of the user's apps that has no rows, and gains none in a quiet run.
+    private static func isEmptyTableOfTheUser(_ item: LabSurvey.Item, churn: Churn) -> Bool {
+        guard item.kind == .table, item.count == 0, !churn.hasGrown(item) else { return false }
+        // The survey lists a table `of large objects` for every PostgreSQL database.
+        return !item.hasTestRecordsOfDrill && item.name != "of large objects"
     }
 }

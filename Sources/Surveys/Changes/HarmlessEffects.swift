@@ -67,20 +67,22 @@ package struct HarmlessEffects {
         }
     }
 
+    /// Whether an item is a settings file that the change has created or edited.
     private func isWrittenSetting(_ item: Item) -> Bool {
-        guard item.kind == .file, isListed(item), !kept.data.ids.contains(item.id) else { return false }
-        let changesByItself = churn.added.contains(item.id) || churn.changes[item.id] != nil
-        return !changesByItself && earlier[item.id]?.facts != item.facts
+        let isSettingsFile = item.kind == .file && !kept.data.ids.contains(item.id)
+        guard isSettingsFile, isListed(item) else { return false }
+        let changesInQuietRun = churn.added.contains(item.id) || churn.changes[item.id] != nil
+        let isNewOrEdited = earlier[item.id]?.facts != item.facts
+        return isNewOrEdited && !changesInQuietRun
     }
 
     /// Whether the effects on an item are worth showing to the user.
-    ///
-    /// These items are not shown: caches, backups, items that come and go in a quiet run, the files in which a database
-    /// server stores its data, and the programs of the built-in cluster.
     private func isListed(_ item: Item) -> Bool {
-        guard item.looksLike == nil, !churn.isPassing(item) else { return false }
-        let isStorageOfServer = item.isWhole && item.server != nil
-        return !isStorageOfServer && !origins.ofTheBase.contains(where: item.name.isAt)
+        let isCacheOrBackup = item.looksLike != nil
+        if isCacheOrBackup || item.isStorageOfServer { return false }
+        let comesAndGoesByItself = churn.isPassing(item)
+        let isOfBuiltInCluster = origins.ofTheBase.contains(where: item.name.isAt)
+        return !comesAndGoesByItself && !isOfBuiltInCluster
     }
 
     // MARK: Tables and packages
@@ -138,6 +140,7 @@ package struct HarmlessEffects {
 
     // MARK: Items that existed before the change
 
+    /// Returns what the change has done to an item that existed before it; nil if there is nothing to report.
     private func effect(on old: Item) -> Effect? {
         if let moved = kept.moves[old.id] { return move(of: old, to: moved) }
         guard let new = later[old.id] else { return removal(of: old) }
@@ -153,32 +156,47 @@ package struct HarmlessEffects {
     ///
     /// The result is also nil if the item may be missing only because the later survey could not read it.
     private func removal(of old: Item) -> Effect? {
-        // Missing data is a loss, and not a harmless effect. The volume of a claim is reported as that claim.
-        if kept.data.ids.contains(old.id) || old.claim != nil { return nil }
-        if kept.findings.contains(where: { $0.item.id == old.id }) { return nil }
+        // Missing data is reported as a loss, and the volume of a Kubernetes claim is reported as that claim.
+        let isData = kept.data.ids.contains(old.id)
+        let isVolumeOfClaim = old.claim != nil
+        if isData || isVolumeOfClaim { return nil }
+        let isReportedAsLost = kept.findings.contains { $0.item.id == old.id }
         let isInRemovedParent = old.surroundings.contains { earlier[$0] != nil && later[$0] == nil }
-        if isInRemovedParent || last.mayLack(old, unlike: first) { return nil }
-        return Effect(.removed, old, "removed")
+        if isReportedAsLost || isInRemovedParent { return nil }
+        let mayOnlyBeUnread = last.mayLack(old, unlike: first)
+        return mayOnlyBeUnread ? nil : Effect(.removed, old, "removed")
     }
 
+    /// Returns the effect for an item that was renamed or moved; nil if the item only seems to have moved.
     private func move(of old: Item, to new: Item) -> Effect? {
-        if old.label == new.label {
-            // The item has the same name as before, so only its parent differs. That is no move of its own if the old
-            // parent is gone, as after a database was renamed. Nor has a file moved if its absolute path is the same.
-            guard let parentID = old.parentID, later[parentID] != nil, !old.name.hasPrefix("/") else {
-                return nil
-            }
-        }
-        if old.family == new.family { return Effect(.changed, old, "renamed to \(new.name)") }
+        if onlySeemsMoved(old, to: new) { return nil }
+        let isInSamePlace = old.family == new.family
+        if isInSamePlace { return Effect(.changed, old, "renamed to \(new.name)") }
         let otherMachine = old.place == new.place ? "" : "\(new.place): "
         return Effect(.changed, old, "moved to \(otherMachine)\(Self.destination(of: old, movedTo: new))")
     }
 
+    /// Whether an item has another parent now, although the item itself has not moved.
+    ///
+    /// That is so for a table whose database was renamed, and for a file that still has the same absolute path.
+    private func onlySeemsMoved(_ old: Item, to new: Item) -> Bool {
+        guard old.label == new.label else { return false }
+        guard let oldParentID = old.parentID else { return true }
+        let isOldParentGone = later[oldParentID] == nil
+        let hasAbsolutePath = old.name.hasPrefix("/")
+        return isOldParentGone || hasAbsolutePath
+    }
+
     /// Returns the name that follows `moved to`, such as a file's new folder or a table's new database.
     private static func destination(of old: Item, movedTo new: Item) -> String {
-        guard old.kind == .file else { return old.name == new.name ? new.within : new.name }
-        guard let lastSlash = new.name.lastIndex(of: "/") else { return new.within }
-        return String(new.name[..<lastSlash])
+        let newParent = new.within
+        if old.kind == .file {
+            // A file whose name has no slash lies directly in its parent, such as a volume.
+            guard let lastSlash = new.name.lastIndex(of: "/") else { return newParent }
+            return String(new.name[..<lastSlash])
+        }
+        let hasKeptItsName = old.name == new.name
+        return hasKeptItsName ? newParent : new.name
     }
 
     // MARK: New items
@@ -187,8 +205,8 @@ package struct HarmlessEffects {
     private var additions: [Effect] {
         let newItems = itemsAddedByTheChange
         let movedIDs = Set(kept.moves.values.map(\.id))
-        // A folder of a Debian package, such as /etc/nginx, is in a survey only if it contains a file that is not from
-        // the package. So the folder looks new when it gets its first such file. Then the file is listed, not the folder.
+        // A survey skips a folder such as /etc/nginx while it has only files of Debian packages. When the change adds a
+        // file there, the folder looks new too. So such a folder does not count as new, and its new files are listed.
         let filesInTopFolders = newItems.filter { $0.kind.isInFolder && $0.isExtra }
         let possiblyOldFolders = Set(filesInTopFolders.compactMap(\.parentID))
         let newIDs = Set(newItems.map(\.id)).subtracting(possiblyOldFolders)
@@ -201,25 +219,29 @@ package struct HarmlessEffects {
 
     /// The items that are new after the change, except for those that also appear in a quiet run.
     private var itemsAddedByTheChange: [Item] {
-        // The clients that write test data choose other names for their secrets and files in each sandbox. So these items
-        // are recognized by their folders, which are the same as in the quiet run.
-        let foldersOfClients = Set(churn.added.compactMap(\.neighbourhood))
-        func isWrittenByClients(_ item: Item) -> Bool {
-            let isSecretOfServer = item.kind == .secret && item.server != nil
-            guard isSecretOfServer || item.within.hasPrefix("volume ") else { return false }
-            guard let folder = item.id.neighbourhood else { return false }
-            return foldersOfClients.contains(folder)
-        }
+        let foldersGrownInQuietRun = Set(churn.added.compactMap(\.neighbourhood))
         return last.items.filter { item in
-            guard earlier[item.id] == nil, !churn.added.contains(item.id), !isWrittenByClients(item) else {
-                return false
-            }
+            guard earlier[item.id] == nil, !churn.added.contains(item.id) else { return false }
+            guard !Self.isTestData(item, in: foldersGrownInQuietRun) else { return false }
             // A file that an Ansible task has installed is always listed, even if it looks like a cache.
             return isListed(item) || origins.newlyInstalled.contains(item.name)
         }
     }
 
-    /// Describes the size of a new item, such as `3 files`; the text is empty if the item has no count.
+    /// Whether a new item is a secret or a file that the lab's clients have written as test data.
+    ///
+    /// The clients choose other names in each sandbox, but use the same folders. So the item counts as test data if it is
+    /// in one of `grownFolders`, which also gained items in a quiet run.
+    private static func isTestData(_ item: Item, in grownFolders: Set<String>) -> Bool {
+        let isSecretOfServer = item.kind == .secret && item.server != nil
+        let isInVolume = item.within.hasPrefix("volume ")
+        guard isSecretOfServer || isInVolume, let folder = item.id.neighbourhood else { return false }
+        return grownFolders.contains(folder)
+    }
+
+    /// Describes the size of a new item, such as `200 rows` for a table or `3 files` for a folder.
+    ///
+    /// The files of a folder are counted among `newItems`. The text is empty if the size is not known.
     private static func size(of item: Item, among newItems: [Item]) -> String {
         if let count = item.count { return count.counting(item.kind.member) }
         guard item.kind == .folder, !item.isWhole else { return "" }
@@ -236,10 +258,10 @@ extension LabSurvey.Item {
 }
 
 extension String {
-    /// This item id without the end of its path, so that items in nearby folders have the same value.
+    /// For the id of an item, a key that is the same for items in nearby folders.
     ///
-    /// At most the first two folders of the path remain. For example, `vault: secret kv/app/a/7 in mount kv/` becomes
-    /// `vault: secret kv/app in mount kv/`. The value is nil if the id names no parent after the word `in`.
+    /// The key is the id with at most two folders of its path. For example, `vault: secret kv/app/a/7 in mount kv/`
+    /// becomes `vault: secret kv/app in mount kv/`. It is nil if the id names no parent after the word `in`.
     fileprivate var neighbourhood: String? {
         guard let endOfPath = firstRange(of: " in ")?.lowerBound else { return nil }
         let folders = self[..<endOfPath].split(separator: "/").dropLast()

@@ -46,8 +46,8 @@ struct ItemEdit {
         settings.rows = nil
         settings.position = nil
         settings.facts = old.facts.filter { name, _ in content.facts[name] == nil }
-        // Only a Kubernetes Secret has `words`. It keeps all its fields here, because they may be settings too.
-        if old.words == nil {
+        // A Kubernetes Secret keeps all its fields here, because they may be settings too.
+        if !old.isKubernetesSecret {
             settings.parts = old.parts.filter { name, _ in content.parts[name] == nil }
         }
         return settings
@@ -64,7 +64,7 @@ struct ItemEdit {
         return ignored
     }
 
-    /// The name of each added or dropped column as a key of the item's `parts`, such as `column fax`.
+    /// The names that the added and the dropped columns have in the item's `parts`, such as `column fax`.
     ///
     /// These columns get no phrase, because the report already has a separate effect for each of them.
     private var partsOfAddedOrDroppedColumns: [String] {
@@ -76,6 +76,9 @@ struct ItemEdit {
         !part.hasPrefix("the entries of ") && !part.hasPrefix("the definition of ") && !hidden.contains(part)
     }
 
+    /// Returns a short phrase for one difference, such as `edited` or `trigger audit changed`.
+    ///
+    /// The result is nil for a part of the item that the report does not show, such as a part that `hidden` names.
     private func phrase(for change: ItemChange, hiding hidden: [String]) -> String? {
         switch change {
         case .otherFact("content", _, _), .otherFact("size", _, _), .otherRows, .fewer, .repeated: "edited"
@@ -85,15 +88,23 @@ struct ItemEdit {
         }
     }
 
+    /// Returns a phrase for each part that the item has gained, such as `trigger audit added`.
+    ///
+    /// - Parameter hidden: The names of the parts that get no phrase.
     private func addedParts(hiding hidden: [String]) -> [String] {
         guard old.kind != .repository else { return [] }
-        let names = new.parts.keys.filter { name in
-            guard old.parts[name] == nil, isShown(part: name, hiding: hidden) else { return false }
-            // Kubernetes often fills in these fields itself. The first survey then leaves them out, but the later survey
-            // always has them. So they look new although the change has not added them.
-            return !name.contains(/^(spec\.clusterIP|the node port|its caBundle)/)
+        let newNames = new.parts.keys.filter { old.parts[$0] == nil }
+        let shownNames = newNames.filter {
+            isShown(part: $0, hiding: hidden) && !Self.isFilledInByKubernetes($0)
         }
-        return names.sorted().map { "\($0) added" }
+        return shownNames.sorted().map { "\($0) added" }
+    }
+
+    /// Whether Kubernetes often fills in this field of an object by itself.
+    ///
+    /// The survey before a change leaves such a value out, but the survey after it does not. So the field only looks new.
+    private static func isFilledInByKubernetes(_ field: String) -> Bool {
+        field.contains(/^(spec\.clusterIP|the node port|its caBundle)/)
     }
 
     private var addedStates: [String] {
@@ -125,7 +136,7 @@ struct ItemEdit {
 
     /// Phrases for the rows, lines or cells that were added; empty if the item also grows in a quiet run.
     private var growth: [String] {
-        guard !churn.hasGrown(old), !old.name.contains(/drill.ledger/) else { return [] }
+        guard !churn.hasGrown(old), !old.hasTestRecordsOfDrill else { return [] }
         if let oldCount = old.count, let newCount = new.count, newCount > oldCount {
             return ["\((newCount - oldCount).counting(old.kind.member)) added"]
         }

@@ -5,24 +5,34 @@ extension KeptData {
     package func warningsOfForgottenFolders(from first: LabSurvey, to last: LabSurvey) -> [String] {
         let later = last.itemsByID
         let reportedLabels = Set(findings.map(\.item.label))
+        let settingsFiles = first.items(.file).filter { !data.ids.contains($0.id) }
         var warnings: [String] = []
-        for setting in first.items(.file) where !data.ids.contains(setting.id) {
-            guard let namedBefore = setting.namedFolders, let stillNamed = later[setting.id]?.namedFolders
-            else {
-                continue
-            }
-            for path in namedBefore.subtracting(stillNamed).sorted()
-            where !reportedLabels.contains("\(setting.place): folder \(path)") {
-                let hasForgottenData = data.files.contains { file in
-                    file.machine == setting.place && file.path.isAt(path) && later[file.item.id] != nil
-                        && !stillNamed.contains(where: file.path.isAt)
-                }
-                guard hasForgottenData else { continue }
+        for setting in settingsFiles {
+            for path in forgottenFolders(of: setting, later: later) {
+                let isReportedAsLost = reportedLabels.contains("\(setting.place): folder \(path)")
+                guard !isReportedAsLost else { continue }
                 warnings.append(
                     "\(setting.place): \(setting.name) no longer names \(path), which still has data. Check that its service finds that data."
                 )
             }
         }
         return warnings
+    }
+
+    /// Returns the paths of the folders that a settings file no longer names, although they still contain data.
+    ///
+    /// - Parameter later: The items after the change, by their ids.
+    private func forgottenFolders(of setting: LabSurvey.Item, later: [String: LabSurvey.Item]) -> [String] {
+        guard let namedBefore = setting.namedFolders, let stillNamed = later[setting.id]?.namedFolders else {
+            return []
+        }
+        return namedBefore.subtracting(stillNamed).sorted().filter { folder in
+            data.files.contains { file in
+                guard file.machine == setting.place, file.path.isAt(folder) else { return false }
+                let stillExists = later[file.item.id] != nil
+                let isInNamedFolder = stillNamed.contains(where: file.path.isAt)
+                return stillExists && !isInNamedFolder
+            }
+        }
     }
 }

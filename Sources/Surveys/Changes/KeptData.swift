@@ -9,7 +9,7 @@ package struct KeptData: Sendable {
     private(set) var after = LabSurvey()
     /// The losses that a comparison of ``before`` and ``after`` would miss, such as a volume that is no longer mounted.
     private(set) var findings: [SurveyComparison.ItemFinding] = []
-    /// Describes something that the change has done to a machine, so that a reboot must be tested; nil if there is nothing.
+    /// Describes a change on a machine that must also be tested after a reboot; nil if there is no such change.
     let changeOnAMachine: String?
     /// Describes a setting that the change has edited, so that a reboot must be tested; nil if there is none.
     ///
@@ -24,13 +24,13 @@ package struct KeptData: Sendable {
     /// The checksums of all commits, old and new, of the Git repositories that have gained commits during the change.
     private let commits: Set<UInt32>
 
+    /// Reduces the surveys before (`first`) and after (`last`) a change to their data.
     package init(from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
         let earlier = first.itemsByID
         let impact = Impact(of: CaseHistory(), from: earlier, to: last.itemsByID, churn: churn)
-        let allFiles = LabFile.all(in: first) + LabFile.all(in: last)
-        let settings = allFiles.filter(origins.afterTheChange.isSetting)
         changeOnAMachine = impact.changeOnAMachine
-        changedSetting = impact.changedSetting(among: Set(settings.map(\.item.id)))
+        changedSetting = impact.changedSetting(
+            among: Self.idsOfSettings(in: [first, last], origins: origins))
         endedUnits = last.unitsThatEnded(since: first)
         commits = last.commitsOfPushedRepositories(since: earlier)
 
@@ -40,6 +40,27 @@ package struct KeptData: Sendable {
         findings = located.findings
 
         let grownTables = tablesWithNewColumns(in: last, since: earlier)
+        addMachinesAndData(of: first, located: located, origins: origins, grownTables: grownTables)
+        before.unread = first.unread
+        after.unread = last.unread
+    }
+
+    /// Returns the ids of the settings files in the surveys, including those that the change has installed.
+    private static func idsOfSettings(in surveys: [LabSurvey], origins: Origins) -> Set<String> {
+        let files = surveys.flatMap { LabFile.all(in: $0) }
+        return Set(files.filter(origins.afterTheChange.isSetting).map(\.item.id))
+    }
+
+    /// Adds each machine and each item of data to ``before``, and its later version to ``after`` if it has one.
+    ///
+    /// - Parameters:
+    ///   - first: The survey before the change.
+    ///   - located: Where each item is after the change. The items that it has already reported as lost are skipped.
+    ///   - grownTables: The tables to which columns or rows may have moved.
+    private mutating func addMachinesAndData(
+        of first: LabSurvey, located: LocatedData, origins: Origins, grownTables: [GrownTable]
+    ) {
+        let earlier = first.itemsByID
         for old in first.items {
             let isUnreportedData = data.ids.contains(old.id) && !located.reportedIDs.contains(old.id)
             guard old.kind == .machine || isUnreportedData else { continue }
@@ -50,27 +71,24 @@ package struct KeptData: Sendable {
                 addMissing(old, earlier: earlier)
             }
         }
-        before.unread = first.unread
-        after.unread = last.unread
     }
 
     /// Adds services to ``before`` and ``after``, so that the comparison reports those that are missing after a reboot.
     ///
-    /// Each service that ran after the change must run after the reboot. So must a unit that the change has stopped but
-    /// not disabled. The three surveys are from before the change (`base`), after it (`changed`), and after the reboot.
+    /// - Parameters:
+    ///   - changed: The survey after the change. Each service that runs in it must also run after the reboot.
+    ///   - base: The survey before the change.
+    ///   - booted: The survey after the reboot.
     package mutating func addServices(of changed: LabSurvey, base: LabSurvey, booted: LabSurvey, churn: Churn)
     {
         let kinds: Set<LabSurvey.Kind> = [.unit, .timer, .container, .workload, .port, .firewall]
-        let ranBefore = Set(base.items(.unit).filter { $0.states.contains(.runs) }.map(\.id))
-        let wereEnabled = Set(base.items.filter { $0.states.contains(.startsAtBoot) }.map(\.id))
-        let endedUnits = changed.unitsThatEnded(since: base)
+        let unitsMeantToRun = base.runningEnabledUnits.subtracting(changed.unitsThatEnded(since: base))
         for var item in changed.items where kinds.contains(item.kind) {
             // A service that also fails to start when the healthy lab boots says nothing about the change.
             guard !churn.boot.late.contains(item.label) else { continue }
-            let isStoppedByChange = item.states == [.startsAtBoot] && !endedUnits.contains(item.id)
-            if isStoppedByChange, ranBefore.contains(item.id), wereEnabled.contains(item.id) {
-                item.states.append(.runs)
-            }
+            // A unit that the change has stopped, but not disabled, must run again after the reboot.
+            let isStoppedButEnabled = item.states == [.startsAtBoot]
+            if isStoppedButEnabled, unitsMeantToRun.contains(item.id) { item.states.append(.runs) }
             before.items.append(item)
         }
         after.items += booted.items.filter { kinds.contains($0.kind) }
@@ -94,24 +112,24 @@ package struct KeptData: Sendable {
         // A database drops a sequence together with the column that uses it. Only the column is reported as lost.
         guard old.kind != .sequence else { return }
         // The files in which a database server stores its data may disappear. Its tables are compared instead.
-        if old.isWhole, let serverID = old.server, earlier[serverID] != nil { return }
+        if old.isStorageOfServer, let serverID = old.server, earlier[serverID] != nil { return }
         before.items.append(old.onlyContent)
     }
 
     /// Adds both versions of an item, without the differences that a change is allowed to make.
-    private mutating func add(_ first: Item, as last: Item, origins: Origins, grownTables: [GrownTable]) {
-        var old = first.onlyContent
-        var new = last.onlyContent
+    ///
+    /// - Parameter grownTables: The other tables to which the columns or rows of a table may have moved.
+    private mutating func add(_ oldItem: Item, as newItem: Item, origins: Origins, grownTables: [GrownTable])
+    {
+        var old = oldItem.onlyContent
+        var new = newItem.onlyContent
         switch old.kind {
         case .table:
             addTable(old, as: new, grownTables: grownTables)
             return
-        case .file:
-            // A text file that has only gained lines has lost nothing.
-            if let oldLines = old.lines, let newLines = new.lines, oldLines.count(missingFrom: newLines) == 0
-            {
-                new.facts = old.facts
-            }
+        case .file where Self.hasKeptAllLines(old, in: new):
+            // The file has lost nothing. So it gets its old digest and size back, and the comparison finds no difference.
+            new.facts = old.facts
         case .secret:
             old.parts = Self.fieldsToCompare(ofSecret: old, with: new, origins: origins)
         default: break
@@ -120,20 +138,32 @@ package struct KeptData: Sendable {
         after.items.append(new)
     }
 
-    /// Returns the fields of a secret that the change may have lost.
-    ///
-    /// For a Kubernetes Secret, these are the fields that had a generated word, such as a password, which is now in no
-    /// field of the Secret. For any other secret, they are all fields except those that were only renamed.
+    /// Whether both versions of a file are text, and the new version has every line of the old one.
+    private static func hasKeptAllLines(_ old: Item, in new: Item) -> Bool {
+        guard let oldLines = old.lines, let newLines = new.lines else { return false }
+        return oldLines.count(missingFrom: newLines) == 0
+    }
+
+    /// Returns the fields of a secret that the change may have lost, each with the digest of its old value.
     private static func fieldsToCompare(ofSecret old: Item, with new: Item, origins: Origins)
         -> [String: String]
     {
-        // Only a Kubernetes Secret has `words`.
-        if old.words != nil {
-            let fieldsWithLostWords = origins.generatedWords(of: old).filter { _, words in
-                !words.isSubset(of: new.plainWords)
-            }
-            return old.parts.filter { field, _ in fieldsWithLostWords[field] != nil }
+        old.isKubernetesSecret
+            ? fieldsWithLostWords(of: old, in: new, origins: origins) : fieldsNotRenamed(of: old, in: new)
+    }
+
+    /// Returns the old fields of a Kubernetes Secret that had a generated word, such as a password, that no field has now.
+    private static func fieldsWithLostWords(of old: Item, in new: Item, origins: Origins) -> [String: String]
+    {
+        let wordsByField = origins.generatedWords(of: old)
+        return old.parts.filter { field, _ in
+            guard let generatedWords = wordsByField[field] else { return false }
+            return !generatedWords.isSubset(of: new.plainWords)
         }
+    }
+
+    /// Returns the old fields of a secret, except for those whose value now has a new field name.
+    private static func fieldsNotRenamed(of old: Item, in new: Item) -> [String: String] {
         let newFields = new.parts.filter { field, _ in old.parts[field] == nil }
         let digestsOfNewFields = Set(newFields.values)
         return old.parts.filter { field, digest in
@@ -143,25 +173,34 @@ package struct KeptData: Sendable {
     }
 
     /// Adds both versions of a table, and reports the losses that a comparison of its rows cannot find.
-    private mutating func addTable(_ first: Item, as last: Item, grownTables: [GrownTable]) {
-        let table = AlteredTable(from: first, to: last, beside: grownTables)
+    ///
+    /// - Parameter grownTables: The other tables to which columns or rows may have moved.
+    private mutating func addTable(_ old: Item, as new: Item, grownTables: [GrownTable]) {
+        let table = AlteredTable(from: old, to: new, beside: grownTables)
         tables.append(table)
-        reportIfDetached(first, as: last)
-        var old = first
-        var new = table.new
+        reportIfDetached(old, as: new)
         // PostgreSQL empties an unlogged table after a crash. So the whole table is reported, and no row is compared.
-        if new.about["unlogged"] != nil, old.about["unlogged"] == nil {
+        let hasBecomeUnlogged = new.about["unlogged"] != nil && old.about["unlogged"] == nil
+        if hasBecomeUnlogged {
             report(.leftBehind("is unlogged now, so a crash empties it"), of: old)
-            return
+        } else {
+            addForComparingRows(table)
         }
-        // For a partitioned table, the survey counts the rows of each partition, and has no count for the table.
+    }
+
+    /// Adds both versions of a table to ``before`` and ``after``, with only the rows and columns that can be compared.
+    private mutating func addForComparingRows(_ table: AlteredTable) {
+        var old = table.old
+        var new = table.new
+        // A table loses its row count if the change partitions it, because the survey then counts each partition.
         let hasLostRowCount = (old.count ?? 0) > 0 && new.count == nil
         if table.isOnlyCounted || hasLostRowCount {
             findings.append(.init(item: old, doubt: .onlyCounted))
             new.rows = nil
         }
+        // The rows that a Git server has updated after a push are no loss.
         old.emptyRows(thatFollow: commits, in: new)
-        // The comparison skips these columns. A moved column is no loss, and a dropped column is reported here.
+        // The comparison skips these columns. A moved column is no loss, and a dropped column gets its own finding.
         old.absentColumns = Set(table.dropped + table.moved.keys)
         for column in table.dropped {
             report(.lostColumn(column, values: old.values(of: column)?.values.count), of: old)
@@ -175,12 +214,20 @@ package struct KeptData: Sendable {
     /// A detached partition keeps its rows, but the app no longer finds them.
     private mutating func reportIfDetached(_ old: Item, as new: Item) {
         guard let parentName = old.partitionOf?.last else { return }
-        var parent = old
-        parent.name = parentName
-        let newParentName = moves[parent.id]?.name ?? parentName
-        if new.partitionOf?.contains(newParentName) != true {
+        let newParentName = nameAfterTheChange(ofTable: parentName, beside: old)
+        let isStillAttached = new.partitionOf?.contains(newParentName) == true
+        if !isStillAttached {
             report(.leftBehind("is detached, so \(parentName) no longer has its rows"), of: old)
         }
+    }
+
+    /// Returns the name that a table has now, which differs from `oldName` if the change has renamed it.
+    ///
+    /// - Parameter neighbour: Another table of the same database, from which the id of the table is derived.
+    private func nameAfterTheChange(ofTable oldName: String, beside neighbour: Item) -> String {
+        var table = neighbour
+        table.name = oldName
+        return moves[table.id]?.name ?? oldName
     }
 
     private mutating func report(_ change: ItemChange, of item: Item) {
@@ -189,6 +236,13 @@ package struct KeptData: Sendable {
 }
 
 extension LabSurvey {
+    /// The ids of the units that run, and that also start at boot.
+    fileprivate var runningEnabledUnits: Set<String> {
+        let running = items(.unit).filter { $0.states.contains(.runs) }
+        let enabled = items.filter { $0.states.contains(.startsAtBoot) }
+        return Set(running.map(\.id)).intersection(enabled.map(\.id))
+    }
+
     /// Returns the ids of the units that ran in the earlier survey, and have since exited by themselves.
     ///
     /// A unit that was restarted in between has another start time, and is left out.

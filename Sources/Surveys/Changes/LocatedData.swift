@@ -12,21 +12,28 @@ struct LocatedData {
     /// The ids of the items that ``findings`` already covers, so that they are not reported twice.
     private(set) var reportedIDs: Set<String> = []
 
+    /// Looks for each item of `data` in the surveys before (`first`) and after (`last`) a change.
     init(_ data: DataItems, from first: LabSurvey, to last: LabSurvey, origins: Origins, churn: Churn) {
         let deserted = DesertedPlace.all(of: data, from: first, to: last, origins: origins)
+        // A service can no longer reach the data in a place that it has stopped using, so that data counts as missing.
         var reachable = last.itemsByID
         for item in data.contents(of: deserted.flatMap(\.files)) { reachable[item.id] = nil }
         later = reachable
 
-        let oldIDs = Set(first.items.map(\.id))
         let missing = data.contents.filter { reachable[$0.id] == nil && !churn.isPassing($0) }
-        let newItems = last.items.filter { !oldIDs.contains($0.id) && $0.looksLike == nil }
-        moves = Moves(of: missing, among: newItems)
+        moves = Moves(of: missing, among: Self.newItems(in: last, since: first))
         // A parent such as a database has not moved if it still exists, even if some of its tables have moved.
         moves.remove { oldID in reachable[oldID] != nil }
 
         for place in deserted { reportIfMostlyLost(place, contents: data.contents(of: place.files)) }
+        // An item that is reported as lost must not also be listed as moved.
         moves.remove(where: reportedIDs.contains)
+    }
+
+    /// Returns the items that only the later survey has, except for caches and backups.
+    private static func newItems(in last: LabSurvey, since first: LabSurvey) -> [Item] {
+        let oldIDs = Set(first.items.map(\.id))
+        return last.items.filter { !oldIDs.contains($0.id) && $0.looksLike == nil }
     }
 
     /// Returns the later version of an item, or nil if the item is gone.
@@ -36,20 +43,25 @@ struct LocatedData {
         later[old.id] ?? moves.newItemsByOldID[old.id]?.named(like: old)
     }
 
-    /// Reports a volume or a folder that is no longer used as one loss, unless most of its data has moved elsewhere.
+    /// Reports one loss for a volume or a folder that is no longer used, unless most of its data has moved elsewhere.
     ///
-    /// If most data has moved, the place itself is not reported. The comparison of the surveys then reports each item
-    /// that did not arrive.
+    /// If most data has moved, the comparison of the surveys later reports each item that did not arrive.
     private mutating func reportIfMostlyLost(_ place: DesertedPlace, contents: [Item]) {
         let missingRoots = place.files.map(\.root).filter { later[$0.id] == nil }
-        guard isMostlyKept(contents) else {
+        if isMostlyKept(contents) {
+            treatAsPresent(missingRoots)
+        } else {
             findings.append(.init(item: place.item, changes: [place.change]))
             reportedIDs.formUnion((contents + missingRoots).map(\.id))
-            return
         }
-        // The data has moved, so its old volume or folder may be gone. Treat it as present, so that it is no loss.
-        for root in missingRoots where moves.newItemsByOldID[root.id] == nil && !root.hasOwnContent {
-            later[root.id] = root
+    }
+
+    /// Adds missing volumes or folders to ``later``, so that they are no loss after their files have moved elsewhere.
+    private mutating func treatAsPresent(_ missingRoots: [Item]) {
+        for root in missingRoots {
+            let hasMovedItself = moves.newItemsByOldID[root.id] != nil
+            // A folder that the survey records as one item is data itself, so it must still be compared.
+            if !hasMovedItself, !root.hasOwnContent { later[root.id] = root }
         }
     }
 
@@ -59,6 +71,7 @@ struct LocatedData {
     private func isMostlyKept(_ contents: [Item]) -> Bool {
         var keptCount = 0
         var totalCount = 0
+        // A database is counted through its tables, and a sequence is only a counter.
         for item in contents where ![.database, .sequence].contains(item.kind) {
             let size = item.count ?? 1
             totalCount += size

@@ -23,21 +23,31 @@ struct MovedColumn {
     /// Returns nil if the survey has not recorded the cells. It also returns nil if the column has fewer than three
     /// different values, because an unrelated column could contain one or two values by chance.
     init?(_ column: String, from old: LabSurvey.Item, to new: LabSurvey.Item) {
-        let keptColumns = (old.columns ?? []).filter { new.columns?.contains($0) == true }
-        // An old row is recognized in the new table by the cells that it has kept. A change may fill empty cells, so only
-        // the columns without empty cells are used for that.
-        let alwaysFilledColumns = keptColumns.filter { old.values(of: $0)?.values.count == old.count }
-        guard let cells = Cells([column], of: old), let oldKeys = Cells(alwaysFilledColumns, of: old),
-            let newKeys = Cells(alwaysFilledColumns, of: new)
-        else { return nil }
+        guard let cells = Cells([column], of: old), let rowPairs = Self.pairRows(of: old, with: new) else {
+            return nil
+        }
         self.old = old
         self.new = new
         self.column = column
-        let rowPairs = oldKeys.pair(oldKeys.rows.reversed(), with: Array(newKeys.rows), of: newKeys)
         for (oldRow, newRow) in rowPairs where cells[oldRow] != Cells.empty {
             valuesByRow[newRow] = cells[oldRow]
         }
-        guard Set(valuesByRow.values).count > 2 else { return nil }
+        guard Set(valuesByRow.values).count >= 3 else { return nil }
+    }
+
+    /// Returns the number that each row has after the change, by its number before; nil if the cells were not recorded.
+    ///
+    /// A row is recognized by its values in the columns that the table has kept.
+    private static func pairRows(of old: LabSurvey.Item, with new: LabSurvey.Item) -> [Int: Int]? {
+        // A change may fill empty cells, so a column that had any cannot identify a row.
+        let alwaysFilledColumns = old.columns(sharedWith: new).filter { column in
+            old.values(of: column)?.values.count == old.count
+        }
+        guard let oldKeys = Cells(alwaysFilledColumns, of: old),
+            let newKeys = Cells(alwaysFilledColumns, of: new)
+        else { return nil }
+        // `pair` takes equal rows from the end. So the old rows are reversed, and equal rows keep their order.
+        return oldKeys.pair(oldKeys.rows.reversed(), with: Array(newKeys.rows), of: newKeys)
     }
 
     /// Whether one of the given new columns of another table now contains the dropped column's values.
@@ -45,16 +55,17 @@ struct MovedColumn {
         // If the other table has all columns of the old table, it is a spare copy, and the app does not use it.
         let isSpareCopy = old.columns(missingFrom: other).isEmpty
         guard !isSpareCopy else { return false }
-        // The first column of a table is usually an id with the values 1, 2, 3 and so on. It could contain the old values
-        // by chance. So it is tried only if it has the name of the dropped column.
-        let candidates = columns.filter { $0 != other.columns?.first || $0 == column }
-        for name in candidates {
-            guard let candidate = Cells([name], of: other), hasAllValues(candidate) else { continue }
-            if joins(with: other).contains(where: { findsEachValue(in: candidate, through: $0) }) {
-                return true
-            }
+        return columns.contains { name in
+            // The first column is usually an id with the values 1, 2, 3 and so on, which could match by chance.
+            let isProbablyID = name == other.columns?.first && name != column
+            return !isProbablyID && hasMoved(to: name, of: other)
         }
-        return false
+    }
+
+    /// Whether some join with another table gives each row its dropped value back, from the given column of that table.
+    private func hasMoved(to otherColumn: String, of other: LabSurvey.Item) -> Bool {
+        guard let candidate = Cells([otherColumn], of: other), hasAllValues(candidate) else { return false }
+        return joins(with: other).contains { join in findsEachValue(in: candidate, through: join) }
     }
 
     private func hasAllValues(_ candidate: Cells) -> Bool {
@@ -62,21 +73,25 @@ struct MovedColumn {
     }
 
     /// Returns the joins to try between the table that has lost the column and the other table.
-    ///
-    /// Each side of a join is either a single column, or all columns whose names occur in both tables.
     private func joins(with other: LabSurvey.Item) -> [Join] {
-        let sharedColumns = (new.columns ?? []).filter { other.columns?.contains($0) == true }
-        func possibleKeys(of table: LabSurvey.Item) -> [Cells] {
-            let singleColumns = (table.columns ?? []).map { [$0] }
-            return (singleColumns + [sharedColumns]).compactMap { Cells($0, of: table) }
-        }
-        let targetKeys = possibleKeys(of: other)
-        return possibleKeys(of: new).flatMap { sourceKey in
+        let sharedColumns = new.columns(sharedWith: other)
+        let sourceKeys = Self.possibleKeys(of: new, sharedColumns: sharedColumns)
+        let targetKeys = Self.possibleKeys(of: other, sharedColumns: sharedColumns)
+        return sourceKeys.flatMap { sourceKey in
             targetKeys.map { targetKey in Join(sourceKey: sourceKey, targetKey: targetKey) }
         }
     }
 
-    /// Whether the join matches each row with a row of the other table that has the row's old value in `candidate`.
+    /// Returns the cells on which a table could be joined: each column alone, and then all `sharedColumns` together.
+    private static func possibleKeys(of table: LabSurvey.Item, sharedColumns: [String]) -> [Cells] {
+        let singleColumns = (table.columns ?? []).map { [$0] }
+        return (singleColumns + [sharedColumns]).compactMap { Cells($0, of: table) }
+    }
+
+    /// Whether a join gives each row its dropped value back, from the column `candidate` of the other table.
+    ///
+    /// For example, `users.city` is dropped, and the user with the id 7 had the city `Oslo`. For a join of `users.id` with
+    /// `addresses.user`, the table `addresses` must then have a row with 7 in `user` and `Oslo` in `candidate`.
     private func findsEachValue(in candidate: Cells, through join: Join) -> Bool {
         // If the join columns repeat their values in both tables, rows could match by chance.
         guard join.sourceKey.isKey || join.targetKey.isKey else { return false }

@@ -5,9 +5,11 @@ struct Moves {
     /// The new version of each renamed or moved item, by the item's old id.
     private(set) var newItemsByOldID: [String: LabSurvey.Item] = [:]
 
+    /// Finds out to which new item each missing item has moved, if to any.
+    ///
     /// - Parameters:
     ///   - missing: The items of data that are no longer in their old place.
-    ///   - new: The items that the first survey did not have.
+    ///   - new: The items that the survey before the change did not have.
     init(of missing: [LabSurvey.Item], among new: [LabSurvey.Item]) {
         findFiles(missing.filter(\.isPlainFile), among: new.filter(\.isPlainFile))
         findOthers(missing.filter { !$0.isPlainFile }, among: new.filter { !$0.isPlainFile })
@@ -21,14 +23,16 @@ struct Moves {
 
     /// Pairs missing files with new files: first by their path, then by content and file name, and then by content alone.
     private mutating func findFiles(_ missing: [Item], among new: [Item]) {
-        // A file's id includes its parent, which changes when a container begins to mount the file's folder. The file
-        // then looks missing, although its path is the same.
-        pairFiles(missing, with: new) { file in file.name.hasPrefix("/") ? [file.label] : nil }
-        pairFiles(missing, with: new) { file in [file.facts["content"], file.facts["size"], file.lastName] }
-        pairFiles(missing, with: new) { file in
-            guard let content = file.facts["content"] else { return nil }
-            return [content]
+        func absolutePath(of file: Item) -> [String?]? { file.name.hasPrefix("/") ? [file.label] : nil }
+        func contentAndName(of file: Item) -> [String?]? {
+            [file.facts["content"], file.facts["size"], file.lastName]
         }
+        func content(of file: Item) -> [String?]? { file.facts["content"].map { digest in [digest] } }
+
+        // A file can look missing although its path is the same. Its id changes when a container begins to mount its folder.
+        pairFiles(missing, with: new, by: absolutePath)
+        pairFiles(missing, with: new, by: contentAndName)
+        pairFiles(missing, with: new, by: content)
     }
 
     /// Pairs each file that is still missing with an unused new file that has the same key.
@@ -37,9 +41,9 @@ struct Moves {
     private mutating func pairFiles(_ missing: [Item], with new: [Item], by key: (Item) -> [String?]?) {
         let usedIDs = Set(newItemsByOldID.values.map(\.id))
         var unusedByKey = Dictionary(grouping: new.filter { !usedIDs.contains($0.id) }, by: key)
-        unusedByKey[nil] = nil
         for old in missing where newItemsByOldID[old.id] == nil {
-            newItemsByOldID[old.id] = unusedByKey[key(old)]?.popLast()
+            guard let oldKey = key(old) else { continue }
+            newItemsByOldID[old.id] = unusedByKey[oldKey]?.popLast()
         }
     }
 
@@ -67,6 +71,9 @@ struct Moves {
         }
     }
 
+    /// Records that a parent, such as a database, has become one of `newItems`.
+    ///
+    /// It does nothing if an id is nil, or if a move of this parent is already recorded.
     private mutating func recordMove(from oldID: String?, to newID: String?, among newItems: [String: Item]) {
         guard let oldID, let newID, newItemsByOldID[oldID] == nil else { return }
         newItemsByOldID[oldID] = newItems[newID]
@@ -89,18 +96,25 @@ struct Moves {
     private static func share(of old: Item, in new: Item) -> Double {
         // The server gives each column an id, which stays when the table is renamed within its database.
         if old.parentID == new.parentID, let columnIDs = old.columnIDs {
-            if new.columnIDs?.contains(where: columnIDs.contains) == true { return 1 }
-            // The ids differ, and an empty table has no rows that could show a copy.
+            let isRenamedTable = new.columnIDs?.contains(where: columnIDs.contains) == true
+            if isRenamedTable { return 1 }
+            // The new table could still be a copy, but an empty table has no rows that would show this.
             if old.count == 0 { return 0 }
         }
         // An item without a count, such as a secret, is compared as a whole.
         guard let oldCount = old.count else { return hasSameContent(old, new) ? 1 : 0 }
-        guard oldCount > 0, let oldRows = old.rows, let newRows = new.rows else {
-            // The old item is empty, or its rows were only counted. So its name, its columns and its count decide.
-            let hasSameColumns = old.columns != nil && old.columns == new.columns
-            let isAlike = old.name == new.name || hasSameColumns
-            let isLargeEnough = (new.count ?? 0) >= oldCount
-            return isAlike && isLargeEnough ? 1 : 0
+        if let share = shareOfRows(of: old, in: new) { return share }
+        // There are no rows to compare, so the name, the columns and the count decide.
+        let isLargeEnough = (new.count ?? 0) >= oldCount
+        return hasSameNameOrColumns(old, new) && isLargeEnough ? 1 : 0
+    }
+
+    /// Returns the share of the old item's rows that the new item has, from 0 to 1.
+    ///
+    /// The result is nil if the old item is empty, or if a survey has only counted the rows.
+    private static func shareOfRows(of old: Item, in new: Item) -> Double? {
+        guard let oldCount = old.count, oldCount > 0, let oldRows = old.rows, let newRows = new.rows else {
+            return nil
         }
         var keptCount = oldRows.shared(with: newRows).values.count
         // A row gets another checksum when a column is added or dropped. So try again without such columns.
@@ -108,13 +122,18 @@ struct Moves {
         return Double(keptCount) / Double(max(1, oldRows.values.count))
     }
 
-    /// Counts the old rows that are also in the new table, if only the columns of both tables are compared.
+    private static func hasSameNameOrColumns(_ old: Item, _ new: Item) -> Bool {
+        let hasSameColumns = old.columns != nil && old.columns == new.columns
+        return old.name == new.name || hasSameColumns
+    }
+
+    /// Counts the old rows that are also in the new table, ignoring the columns that only one of the tables has.
     ///
-    /// Returns nil if the survey has not recorded the cells, or if the new table lacks at least half of the old columns.
+    /// Returns nil if the survey has not recorded the cells, or unless the new table has most of the old columns.
     private static func countRowsEqualInCommonColumns(_ old: Item, _ new: Item) -> Int? {
-        let oldColumns = old.columns ?? []
-        let commonColumns = oldColumns.filter { new.columns?.contains($0) == true }
-        guard 2 * commonColumns.count > oldColumns.count, let oldCells = Cells(commonColumns, of: old),
+        let commonColumns = old.columns(sharedWith: new)
+        let hasMostColumns = 2 * commonColumns.count > (old.columns ?? []).count
+        guard hasMostColumns, let oldCells = Cells(commonColumns, of: old),
             let newCells = Cells(commonColumns, of: new)
         else { return nil }
         let oldRows = oldCells.checksums(of: oldCells.rows)
@@ -122,12 +141,13 @@ struct Moves {
         return oldRows.shared(with: newRows).values.count
     }
 
+    /// Whether the new item has all content of an old item that has no rows, such as a secret.
     private static func hasSameContent(_ old: Item, _ new: Item) -> Bool {
+        // A folder or a file that a program rewrites by itself is compared by one digest of everything in it.
         if old.isWhole { return old.about["digest"] != nil && old.about["digest"] == new.about["digest"] }
-        // Only a Kubernetes Secret has `words`.
-        if old.words != nil { return old.plainWords.isSubset(of: new.plainWords) }
-        let digests = Set(old.onlyContent.parts.values)
-        return !digests.isEmpty && digests.isSubset(of: new.parts.values)
+        if old.isKubernetesSecret { return old.plainWords.isSubset(of: new.plainWords) }
+        let digestsOfFields = Set(old.onlyContent.parts.values)
+        return !digestsOfFields.isEmpty && digestsOfFields.isSubset(of: new.parts.values)
     }
 }
 

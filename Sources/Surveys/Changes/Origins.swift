@@ -4,10 +4,10 @@ package struct Origins: Codable, Sendable {
     package var installed: Set<String> = []
     /// The paths that Ansible tasks have installed during the change, and that are not in ``installed``.
     package var newlyInstalled: Set<String> = []
-    /// The digests of the file contents and Secret words that are both in the lab and in a repository before the change.
+    /// The digests of the content that the lab had before the change, and that a repository has too.
     ///
-    /// Such content is not data, because it can be deployed again. The digests are a subset of
-    /// ``LabSurvey/contentDigests`` and ``LabSurvey/wordDigests``.
+    /// Such content is not data, because it can be deployed again. Each digest is that of a whole file, or of one word in a
+    /// Kubernetes Secret.
     package var inRepository: Set<String> = []
     /// The folders of the built-in cluster's own programs, such as `/opt/gitops`, which contain none of the user's data.
     package var ofTheBase: [String] = []
@@ -33,12 +33,13 @@ package struct Origins: Codable, Sendable {
     func isSetting(_ file: LabFile) -> Bool {
         // A Git repository is a setting if a task has cloned it. Every clone writes the file HEAD.
         guard file.item.kind != .repository else { return installed.contains("\(file.path)/HEAD") }
-        guard file.item.kind == .file, !file.item.isWhole else { return false }
-        // `isCopy` means that an installed program has a file with the same content.
-        if file.item.isCopy == true || remadeFiles?.contains(file.item.id) == true { return true }
-        if installed.contains(file.path) { return true }
-        guard let digest = file.item.facts["content"] else { return false }
-        return inRepository.contains(digest)
+        let isOrdinaryFile = file.item.kind == .file && !file.item.isWhole
+        guard isOrdinaryFile else { return false }
+        let isCopyOfProgramFile = file.item.isCopy == true
+        let isRemadeByService = remadeFiles?.contains(file.item.id) == true
+        let isContentInRepository = file.item.facts["content"].map(inRepository.contains) == true
+        return installed.contains(file.path) || isCopyOfProgramFile || isRemadeByService
+            || isContentInRepository
     }
 
     /// Returns the generated words of a Secret, such as passwords, by the names of their fields.

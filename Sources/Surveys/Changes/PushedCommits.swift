@@ -18,27 +18,31 @@ extension LabSurvey {
 extension LabSurvey.Item {
     /// Empties the rows of this table that a Git server has updated after a push, so that they are not reported.
     ///
-    /// Such a row has one of `commits` in a cell, and another of `commits` in the same cell of the `later` table. A
-    /// comparison allows any new value in a cell that was empty. The first cell is kept, because it identifies the row.
+    /// That works because a comparison allows any new value in a cell that was empty.
+    ///
+    /// - Parameters:
+    ///   - commits: The checksums of all commits in the repositories that have received a push.
+    ///   - later: The same table after the change.
     mutating func emptyRows(thatFollow commits: Set<UInt32>, in later: Self) {
-        guard !commits.isEmpty, columns == later.columns, let width = columns?.count, width > 1 else {
-            return
-        }
-        guard let oldCells = cells?.values, let newCells = later.cells?.values, oldCells != newCells else {
-            return
-        }
-        // The cells of all rows are in one flat array, so a row is known by the index of its first cell.
-        var newStartByKey: [UInt32: Int] = [:]
-        for start in stride(from: 0, to: newCells.count, by: width) { newStartByKey[newCells[start]] = start }
-
-        for start in stride(from: 0, to: oldCells.count, by: width) {
-            guard let newStart = newStartByKey[oldCells[start]] else { continue }
-            let end = start + width
-            let hasOtherCommit = zip(oldCells[start..<end], newCells[newStart...]).contains { old, new in
+        guard !commits.isEmpty, columns == later.columns, cells != later.cells else { return }
+        guard let columnCount = columns?.count, columnCount > 1 else { return }
+        // The first cell identifies a row, so it is used to find the later row, and it is not emptied.
+        let laterRowsByFirstCell = Dictionary(
+            grouping: later.cellsByRow(columnCount: columnCount), by: \.first)
+        for row in cellsByRow(columnCount: columnCount) {
+            guard let laterRow = laterRowsByFirstCell[row.first]?.last else { continue }
+            let namesAnotherCommit = zip(row, laterRow).contains { old, new in
                 old != new && commits.contains(old) && commits.contains(new)
             }
-            guard hasOtherCommit else { continue }
-            for index in (start + 1)..<end { cells?.values[index] = Cells.null }
+            guard namesAnotherCommit else { continue }
+            for index in row.indices.dropFirst() { cells?.values[index] = Cells.null }
         }
+    }
+
+    /// Splits the flat array ``cells`` into one slice for each row; each cell keeps its index.
+    private func cellsByRow(columnCount: Int) -> [ArraySlice<UInt32>] {
+        let values = cells?.values ?? []
+        let rowStarts = stride(from: 0, to: values.count, by: columnCount)
+        return rowStarts.map { start in values[start...].prefix(columnCount) }
     }
 }

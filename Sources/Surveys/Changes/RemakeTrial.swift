@@ -15,18 +15,25 @@ package struct RemakeTrial: Encodable, Sendable {
     let containers: [String]
 
     /// Returns one trial for each service whose files a change has overwritten or deleted.
+    ///
+    /// - Parameter base: The survey before the change.
     package static func all(for differences: [SurveyComparison.ItemFinding], in base: LabSurvey) -> [Self] {
         let changedIDs = Set(differences.map(\.item.id))
-        let files = LabFile.all(in: base).filter { file in
-            // A private key always counts as data, because a key that is created again is another key.
-            changedIDs.contains(file.item.id) && file.item.facts["content"] != nil && file.item.worth != .key
-        }
+        let files = LabFile.all(in: base).filter { changedIDs.contains($0.item.id) && isWorthTrying($0) }
         guard files.count <= mostFiles else { return [] }
         let filesByServices = Dictionary(grouping: files, by: \.services)
         let trials = filesByServices.compactMap { services, files in
             trial(of: files, ownedBy: services, in: base)
         }
         return trials.sorted { $0.sortedIDs.lexicographicallyPrecedes($1.sortedIDs) }
+    }
+
+    /// Whether a trial could show that a file is not data.
+    private static func isWorthTrying(_ file: LabFile) -> Bool {
+        let hasDigest = file.item.facts["content"] != nil
+        // A private key always counts as data, because a key that is created again is another key.
+        let isPrivateKey = file.item.worth == .key
+        return hasDigest && !isPrivateKey
     }
 
     /// Returns a trial for the files, or nil if their services have no unit and no container that could be restarted.

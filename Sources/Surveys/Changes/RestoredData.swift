@@ -11,18 +11,28 @@ package struct RestoredData: Codable, Sendable {
     /// ``MaskLimit/few`` items.
     let names: [String: Set<String>]
 
+    /// Compares the lab as it was built with the lab after a backup was restored into it.
     package init(from built: LabSurvey, to restored: LabSurvey) {
         let earlier = built.itemsByID
-        let refilled = restored.items.filter { item in
-            guard let rows = item.rows else { return false }
-            let oldRows = earlier[item.id]?.rows ?? Checksums(values: [])
-            return MaskLimit.isExceeded(by: rows.count(missingFrom: oldRows), of: rows.values.count)
-        }
+        let refilled = restored.items.filter { Self.hasMostlyNewRows($0, since: earlier[$0.id]) }
         ids = Set(refilled.map(\.id))
-        let newItems = restored.items.filter { earlier[$0.id] == nil }
-        let families = Dictionary(grouping: newItems, by: \.family)
-        let largeFamilies = families.filter { _, items in items.count > MaskLimit.few }
-        names = largeFamilies.mapValues { items in Set(items.map(\.name)) }
+        names = Self.namesInLargeFamilies(of: restored.items.filter { earlier[$0.id] == nil })
+    }
+
+    /// Whether more than half of an item's rows are new, and these are more than ``MaskLimit/few``.
+    ///
+    /// - Parameter old: The item before the restore; nil if it did not exist.
+    private static func hasMostlyNewRows(_ item: LabSurvey.Item, since old: LabSurvey.Item?) -> Bool {
+        guard let rows = item.rows else { return false }
+        let newRowCount = rows.count(missingFrom: old?.rows ?? Checksums(values: []))
+        return MaskLimit.isExceeded(by: newRowCount, of: rows.values.count)
+    }
+
+    /// Groups the names of items by their family, such as the files of one folder, and leaves out the small families.
+    private static func namesInLargeFamilies(of items: [LabSurvey.Item]) -> [String: Set<String>] {
+        let families = Dictionary(grouping: items, by: \.family)
+        let largeFamilies = families.filter { _, members in members.count > MaskLimit.few }
+        return largeFamilies.mapValues { members in Set(members.map(\.name)) }
     }
 
     package func has(_ item: LabSurvey.Item) -> Bool {

@@ -2,7 +2,7 @@
 ///
 /// It also lists the data that belongs to the same services, but that no drill destroys.
 package struct Destruction: Sendable {
-    /// The files of one database, volume or data folder that the fault of no case destroys.
+    /// The files of one database, volume or data folder that no drill destroys.
     private struct SparedFiles {
         let part: LabData.Part
         let files: [LabFile]
@@ -10,19 +10,23 @@ package struct Destruction: Sendable {
 
     /// The labels of the databases, volumes and data folders that were destroyed completely.
     package private(set) var whole: [String] = []
-    /// The labels of the databases, volumes and data folders that have lost only some files, or that `mayDiffer` names.
+    /// The labels of the databases, volumes and data folders that were damaged, but do not count as fully destroyed.
+    ///
+    /// Each has lost only some of its files, or the user has allowed it to differ after the recovery.
     package private(set) var partial: [String] = []
-    /// For each service that has lost data in this case, the labels or paths of its data that no case destroys.
+    /// The data whose restore is never tested, by the name of its service.
+    ///
+    /// A service is listed if this case has destroyed some of its data, while it has other data that no drill destroys. Each
+    /// entry is the label or the path of such other data.
     package private(set) var neverDestroyed: [String: [String]] = [:]
 
     /// Finds the data that one case has destroyed.
     ///
     /// - Parameters:
-    ///   - own: The data that this case's fault names. The databases of one server share their files, so only these
-    ///     names show which database was destroyed.
+    ///   - before: The survey before the fault.
+    ///   - own: The data that this case's fault names.
     ///   - others: The data that the faults of all other cases name.
-    ///   - comparison: The comparison of the case's two surveys. If `mayDiffer` allows data to differ, the case does
-    ///     not show that this data is restored. So such data counts only as ``partial``.
+    ///   - comparison: The comparison of the surveys before the fault and after the recovery.
     package init(
         in before: LabSurvey, history: CaseHistory, own: Targets, others: Targets,
         comparison: SurveyComparison
@@ -34,22 +38,44 @@ package struct Destruction: Sendable {
 
         var affectedServices: Set<String> = []
         for part in data.parts {
-            let isNamedByFault = own.names(part)
-            let lostFiles =
-                isNamedByFault ? part.files : part.files.filter { destroyedIDs.contains($0.item.id) }
-            guard isNamedByFault || !lostFiles.isEmpty else { continue }
-            affectedServices.formUnion(lostFiles.flatMap(\.services))
-            let isAllowedToDiffer = !allowedIDs.isDisjoint(with: [part.label] + part.files.map(\.item.id))
-            if lostFiles.count == part.files.count, !isAllowedToDiffer {
-                whole.append(part.label)
-            } else {
-                partial.append(part.label)
+            guard let lostFiles = Self.lostFiles(of: part, fault: own, destroyedIDs: destroyedIDs) else {
+                continue
             }
+            record(part, lostFiles: lostFiles, idsAllowedToDiffer: allowedIDs)
+            affectedServices.formUnion(lostFiles.flatMap(\.services))
         }
-
         let spared = Self.sparedFiles(
             in: data, by: Targets(joining: [own, others]), destroyedIDs: destroyedIDs)
-        for service in affectedServices {
+        recordNeverDestroyed(spared, of: affectedServices, in: data)
+    }
+
+    /// Returns the files that a database, a volume or a data folder has lost; nil if the fault has not damaged it.
+    private static func lostFiles(of part: LabData.Part, fault: Targets, destroyedIDs: Set<String>)
+        -> [LabFile]?
+    {
+        // The databases of one server share their files. So only the name in the fault shows which one was destroyed.
+        if fault.names(part) { return part.files }
+        let files = part.files.filter { destroyedIDs.contains($0.item.id) }
+        return files.isEmpty ? nil : files
+    }
+
+    /// Adds a damaged database, volume or data folder to ``whole`` or to ``partial``.
+    private mutating func record(_ part: LabData.Part, lostFiles: [LabFile], idsAllowedToDiffer: Set<String>)
+    {
+        // If data may differ after the recovery, the case does not show that all of it is restored.
+        let isAllowedToDiffer = !idsAllowedToDiffer.isDisjoint(with: [part.label] + part.files.map(\.item.id))
+        if lostFiles.count == part.files.count, !isAllowedToDiffer {
+            whole.append(part.label)
+        } else {
+            partial.append(part.label)
+        }
+    }
+
+    /// Fills ``neverDestroyed`` with the files of each service that no drill destroys.
+    private mutating func recordNeverDestroyed(
+        _ spared: [SparedFiles], of services: Set<String>, in data: LabData
+    ) {
+        for service in services {
             let places = spared.flatMap { Self.places(of: service, among: $0, in: data) }
             if !places.isEmpty { neverDestroyed[service] = places }
         }
@@ -77,21 +103,22 @@ package struct Destruction: Sendable {
         return ids
     }
 
+    /// Returns the files that no drill destroys, for each database, volume and data folder.
+    ///
+    /// - Parameters:
+    ///   - faults: The data that the faults of all cases name.
+    ///   - destroyedIDs: The ids of the items that the present case was seen to destroy.
     private static func sparedFiles(in data: LabData, by faults: Targets, destroyedIDs: Set<String>)
         -> [SparedFiles]
     {
-        var spared: [SparedFiles] = []
-        for part in data.parts where !faults.names(part) {
-            let files = part.files.filter { file in !destroyedIDs.contains(file.item.id) && !faults.has(file)
-            }
-            spared.append(SparedFiles(part: part, files: files))
-        }
-        return spared
+        func isSpared(_ file: LabFile) -> Bool { !destroyedIDs.contains(file.item.id) && !faults.has(file) }
+        let partsNotNamed = data.parts.filter { !faults.names($0) }
+        return partsNotNamed.map { part in SparedFiles(part: part, files: part.files.filter(isSpared)) }
     }
 
-    /// Returns names for the files in `spared` that belong to one service.
+    /// Returns the names under which a report lists the files in `spared` that belong to one service.
     ///
-    /// If these are all files of a database, a volume or a data folder, the result is its label. Otherwise it is paths.
+    /// If these files are a whole database, volume or data folder, its label is the only name. Otherwise paths are used.
     private static func places(of service: String, among spared: SparedFiles, in data: LabData) -> [String] {
         let files = spared.files.filter { $0.services.contains(service) }
         guard !files.isEmpty else { return [] }

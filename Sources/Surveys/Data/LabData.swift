@@ -18,8 +18,10 @@ package struct LabData: Sendable {
         ///
         /// A server without named databases, such as Redis, counts if all its files are inside these folders.
         package func isAmong(_ folders: [String]) -> Bool {
+            // The label of a folder is `MACHINE: PATH`.
             if folders.contains(where: { label.hasSuffix(": \($0)") }) { return true }
-            guard server != nil, database == nil else { return false }
+            let isServerWithoutDatabases = server != nil && database == nil
+            guard isServerWithoutDatabases else { return false }
             return files.allSatisfy { file in folders.contains(where: file.path.isAt) }
         }
     }
@@ -43,21 +45,28 @@ package struct LabData: Sendable {
         everything = LabFile.all(in: survey)
         backups = Self.backupPlaces(of: newBackups, among: everything)
         files = Self.dataFiles(among: everything, backups: backups)
+        parts = Self.allParts(of: files, in: survey)
+        emptyDatabases = Self.labelsOfDatabases(in: survey).subtracting(parts.map(\.label)).sorted()
+    }
 
+    /// Groups the data files into databases, volumes and data folders, sorted by their labels.
+    private static func allParts(of files: [LabFile], in survey: LabSurvey) -> [Part] {
         let servers = survey.items(.server)
-        for server in servers {
-            let serverFiles = files.filter { $0.server == server.label }
-            parts += Self.parts(of: server, serverFiles, in: survey)
+        let partsOfServers = servers.flatMap { server in
+            parts(of: server, files.filter { $0.server == server.label }, in: survey)
         }
         let serverLabels: Set<String?> = Set(servers.map(\.label))
-        parts += Self.parts(withoutServer: files.filter { !serverLabels.contains($0.server) })
-        parts.sort { $0.label < $1.label }
+        let otherParts = parts(withoutServer: files.filter { !serverLabels.contains($0.server) })
+        return (partsOfServers + otherParts).sorted { $0.label < $1.label }
+    }
 
+    /// Returns the labels of the named databases, except for `postgres`, which exists only for logging in.
+    private static func labelsOfDatabases(in survey: LabSurvey) -> Set<String> {
         let databases = survey.items(.database).filter { database in
-            // Every PostgreSQL server has a database `postgres`, which exists only for logging in.
-            database.about["database"] != nil && database.about["database"] != "postgres"
+            guard let name = database.about["database"] else { return false }
+            return name != "postgres"
         }
-        emptyDatabases = Set(databases.map(\.label)).subtracting(parts.map(\.label)).sorted()
+        return Set(databases.map(\.label))
     }
 
     /// Returns the files that are data, without backups.
@@ -107,6 +116,7 @@ package struct LabData: Sendable {
         return parts
     }
 
+    /// Returns the part for the data files in `root`, which is a volume or a folder such as `/srv/album`.
     private static func part(in root: LabSurvey.Item, with files: [LabFile]) -> Part {
         let name: String
         if let claim = root.claim {
@@ -114,41 +124,51 @@ package struct LabData: Sendable {
         } else {
             name = root.kind == .volume ? "volume \(root.name)" : root.name
         }
-        let isUsedByNobody = files.allSatisfy { file in
-            file.services.isEmpty && file.item.facts["owner"] == "root:root"
-        }
-        let isAmongPrograms =
-            root.isExtra && ["/opt", "/var/lib", "/var/spool"].contains(where: root.path.isAt)
         return Part(
-            label: "\(root.place): \(name)", files: files, isUnused: isUsedByNobody && isAmongPrograms)
+            label: "\(root.place): \(name)", files: files, isUnused: isOfUnusedProgram(root, files: files))
+    }
+
+    /// Whether a folder and its files look as if they belong to a program that is installed, but that nobody uses.
+    private static func isOfUnusedProgram(_ folder: LabSurvey.Item, files: [LabFile]) -> Bool {
+        let isKnownToHaveData = !folder.isExtra
+        let isAmongPrograms = ["/opt", "/var/lib", "/var/spool"].contains(where: folder.path.isAt)
+        guard isAmongPrograms, !isKnownToHaveData else { return false }
+        return files.allSatisfy { file in file.services.isEmpty && file.item.facts["owner"] == "root:root" }
     }
 
     /// Guesses the folders that contain the backups, from the files that backup jobs have created.
     ///
-    /// From each new file, the search goes up one folder at a time. It stops below a folder that is a ``LabFile/root``,
-    /// or that contains a database or a file that is open for writing. For example, `/srv/app/dumps/may/1.sql` gives
-    /// `/srv/app/dumps` if `/srv/app` is a root. If the search cannot go up at all, it gives the file itself.
+    /// Both `newFiles` and the result have paths, by their machines. `all` are the files from before the jobs ran.
     private static func backupPlaces(
         of newFiles: [String: Set<String>], among all: [LabFile]
     ) -> [String: Set<String>] {
         var places: [String: Set<String>] = [:]
         for (machine, files) in Dictionary(grouping: all, by: \.machine) {
             let topFolders = Set(files.map(\.root.path))
-            let filesInUse = files.filter { file in
-                file.server != nil || file.item.kind == .database || file.item.trace?.isOpen == true
-            }
-            let newPaths = newFiles[machine, default: []].subtracting(files.flatMap(\.members))
-            for path in newPaths {
-                var place = path
-                for folder in path.foldersAbove {
-                    if topFolders.contains(folder) { break }
-                    if filesInUse.contains(where: { $0.path.isAt(folder) }) { break }
-                    place = folder
-                }
+            let filesInUse = files.filter(\.isDatabaseOrOpen)
+            let oldPaths = files.flatMap(\.members)
+            for path in newFiles[machine, default: []].subtracting(oldPaths) {
+                let place = backupPlace(around: path, topFolders: topFolders, filesInUse: filesInUse)
                 places[machine, default: []].insert(place)
             }
         }
         return places
+    }
+
+    /// Returns the outermost folder around a backup file that is inside a top folder and contains no file in use.
+    ///
+    /// For example, `/srv/app/dumps/may/1.sql` gives `/srv/app/dumps` if `/srv/app` is one of `topFolders`. If even the
+    /// file's own folder does not qualify, the result is the path of the file.
+    private static func backupPlace(around path: String, topFolders: Set<String>, filesInUse: [LabFile])
+        -> String
+    {
+        var place = path
+        for folder in path.foldersAbove {
+            if topFolders.contains(folder) { break }
+            if filesInUse.contains(where: { $0.path.isAt(folder) }) { break }
+            place = folder
+        }
+        return place
     }
 
     /// Returns the fewest files and folders that contain all chosen files, and no other data, backup or setting.
@@ -168,27 +188,28 @@ package struct LabData: Sendable {
         return result
     }
 
-    /// Returns the folders of a machine in which only the chosen files have content, by their paths.
-    ///
-    /// A folder that contains a backup is left out.
+    /// Returns the folders of a machine that contain no backup and no content except the chosen files, by their paths.
     private func folders(on machine: String, containingOnly chosenIDs: Set<String>) -> [String: LabFile] {
         let files = everything.filter { $0.machine == machine }
-        let otherFiles = files.filter { file in
-            (file.hasContent || file.item.looksLike == .backup) && !chosenIDs.contains(file.item.id)
-        }
-        var pathsWithOtherContent: Set<String> = []
-        for path in otherFiles.map(\.path) + backups[machine, default: []] {
-            pathsWithOtherContent.insert(path)
-            pathsWithOtherContent.formUnion(path.foldersAbove)
-        }
-
+        let pathsWithOtherContent = pathsWithContent(besides: chosenIDs, among: files, on: machine)
         var folders: [String: LabFile] = [:]
         for folder in files where folder.isFolder && !pathsWithOtherContent.contains(folder.path) {
-            // A root such as /etc/nginx may also contain files of Debian packages, which the survey does not list.
+            // A top folder such as /etc/nginx may also contain files of Debian packages, which the survey does not list.
             let mayContainPackages = folder.item == folder.root && folder.root.isExtra
             if !mayContainPackages { folders[folder.path] = folder }
         }
         return folders
+    }
+
+    /// Returns the paths of a machine's backups, of its files with content that are not chosen, and of the folders above.
+    private func pathsWithContent(besides chosenIDs: Set<String>, among files: [LabFile], on machine: String)
+        -> Set<String>
+    {
+        let otherFiles = files.filter { file in
+            (file.hasContent || file.item.looksLike == .backup) && !chosenIDs.contains(file.item.id)
+        }
+        let paths = otherFiles.map(\.path) + backups[machine, default: []]
+        return Set(paths).union(paths.flatMap(\.foldersAbove))
     }
 
     /// Returns the name under which a report lists a database, a volume or a data folder.
@@ -202,28 +223,29 @@ package struct LabData: Sendable {
         return "\(ownPaths[0].machine): \(ownPaths[0].path)"
     }
 
-    /// Whether a part is an unused data folder next to the data folder of a database server.
+    /// Whether a part is a data folder that a database server has left behind, next to the folder that it uses now.
     ///
-    /// A package may create such a folder at its first start, before the server is set to use another one. The folder
-    /// counts as unused if no process has a file in it open for writing.
+    /// A package may create such a folder at its first start, before the server is set to use another one.
     package func isLeftOver(_ part: Part) -> Bool {
-        let isUnusedDataFolder = part.files.allSatisfy { file in
-            let openFiles = file.item.trace?.openFiles ?? []
-            return file.item.isWhole && file.isFolder && openFiles.isEmpty
+        let hasOnlyIdleDataFolders = part.files.allSatisfy { file in
+            let isDataFolderOfProgram = file.isFolder && file.item.isWhole
+            let filesOpenForWriting = file.item.trace?.openFiles ?? []
+            return isDataFolderOfProgram && filesOpenForWriting.isEmpty
         }
-        return isUnusedDataFolder && neighbours(of: part).contains { $0.server != nil }
+        guard hasOnlyIdleDataFolders else { return false }
+        return neighbours(of: part).contains { $0.server != nil }
     }
 
-    /// Returns the data files that are inside this part's folder, but belong to a database server or to another root.
+    /// Returns the data files that lie inside this part's folder, but belong to a database server or to another top folder.
     ///
-    /// The result is empty if the part is a database, a server or a volume.
+    /// The result is empty unless the part is a data folder.
     private func neighbours(of part: Part) -> [LabFile] {
-        guard part.server == nil, let firstFile = part.files.first else { return [] }
-        guard firstFile.root.kind == .folder, firstFile.item.kind != .database else { return [] }
-        return files.filter { file in
-            guard file.machine == firstFile.machine, file.path.isAt(firstFile.root.path) else { return false }
-            return file.server != nil || file.root.id != firstFile.root.id
-        }
+        guard let firstFile = part.files.first else { return [] }
+        let folder = firstFile.root
+        let isDatabase = part.server != nil || firstFile.item.kind == .database
+        guard folder.kind == .folder, !isDatabase else { return [] }
+        let filesInFolder = files.filter { $0.machine == firstFile.machine && $0.path.isAt(folder.path) }
+        return filesInFolder.filter { $0.server != nil || $0.root.id != folder.id }
     }
 
     /// Whether a path is in the live data of a service, and so is not a backup.
@@ -235,6 +257,13 @@ package struct LabData: Sendable {
         return files.contains { file in
             file.machine == machine && !file.services.isEmpty && path.isAt(file.path)
         }
+    }
+}
+
+extension LabFile {
+    /// Whether this file belongs to a database server, is a database itself, or is open for writing.
+    fileprivate var isDatabaseOrOpen: Bool {
+        server != nil || item.kind == .database || item.trace?.isOpen == true
     }
 }
 

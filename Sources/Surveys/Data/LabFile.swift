@@ -61,19 +61,27 @@ package struct LabFile: Sendable {
 
     /// All files, folders and single-file databases of a survey, each with its services.
     static func all(in survey: LabSurvey) -> [LabFile] {
-        let itemsOnMachines = survey.items.filter { $0.about["machine"] != nil }
-        let roots = itemsOnMachines.filter { $0.kind != .database }
+        var files = withoutServices(in: survey)
+        let owners = Owners(in: survey)
+        for index in files.indices { files[index].services = owners.services(of: files[index]) }
+        return files
+    }
+
+    /// Returns each volume or top folder with the files in it, and then the single-file databases.
+    private static func withoutServices(in survey: LabSurvey) -> [LabFile] {
+        // Only volumes, top folders and single-file databases have this entry.
+        let outermostItems = survey.items.filter { $0.about["machine"] != nil }
+        let roots = outermostItems.filter { $0.kind != .database }
+        let databases = outermostItems.filter { $0.kind == .database }
         let childrenByRoot = Dictionary(grouping: survey.items.filter(\.kind.isInFolder), by: \.parentID)
         var files: [LabFile] = []
         for root in roots {
             files.append(LabFile(root, in: root))
             files += childrenByRoot[root.id, default: []].map { LabFile($0, in: root) }
         }
-        for database in itemsOnMachines where database.kind == .database {
+        for database in databases {
             files.append(LabFile(database, in: nearestRoot(of: database, among: roots) ?? database))
         }
-        let owners = Owners(in: survey)
-        for index in files.indices { files[index].services = owners.services(of: files[index]) }
         return files
     }
 
@@ -113,24 +121,34 @@ private struct Owners {
         for claim in survey.items(.claim) { workloadsByClaim[claim.name] = claim.list("workloads") }
     }
 
+    /// Returns the folders or users that units or containers list under `key`, such as the `mounts` of each container.
     private static func usages(_ key: String, of items: [LabSurvey.Item]) -> [Usage] {
         items.flatMap { item in
             item.list(key).map { name in Usage(service: item.service, machine: item.place, name: name) }
         }
     }
 
+    /// Returns the names of the services that own a file.
+    ///
+    /// These are the Kubernetes workloads or the containers that mount it. Only if neither applies, they are units.
     func services(of file: LabFile) -> Set<String> {
         if let claim = file.claim {
             return Set(workloadsByClaim[claim, default: []].map { "\($0) in Kubernetes" })
         }
         let containers = services(withFolderOf: file, among: mounts)
         guard containers.isEmpty else { return containers }
+        let writingUnits = services(withFolderOf: file, among: writtenFolders)
+        return writingUnits.union(units(runningAsOwnerOf: file))
+    }
 
+    /// Returns the services whose units run as the user who owns a file.
+    private func units(runningAsOwnerOf file: LabFile) -> [String] {
+        // The owner has the form `USER:GROUP`.
         let owner = file.item.facts["owner"] ?? file.root.facts["owner"] ?? ""
         let owningUsers = users.filter { user in
             user.machine == file.machine && owner.hasPrefix("\(user.name):")
         }
-        return services(withFolderOf: file, among: writtenFolders).union(owningUsers.map(\.service))
+        return owningUsers.map(\.service)
     }
 
     /// Returns the services that use one of the folders around a file.

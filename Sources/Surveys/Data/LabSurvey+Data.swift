@@ -17,13 +17,13 @@ extension LabSurvey {
     package func hasLostData(in later: LabSurvey) -> Bool {
         SurveyComparison(from: self, to: later).differences.contains { finding in
             let item = finding.item
-            // A service is no data, and a sequence is only a counter.
-            if item.kind.starts || item.kind == .sequence || item.name.contains(/drill.ledger/) {
-                return false
-            }
+            let isService = item.kind.starts
+            let isCounter = item.kind == .sequence
+            if isService || isCounter || item.hasTestRecordsOfDrill { return false }
             // Rows or content with other values are no loss, because a running app changes them too.
-            let hasOnlyChangedRecords = finding.isOfRecords && !finding.hasShrunk
-            return finding.gravity != .otherContent && !hasOnlyChangedRecords
+            let hasOnlyOtherRows = finding.isOfRecords && !finding.hasShrunk
+            let hasOnlyOtherContent = finding.gravity == .otherContent
+            return !hasOnlyOtherRows && !hasOnlyOtherContent
         }
     }
 
@@ -48,7 +48,7 @@ extension LabSurvey {
     /// The result covers the servers on the given machine, and all servers in Kubernetes.
     package func rewrittenPaths(on machine: String) -> [String] {
         let rewritten = items.filter { item in
-            item.isWhole && item.server != nil && [machine, "kubernetes"].contains(item.place)
+            item.isStorageOfServer && [machine, "kubernetes"].contains(item.place)
         }
         return rewritten.map(\.path)
     }

@@ -18,7 +18,8 @@ package struct Restoration: Sendable {
     package private(set) var claims: [String] = []
     /// Whether the section may only have restarted servers, and restored nothing.
     ///
-    /// This is true if only the files of database servers have changed, because a restart changes those files too.
+    /// This is true if no file outside a database server was restored. The files of a server prove less, because a restart
+    /// changes them too.
     package let mayBeARestart: Bool
     /// Whether the section has replaced the files of replicas, and of no other server.
     package let isOfReplicas: Bool
@@ -30,7 +31,7 @@ package struct Restoration: Sendable {
         return nil
     }
 
-    /// Compares the surveys before and after the section.
+    /// Finds out what a section has restored and restarted, from the surveys before and after it.
     ///
     /// - Parameters:
     ///   - backups: The files that the jobs have written, by their machines.
@@ -40,17 +41,20 @@ package struct Restoration: Sendable {
         hasKeptWrites: (LabSurvey.Item) -> Bool
     ) {
         let files = RestoredFiles(from: before, to: after, backups: backups)
+        restarted =
+            files.restarted(before.items(.unit), judgedBy: "start")
+            + files.restarted(before.items(.container), judgedBy: "pid")
+
         let restartedServers = files.restarted(before.items(.server), judgedBy: "process")
         let replacedServers = restartedServers.filter { server in
             files.hasReplacedData(of: server, hasKeptWrites: hasKeptWrites)
         }
-        restarted =
-            files.restarted(before.items(.unit), judgedBy: "start")
-            + files.restarted(before.items(.container), judgedBy: "pid")
+        let hasRestoredOtherFiles = !files.putBack.isEmpty
+        let hasSignOfRestore = hasRestoredOtherFiles || !replacedServers.isEmpty
         // A restore may replace only a few files of a server, and then looks like a restart. So if no other sign of a
         // restore was found, each restarted server counts as restored.
-        servers = files.putBack.isEmpty && replacedServers.isEmpty ? restartedServers : replacedServers
-        mayBeARestart = files.putBack.isEmpty
+        servers = hasSignOfRestore ? replacedServers : restartedServers
+        mayBeARestart = !hasRestoredOtherFiles
         isOfReplicas = !replacedServers.isEmpty && replacedServers.allSatisfy(\.isReplica)
         addPathsAndClaims(of: files, in: before, backups: backups)
     }
@@ -62,18 +66,30 @@ package struct Restoration: Sendable {
         let serverLabels: Set<String?> = Set(servers.map(\.label))
         let serverFiles = files.all.filter { serverLabels.contains($0.server) }
         let restored = files.putBack + serverFiles
+        // Each `root` is a volume, or a top folder such as /srv/album.
         for root in survey.items where root.kind != .database {
             guard let machine = root.about["machine"] else { continue }
             guard restored.contains(where: { $0.isIn(root, of: survey) }) else { continue }
             if let claim = root.claim {
                 claims.append(claim)
-                continue
+            } else {
+                let serverPaths = Self.paths(of: serverFiles, in: root, survey)
+                let otherPaths = Self.widenedPaths(
+                    of: files, in: root, survey, sparing: backups[machine] ?? [])
+                paths += Self.outermost(of: serverPaths + otherPaths)
             }
-            let pathsOutsideServers = Self.widen(
-                Self.paths(of: files.putBack, in: root, survey), below: root.path,
-                among: Self.paths(of: files.all, in: root, survey), sparing: backups[machine] ?? [])
-            paths += Self.outermost(of: Self.paths(of: serverFiles, in: root, survey) + pathsOutsideServers)
         }
+    }
+
+    /// Returns the paths of the restored files in `root`, with a whole folder in place of its files where that is possible.
+    ///
+    /// The files of database servers are left out. No returned folder contains one of `backups`.
+    private static func widenedPaths(
+        of files: RestoredFiles, in root: LabSurvey.Item, _ survey: LabSurvey, sparing backups: Set<String>
+    ) -> [Path] {
+        let restoredPaths = paths(of: files.putBack, in: root, survey)
+        let allPaths = paths(of: files.all, in: root, survey)
+        return widen(restoredPaths, below: root.path, among: allPaths, sparing: backups)
     }
 
     /// Returns the paths of those `items` that are inside `root`, which is a volume or a folder such as `/srv/album`.
@@ -91,57 +107,73 @@ package struct Restoration: Sendable {
         }
     }
 
-    /// Returns a folder in place of its restored files, if at least half of the folder's files were restored.
+    /// Returns `folder` in place of the restored files in it if that is possible, and otherwise tries its subfolders.
     ///
-    /// The fault of a drafted drill destroys the returned paths. If it destroys the whole folder, the drill notices the
-    /// files that the restore leaves out. A folder that contains backups, or that many programs share, is never returned.
-    /// If `folder` does not qualify, its subfolders are tried.
+    /// The fault of a drafted drill destroys the returned paths. If it destroys a whole folder, the drill also notices the
+    /// files that the restore leaves out.
+    ///
+    /// - Parameter all: All files, whether they were restored or not.
     private static func widen(
         _ restored: [Path], below folder: String, among all: [Path], sparing backups: Set<String>
     ) -> [Path] {
         // A single restored file is too little to show that the section restores its whole folder.
         guard restored.count > 1 else { return restored }
-        let prefix = folder == "/" ? folder : "\(folder)/"
-        if !isShared(folder) {
-            let fileCount = all.count { $0.name.hasPrefix(prefix) }
-            let containsBackups = backups.contains { $0.hasPrefix(prefix) }
-            if 2 * restored.count >= fileCount, !containsBackups {
-                return [Path(machine: restored[0].machine, name: folder, isFolder: true)]
-            }
+        if countsAsRestored(folder, restoredCount: restored.count, among: all, backups: backups) {
+            return [Path(machine: restored[0].machine, name: folder, isFolder: true)]
         }
+        let prefix = withFinalSlash(folder)
         let pathsBySubfolder = Dictionary(grouping: restored) { path in
             path.name.dropFirst(prefix.count).prefix { character in character != "/" }
         }
-        var widened: [Path] = []
-        for (subfolder, paths) in pathsBySubfolder.sorted(by: { $0.key < $1.key }) {
-            widened += widen(paths, below: prefix + subfolder, among: all, sparing: backups)
+        return pathsBySubfolder.sorted { $0.key < $1.key }.flatMap { subfolder, paths in
+            widen(paths, below: prefix + subfolder, among: all, sparing: backups)
         }
-        return widened
     }
+
+    /// Whether a whole folder counts as restored, because at least half of its files were restored.
+    ///
+    /// A folder that contains backups, or that many programs share, never counts, because a fault must not destroy it.
+    private static func countsAsRestored(
+        _ folder: String, restoredCount: Int, among all: [Path], backups: Set<String>
+    ) -> Bool {
+        guard !isShared(folder) else { return false }
+        let prefix = withFinalSlash(folder)
+        let fileCount = all.count { $0.name.hasPrefix(prefix) }
+        let containsBackups = backups.contains { $0.hasPrefix(prefix) }
+        return 2 * restoredCount >= fileCount && !containsBackups
+    }
+
+    private static func withFinalSlash(_ folder: String) -> String { folder == "/" ? folder : "\(folder)/" }
 
     /// Whether a folder also contains files of packages and other programs, as `/etc/nginx`, `/srv` and `/var/lib` do.
     private static func isShared(_ folder: String) -> Bool {
-        let systemFolders = /\/|\/(etc|usr)(\/.*)?|\/(root|srv|opt|var(\/[^\/]+)?|home(\/[^\/]+)?)/
-        return folder.wholeMatch(of: systemFolders) != nil
+        let isAtEtcOrUsr = folder.wholeMatch(of: /\/(etc|usr)(\/.*)?/) != nil
+        let isDirectlyInVarOrHome = folder.wholeMatch(of: /\/(var|home)\/[^\/]+/) != nil
+        let isStandardFolder = ["/", "/root", "/srv", "/opt", "/var", "/home"].contains(folder)
+        return isAtEtcOrUsr || isDirectlyInVarOrHome || isStandardFolder
     }
 }
 
 /// Finds the files that a section has restored, from the surveys before and after the section.
 private struct RestoredFiles {
-    /// All files before the section, and the data folders of database servers, except for caches and backups.
+    /// The files and the data folders of database servers before the section ran, without caches and backups.
     let all: [LabSurvey.Item]
     /// The restored files, without the files of database servers.
     let putBack: [LabSurvey.Item]
     private let laterItems: [String: LabSurvey.Item]
 
+    /// Finds the restored files, from the surveys before and after a section of the runbook.
+    ///
+    /// - Parameter backups: The paths of the backup files, by their machines. These files are left out.
     init(from before: LabSurvey, to after: LabSurvey, backups: [String: Set<String>]) {
         let laterItems = after.itemsByID
         self.laterItems = laterItems
         all = before.items.filter { item in
             item.isData && !backups[item.place, default: []].contains(item.path)
         }
-        putBack = all.filter { old in
-            guard old.server == nil, let new = laterItems[old.id] else { return false }
+        let filesOutsideServers = all.filter { $0.server == nil }
+        putBack = filesOutsideServers.filter { old in
+            guard let new = laterItems[old.id] else { return false }
             return old.isPutBack(as: new)
         }
     }
@@ -195,14 +227,18 @@ extension LabSurvey.Item {
 
     /// Whether a restore has written this item, as opposed to the program that uses the item.
     ///
-    /// The backup was made just before the restore. So a restored file was written again but has the same content, while
-    /// a program would write new content. That test does not work for a database, or for a folder whose files a program
-    /// keeps rewriting. Such an item counts as restored if it was deleted and created again.
+    /// `new` is the item after the restore. The backup was made just before that restore.
     fileprivate func isPutBack(as new: Self) -> Bool {
         guard let oldTrace = trace, let newTrace = new.trace else { return false }
-        if isWhole || kind == .database { return oldTrace.born != newTrace.born }
+        let isRewrittenAllTheTime = isWhole || kind == .database
+        if isRewrittenAllTheTime {
+            let wasDeletedAndCreatedAgain = oldTrace.born != newTrace.born
+            return wasDeletedAndCreatedAgain
+        }
+        // A restore writes the same content again, while a program would write new content.
+        let wasWritten = oldTrace.written != newTrace.written
         let hasSameContent = facts["content"] == new.facts["content"] && rows == new.rows
-        return oldTrace.written != newTrace.written && hasSameContent
+        return wasWritten && hasSameContent
     }
 
     /// Whether more than half of this item's files have changed, or the item is gone.

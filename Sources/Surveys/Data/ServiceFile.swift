@@ -20,8 +20,10 @@ package struct ServiceFile: Encodable, Sendable {
         let foldersWithData = Set(files.filter(isData).map(\.parentLocation))
         let foldersWithAnything = Set(files.map(\.parentLocation))
 
+        /// Whether a folder directly contains data, or is empty and outside `/etc`, so that it may be meant for data.
         func isDataFolder(_ folder: LabFile) -> Bool {
-            guard folder.isFolder, folder.item.looksLike == nil else { return false }
+            let isCacheOrBackup = folder.item.looksLike != nil
+            guard folder.isFolder, !isCacheOrBackup else { return false }
             if foldersWithData.contains(folder.ownLocation) { return true }
             let isEmpty = !foldersWithAnything.contains(folder.ownLocation) && !folder.hasContent
             return isEmpty && !folder.path.isAt("/etc")
@@ -31,10 +33,12 @@ package struct ServiceFile: Encodable, Sendable {
     }
 
     private static func serviceFile(for file: LabFile) -> ServiceFile {
-        let top = file.claim.map { "claim \($0)" } ?? file.root.path
-        let isWritten = file.item.kind != .file || file.item.trace?.isOpen == true
+        let claimOrTopFolder = file.claim.map { "claim \($0)" } ?? file.root.path
+        let isFolderOrDatabase = file.item.kind != .file
+        let isOpenForWriting = file.item.trace?.isOpen == true
         return ServiceFile(
-            machine: file.machine, path: file.path, top: top, services: file.services, isWritten: isWritten)
+            machine: file.machine, path: file.path, top: claimOrTopFolder, services: file.services,
+            isWritten: isFolderOrDatabase || isOpenForWriting)
     }
 }
 

@@ -10,6 +10,9 @@ package struct Targets: Codable, Sendable {
     /// The machines that are destroyed as a whole.
     package var machines: Set<String> = []
 
+    /// The key in ``paths`` and ``databases`` that stands for any machine.
+    private static let anyMachine = ""
+
     package init() {}
 
     package init(joining all: [Targets]) {
@@ -34,7 +37,8 @@ package struct Targets: Codable, Sendable {
                 !name.contains(where: "*?[{$".contains)
             }
             guard !Self.isSharedFolder(Array(namesBeforePattern)) else { continue }
-            paths[machine ?? "", default: []].insert("/" + namesBeforePattern.joined(separator: "/"))
+            paths[machine ?? Self.anyMachine, default: []].insert(
+                "/" + namesBeforePattern.joined(separator: "/"))
         }
     }
 
@@ -52,19 +56,23 @@ package struct Targets: Codable, Sendable {
         "etc", "home", "media", "mnt", "opt", "srv", "usr", "var",
     ]
 
+    /// Whether these targets include a file, through its machine, its Kubernetes claim, its path or a folder around it.
     package func has(_ file: LabFile) -> Bool {
         if machines.contains(file.machine) { return true }
         if let claim = file.claim, claims.contains(claim) { return true }
-        return [file.machine, ""].contains { machine in
+        return [file.machine, Self.anyMachine].contains { machine in
             paths[machine, default: []].contains(where: file.path.isAt)
         }
     }
 
     package func has(database name: String, on machine: String) -> Bool {
-        databases[machine, default: []].contains(name) || databases["", default: []].contains(name)
+        databases[machine, default: []].contains(name)
+            || databases[Self.anyMachine, default: []].contains(name)
     }
 
-    /// Whether ``databases`` lists this part: a database by its name, or a server without databases by its program.
+    /// Whether ``databases`` has the name of this part's database.
+    ///
+    /// A server without named databases is looked up by the first word of its name, which is its program, such as `redis`.
     func names(_ part: LabData.Part) -> Bool {
         guard let server = part.server else { return false }
         let program = server.name.prefix { $0 != " " }.lowercased()

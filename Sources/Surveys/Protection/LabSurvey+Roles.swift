@@ -41,9 +41,9 @@ extension LabSurvey {
         return primaryCount == 1 ? group.filter(\.isReplica) : []
     }
 
-    /// For each replicated server or database, the ids of the primary and of all replicas.
+    /// The ids of all copies of each replicated server or database, by the id of any one copy.
     ///
-    /// The id of each member of such a group is a key, and the set includes that id.
+    /// For a primary `a` with the replica `b`, it is `[a: [a, b], b: [a, b]]`.
     package var copies: [String: Set<String>] {
         let replicated = items.filter { $0.replicationGroup != nil }
         let groups = Dictionary(grouping: replicated) { item in
@@ -61,43 +61,48 @@ extension LabSurvey {
     ///
     /// After a failover, the old primary must not come back as a primary, because both servers would accept writes.
     func secondPrimaries(in later: LabSurvey) -> [SurveyComparison.ItemFinding] {
-        let oldServers = items(.server)
-        var findings: [SurveyComparison.ItemFinding] = []
-        for standby in oldServers {
-            guard let cluster = standby.about["standbyOf"] else { continue }
-            let oldPrimaryCount = oldServers.count { $0.about["primaryOf"] == cluster }
-            let primaries = later.items(.server).filter { $0.about["primaryOf"] == cluster }
-            let isPromoted = primaries.contains { $0.id == standby.id }
+        items(.server).compactMap { replica in
+            guard let group = replica.about["standbyOf"] else { return nil }
+            let newPrimaries = later.primaries(ofGroup: group)
+            let isPromoted = newPrimaries.contains { $0.id == replica.id }
             // A group may have had several primaries from the start. Only an additional one is a problem.
-            guard isPromoted, primaries.count > max(1, oldPrimaryCount) else { continue }
-            let otherPlaces = primaries.filter { $0.id != standby.id }.map(\.place)
-            findings.append(.init(item: standby, changes: [.secondPrimary(beside: otherPlaces)]))
+            let allowedCount = max(1, primaries(ofGroup: group).count)
+            guard isPromoted, newPrimaries.count > allowedCount else { return nil }
+            let otherPlaces = newPrimaries.filter { $0.id != replica.id }.map(\.place)
+            return .init(item: replica, changes: [.secondPrimary(beside: otherPlaces)])
         }
-        return findings
+    }
+
+    private func primaries(ofGroup group: String) -> [Item] {
+        items(.server).filter { $0.about["primaryOf"] == group }
     }
 
     /// Returns the machine to which a folder has moved; nil if it has not moved.
     ///
     /// A service must have moved from `machine` to that machine, and all files of the folder must have arrived there.
     package func newHome(of folder: String, on machine: String, in later: LabSurvey) -> String? {
-        let oldFiles = LabFile.all(in: self).filter { file in
+        guard let oldContents = namedContents(of: folder, on: machine) else { return nil }
+        let earlier = itemsByID
+        let newFiles = LabFile.all(in: later).filter { $0.hasContent && earlier[$0.item.id] == nil }
+        let departures = movedServices(in: later).filter { move in
+            move.service.place == machine && move.service.kind != .port
+        }
+        return departures.map(\.newMachine).first { newMachine in
+            let arrivedFiles = newFiles.filter { $0.machine == newMachine }
+            return oldContents.isSubset(of: Set(arrivedFiles.map(NamedContent.init)))
+        }
+    }
+
+    /// Returns the name and the digest of each file with content in a folder, so that they can be recognized elsewhere.
+    ///
+    /// The result is nil if there is no such file, or if one of them has no digest. A move cannot be proved then.
+    private func namedContents(of folder: String, on machine: String) -> Set<NamedContent>? {
+        let files = LabFile.all(in: self).filter { file in
             file.hasContent && file.machine == machine && file.path.isAt(folder)
         }
-        // Files are recognized by the digest of their content. Without a digest, a move cannot be proved.
-        let haveDigests = oldFiles.allSatisfy { $0.item.facts["content"] != nil }
-        guard !oldFiles.isEmpty, haveDigests else { return nil }
-        let oldContents = Set(oldFiles.map(NamedContent.init))
-
-        let earlier = itemsByID
-        let newFiles = LabFile.all(in: later).filter { file in
-            file.hasContent && earlier[file.item.id] == nil
-        }
-        for move in movedServices(in: later) {
-            guard move.service.place == machine, move.service.kind != .port else { continue }
-            let arrivedFiles = newFiles.filter { $0.machine == move.newMachine }
-            if oldContents.isSubset(of: Set(arrivedFiles.map(NamedContent.init))) { return move.newMachine }
-        }
-        return nil
+        let haveDigests = files.allSatisfy { $0.item.facts["content"] != nil }
+        guard !files.isEmpty, haveDigests else { return nil }
+        return Set(files.map(NamedContent.init))
     }
 
     /// Returns the units, containers and ports that have stopped on their machine, and started on another.

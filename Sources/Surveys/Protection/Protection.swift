@@ -4,7 +4,7 @@
 package struct Protection {
     /// A protection that worked before and no longer works, such as a replica that has stopped following its primary.
     package struct Lapse: Sendable, Equatable {
-        /// The name of this protection in `mayDiffer`, such as `replication` in `db: only replication of …`.
+        /// The word by which a user can allow this problem in `mayDiffer`, such as `replication` or `certificate`.
         let aspect: String
         let words: String
         /// Whether the problem may go away by itself, so that the check should wait and try again.
@@ -27,35 +27,37 @@ package struct Protection {
         return groupFindings + certificateFindings
     }
 
-    /// Checks one primary and its replicas.
+    /// Checks the replication and the WAL archive of one primary and its replicas, which were `oldServers` before.
     private func findings(ofGroup name: String, oldServers: [LabSurvey.Item]) -> [Finding] {
         let oldIDs = Set(oldServers.map(\.id))
-        let servers = after.items(.server)
-        let survivingServers = servers.filter { oldIDs.contains($0.id) }
-        // A replica that waits for its first WAL accepts no login, so it cannot be read. It is reported here.
-        let stuckReplica = survivingServers.first { server in
-            server.doubt != nil && server.about["awaits WAL"] != nil
-        }
-        if let stuckReplica {
+        let survivingServers = after.items(.server).filter { oldIDs.contains($0.id) }
+        let unreadServers = survivingServers.filter { $0.doubt != nil }
+        // A replica that still waits for its first WAL accepts no login, and so cannot be read.
+        if let stuckReplica = unreadServers.first(where: { $0.about["awaits WAL"] != nil }) {
             return [
                 replicationFinding(stuckReplica, "does not follow its primary, and cannot finish its start")
             ]
         }
-
-        // A PostgreSQL server that is set up again from a dump gets a new system identifier, which is the name of its
-        // group. So the groups that the old servers have now are checked together with the old group.
-        let groupNames = Set(survivingServers.compactMap(\.replicationGroup) + [name])
-        let newServers = servers.filter { server in
-            guard let group = server.replicationGroup else { return false }
-            return groupNames.contains(group)
-        }
-        // A server that is gone or cannot be read is already reported by another finding.
-        guard !newServers.isEmpty, survivingServers.allSatisfy({ $0.doubt == nil }) else { return [] }
+        let newServers = presentServers(ofGroup: name, survivingServers: survivingServers)
+        // Another finding already reports a server that is gone, or that cannot be read for another reason.
+        guard !newServers.isEmpty, unreadServers.isEmpty else { return [] }
 
         let primaries = newServers.filter { !$0.isReplica }
         return replicaFindings(from: oldServers, to: newServers)
             + archiveFindings(from: oldServers, to: primaries)
             + subscriptionFindings(from: oldServers, to: primaries)
+    }
+
+    /// Returns the servers that are now in a replication group, or in a group to which one of its servers has changed.
+    ///
+    /// A PostgreSQL server changes its group when it is set up again from a dump, because it gets a new system identifier.
+    private func presentServers(ofGroup name: String, survivingServers: [LabSurvey.Item]) -> [LabSurvey.Item]
+    {
+        let groupNames = Set(survivingServers.compactMap(\.replicationGroup) + [name])
+        return after.items(.server).filter { server in
+            guard let group = server.replicationGroup else { return false }
+            return groupNames.contains(group)
+        }
     }
 
     /// Checks that a group still has a primary, and as many working replicas as before.
@@ -69,15 +71,20 @@ package struct Protection {
             return [replicationFinding(firstServer, "is a replica, and there is no primary any more")]
         }
 
-        // Each machine that may stay off lowers the number of replicas that must follow.
+        let requiredCount = requiredReplicaCount(of: oldServers)
+        let followingCount = newServers.count(where: \.follows)
+        guard followingCount < requiredCount else { return [] }
+        let counts = "(replicas that follow: \(requiredCount) before, \(followingCount) now)"
+        if let idleReplica = newServers.first(where: { $0.isReplica && !$0.follows }) {
+            return [replicationFinding(idleReplica, "does not follow its primary \(counts)")]
+        }
+        return [replicationFinding(primary ?? firstServer, "has lost a replica \(counts)")]
+    }
+
+    /// Returns how many replicas must follow: as many as before, minus one for each server whose machine may stay off.
+    private func requiredReplicaCount(of oldServers: [LabSurvey.Item]) -> Int {
         let retiredCount = oldServers.count { retired.contains($0.place) }
-        let had = oldServers.count(where: \.follows) - retiredCount
-        let has = newServers.count(where: \.follows)
-        guard has < had else { return [] }
-        let idleReplica = newServers.first { server in server.isReplica && !server.follows }
-        let problem = idleReplica == nil ? "has lost a replica" : "does not follow its primary"
-        let words = "\(problem) (replicas that follow: \(had) before, \(has) now)"
-        return [replicationFinding(idleReplica ?? primary ?? firstServer, words)]
+        return oldServers.count(where: \.follows) - retiredCount
     }
 
     /// Checks that each primary archives its WAL, if a server of the group did so before.
@@ -95,6 +102,7 @@ package struct Protection {
                 hasArchived
                 ? "no longer archives its WAL, since \(why)"
                 : "does not archive its WAL, since \(why) (archiving was on before, with no attempt on record)"
+            // A failure may go away by itself, but archiving that is turned off does not come back.
             return finding(primary, Lapse(aspect: "archiving", words: words, mayPass: failure != nil))
         }
     }
@@ -106,15 +114,16 @@ package struct Protection {
         -> [Finding]
     {
         guard let primary = primaries.first else { return [] }
-        let tablesBefore = oldServers.flatMap(\.subscribedTables).sorted { $0.key < $1.key }
-        return tablesBefore.compactMap { database, had in
-            let has = primaries.compactMap { $0.subscribedTables[database] }.max() ?? 0
-            guard has < had else { return nil }
+        let oldCountsByDatabase = oldServers.flatMap(\.subscribedTables).sorted { $0.key < $1.key }
+        return oldCountsByDatabase.compactMap { database, oldCount in
+            // If the group has several primaries, it is enough that one of them fills the tables.
+            let newCount = primaries.compactMap { $0.subscribedTables[database] }.max() ?? 0
+            guard newCount < oldCount else { return nil }
             let reason = primary.about["stopped subscriptions in \(database)"]
             let since = reason.map { ", since \($0)" } ?? ""
             let words =
                 "does not follow its publisher in database \(database)\(since) "
-                + "(tables that follow: \(had) before, \(has) now)"
+                + "(tables that follow: \(oldCount) before, \(newCount) now)"
             return replicationFinding(primary, words)
         }
     }

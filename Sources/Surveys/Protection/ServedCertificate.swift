@@ -12,7 +12,7 @@ struct ServedCertificate: Codable, Sendable, Equatable {
 
     /// Returns the reason why a client would refuse this certificate, although it has accepted `earlier`.
     ///
-    /// The result is nil if the client would accept this certificate too.
+    /// The text continues the words "a certificate that". It is nil if the client would accept this certificate too.
     func flaw(after earlier: Self) -> String? {
         guard isCurrent else { return "has expired, or is not valid yet" }
         let lostNames = earlier.names.filter { !covers($0) }

@@ -9,11 +9,10 @@ package struct SetUpChange: Sendable {
     private let hasNewSettings: Bool
     private let hasOtherLogins: Bool
 
+    /// Compares two surveys, and ignores the files that also change or appear in a quiet run (`churn`).
     package init(from before: LabSurvey, to after: LabSurvey, churn: Churn = Churn()) {
         let earlier = before.itemsByID
-        let settingsFiles = after.items(.file).filter { file in
-            file.isConfiguration && file.looksLike == nil && !file.isWhole && file.about["identity"] == nil
-        }
+        let settingsFiles = after.items(.file).filter(Self.isSettingsFile)
         let editedFiles = settingsFiles.filter { new in
             guard churn.changes[new.id] == nil, let old = earlier[new.id] else { return false }
             return old.facts["content"] != new.facts["content"]
@@ -29,6 +28,14 @@ package struct SetUpChange: Sendable {
         replacedPrimary = Self.findReplacedPrimary(from: before, to: after)
     }
 
+    private static func isSettingsFile(_ file: LabSurvey.Item) -> Bool {
+        let isCacheOrBackup = file.looksLike != nil
+        let isRewrittenByProgram = file.isWhole
+        let identifiesMachine = file.about["identity"] != nil
+        return file.isConfiguration && !isCacheOrBackup && !isRewrittenByProgram && !identifiesMachine
+    }
+
+    /// Returns the first server that was a primary, and of whose replicas one is a primary now; nil if there is none.
     private static func findReplacedPrimary(from before: LabSurvey, to after: LabSurvey) -> LabSurvey.Item? {
         let newPrimaries = after.items(.server).filter { $0.about["primaryOf"] != nil }
         let newPrimaryIDs = Set(newPrimaries.map(\.id))
