@@ -29,12 +29,18 @@ struct Attempt: Sendable {
         // An interrupted case says nothing about the runbook, so nothing more is read or tested.
         guard record.cutOff == nil else { return }
         let wantsLogs = !record.withholdsOutput || lab.backupOutput.isWanted
-        if verdict.result != .passed, lab.draft.refusal == nil, wantsLogs {
-            logs = await lab.system.lastLogs()
-        }
-        // The steps below test whether differences between the surveys are harmless. They may need another sandbox, so
-        // they are skipped if the case has passed without a warning.
-        guard verdict.result != .passed || verdict.warnings != nil else { return }
+        if hasRunWithoutPassing, wantsLogs { logs = await lab.system.lastLogs() }
+        let hasPassedCleanly = verdict.result == .passed && verdict.warnings == nil
+        if !hasPassedCleanly { await judgeAgainWithoutHarmlessDifferences() }
+    }
+
+    /// Whether the phases were allowed to run in this sandbox, and the case is failed or unproven.
+    private var hasRunWithoutPassing: Bool { verdict.result != .passed && lab.draft.refusal == nil }
+
+    /// Tests which differences between the surveys are harmless, and then computes the verdict again.
+    ///
+    /// These tests may need another sandbox, so they are not worth their time if the case has passed without a warning.
+    private mutating func judgeAgainWithoutHarmlessDifferences() async {
         do {
             try await TryRemakingFiles().run(in: lab, &record)
             try await AskQuietRuns().run(in: lab, &record)
@@ -47,6 +53,10 @@ struct Attempt: Sendable {
     }
 
     /// Runs one attempt at a drill's case; `body` calls the phases.
+    ///
+    /// If the fault strikes twice, the lab is set to the second round, because only that round is judged.
+    ///
+    /// - Parameter earlier: An earlier attempt at the same case, which this attempt replaces in the evidence.
     init(
         _ plan: DrillPlan, on system: any SystemUnderTest, draft: VerdictDraft, after earlier: Attempt? = nil,
         _ body: @Sendable (CaseRun) async throws -> Void
@@ -61,8 +71,9 @@ struct Attempt: Sendable {
 
     /// Saves the case's record in a folder, so that this project's own tests can judge it again.
     func saveRecord(in folder: String?) throws {
-        // A record that may quote a backup of production is never saved.
-        guard let folder, verdict.backups == nil else { return }
+        // If the case has restored a backup of production, the record may quote its data.
+        let usesRealBackups = verdict.backups != nil
+        guard let folder, !usesRealBackups else { return }
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let name = "\(verdict.drill), \(verdict.case)".replacing("/", with: "-")
         try evidence.journal.redactor.redact(json: JSONEncoder().encode(record))
@@ -74,21 +85,24 @@ struct Attempt: Sendable {
     /// Writes the verdict, and also the logs if the case did not pass.
     func finish() async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         var verdict = verdict
-        if verdict.result != .passed, lab.draft.refusal == nil, !record.withholdsOutput { explain(&verdict) }
+        if hasRunWithoutPassing, !record.withholdsOutput { saveDetails(of: &verdict) }
         lab.backupOutput.end(with: record, logs: logs)
         // Playbooks and scripts are read from the Git checkout while the drill runs. If the checkout was edited since the
         // run began, the drill may have tested that edit. The verdict is then marked as `dirty`.
         let commit = await Commit(of: lab.draft.checkout)
-        if commit.dirty || commit.id != verdict.commit { verdict.dirty = true }
+        let isCheckoutEdited = commit.dirty || commit.id != verdict.commit
+        if isCheckoutEdited { verdict.dirty = true }
         return (try evidence.finish(verdict), evidence)
     }
 
-    /// Saves the record and the logs as evidence, and shortens the verdict's reason.
+    /// Saves the record, the logs and the full reason as evidence, and leaves a brief reason in the verdict.
     ///
-    /// An error here does not prevent the verdict. Secrets are removed from a text before it is shortened, because a secret
-    /// that is cut in half would no longer be recognised.
-    private func explain(_ verdict: inout Verdict) {
-        if verdict.backups == nil, verdict.mutation == nil, record.cutOff == nil {
+    /// An error here does not prevent the verdict.
+    private func saveDetails(of verdict: inout Verdict) {
+        let usesRealBackups = verdict.backups != nil
+        let isSectionAlteredOnPurpose = verdict.mutation != nil
+        let wasInterrupted = record.cutOff != nil
+        if !usesRealBackups, !isSectionAlteredOnPurpose, !wasInterrupted {
             do { try evidence.keep(record: record) } catch {
                 verdict.note("The case's record was not kept: \(error).")
             }
@@ -97,7 +111,9 @@ struct Attempt: Sendable {
         shortenReason(of: &verdict)
     }
 
-    /// Writes the end of each log to the journal.
+    /// Writes the last 300 lines of each log to the journal, with at most 600 characters of each line.
+    ///
+    /// Secrets are removed first, because a secret that is cut in half would no longer be recognised.
     private func journalLogs() {
         let journal = evidence.journal
         for var log in logs {
@@ -108,11 +124,12 @@ struct Attempt: Sendable {
     }
 
     /// Replaces a long reason with its brief form, and writes the full reason to the journal.
+    ///
+    /// Only a lab with probes gets a brief reason. Secrets are removed first, so that none is cut in half.
     private func shortenReason(of verdict: inout Verdict) {
+        guard lab.system is any ProbedSystem else { return }
         let journal = evidence.journal
-        guard lab.system is any ProbedSystem, let full = verdict.explanation?.map(journal.redact),
-            full.brief != full
-        else { return }
+        guard let full = verdict.explanation?.map(journal.redact), full.brief != full else { return }
         var log = JournalEntry.Logged(machine: "the drill", text: full.sentence)
         log.of = "The reason in full"
         _ = try? journal.record(.logged(log))

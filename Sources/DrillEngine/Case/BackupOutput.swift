@@ -66,23 +66,30 @@ final class BackupOutput: Sendable {
         }
     }
 
-    /// Shows the operator the texts that the verdict leaves out to protect the backup's data, and saves the machines' logs.
+    /// Shows the operator the full verdict, saves the machines' logs, and says where the output file is.
+    ///
+    /// The verdict in the evidence leaves out all texts that may quote the backup. So it is computed again here, with them.
     func end(with record: CaseRecord, logs: [JournalEntry.Logged]) {
         guard isWanted else { return }
         var uncensored = record
         uncensored.withholdsOutput = false
-        let verdict = Ruling.verdict(on: uncensored)
-        for effect in verdict.change?.effects ?? [] { add("\(effect.sign) \(effect.what)  \(effect.detail)") }
-        for note in verdict.notes ?? [] { add("note: \(note)") }
-        for warning in verdict.warnings ?? [] { show("warning: \(warning)") }
-        // If the reason is only the placeholder for a hidden error, the phase that failed has already shown that error.
-        if verdict.result != .passed, !verdict.reason.contains(CaseRecord.withheld) {
-            show("\(verdict.result.rawValue): \(verdict.reason)")
-        }
-        for advice in verdict.advice ?? [] { show("next: \(advice)") }
+        report(Ruling.verdict(on: uncensored))
         for log in logs { save("--- \(log.of ?? log.machine)\n\(log.text)") }
         Reporter.shared.tell(
             "\(title): all output is in \(path); it may quote your data, so delete it after use")
+    }
+
+    /// Saves the texts of a verdict and prints them; its effects and notes are only printed with `--verbose`.
+    private func report(_ verdict: Verdict) {
+        for effect in verdict.change?.effects ?? [] { add("\(effect.sign) \(effect.what)  \(effect.detail)") }
+        for note in verdict.notes ?? [] { add("note: \(note)") }
+        for warning in verdict.warnings ?? [] { show("warning: \(warning)") }
+        // A phase that hides its error from the evidence shows the error here itself, and puts a placeholder in the reason.
+        let isReasonAlreadyShown = verdict.reason.contains(CaseRecord.withheld)
+        if verdict.result != .passed, !isReasonAlreadyShown {
+            show("\(verdict.result.rawValue): \(verdict.reason)")
+        }
+        for advice in verdict.advice ?? [] { show("next: \(advice)") }
     }
 
     /// Appends the text to the file without its secrets, and returns the redacted text.

@@ -5,10 +5,10 @@ import Operator
 
 /// Everything that the phases work with: the lab, the clients that write to it, and the evidence.
 struct CaseLab: Sendable {
-    /// Says which part of a case is running, if the case has two parts.
+    /// The round of a case that is running; most cases have only one round.
     ///
-    /// The first round breaks and recovers the lab, and only the second round is judged. The second round is the same fault
-    /// again in a `struckTwice` variant, or a change that is applied after a drill.
+    /// In a case with two rounds, the first breaks and recovers the lab, and is not judged. The second round then injects
+    /// the same fault again, or applies a change.
     enum Round { case only, first, second }
 
     var system: any SystemUnderTest
@@ -44,17 +44,7 @@ struct CaseLab: Sendable {
         self.label = label
         self.draft = draft
         self.round = round
-        var record = CaseRecord(label.naming(draft.verdict))
-        record.ledger.stores = system.stores.names
-        record.ledger.slowStores = system.stores.slow
-        record.host.isEmulating = record.draft.sandbox.accelerator == Accelerator.emulation.rawValue
-        record.draft.started = earlier?.verdict.started ?? record.draft.started
-        if system.stores.names.isEmpty, record.draft.kind != .gate {
-            record.draft.hasNoStore = true
-            if !(system.sandbox.provider is NoMachines) {
-                record.draft.note("The lab has no store, so no loss of writes was measured.")
-            }
-        }
+        let record = Self.makeRecord(from: label.naming(draft.verdict), on: system, after: earlier)
         newRecord = record
         let safe = system.sandbox.safe
         secretStore = FolderChanges(in: safe)
@@ -69,9 +59,29 @@ struct CaseLab: Sendable {
         host = HostWatch(of: system.sandbox) { [journal = evidence.journal] in journal.elapsed.seconds }
     }
 
-    /// Returns a copy of this lab for the recovery that only prepares a case, such as the first of two faults.
+    /// Makes the record with which the phases begin, from a verdict that has no result yet.
     ///
-    /// The copy has its own clients, so that their writes are not judged.
+    /// If there was an `earlier` attempt at the case, the record keeps the start time of that attempt.
+    private static func makeRecord(
+        from blank: Verdict, on system: any SystemUnderTest, after earlier: Attempt?
+    ) -> CaseRecord {
+        var record = CaseRecord(blank)
+        record.ledger.stores = system.stores.names
+        record.ledger.slowStores = system.stores.slow
+        record.host.isEmulating = record.draft.sandbox.accelerator == Accelerator.emulation.rawValue
+        record.draft.started = earlier?.verdict.started ?? record.draft.started
+        let isFidelityGate = record.draft.kind == .gate
+        if system.stores.names.isEmpty, !isFidelityGate {
+            record.draft.hasNoStore = true
+            let hasMachines = !(system.sandbox.provider is NoMachines)
+            if hasMachines { record.draft.note("The lab has no store, so no loss of writes was measured.") }
+        }
+        return record
+    }
+
+    /// Returns a copy of this lab for the first round of a case that has two rounds.
+    ///
+    /// That round only prepares the lab and is not judged. So the copy has its own clients, whose writes do not count.
     func forFirstRound() throws -> CaseLab {
         var lab = self
         lab.round = .first
@@ -85,7 +95,7 @@ struct CaseLab: Sendable {
 
     var slowdown: Int { system.sandbox.provider.slowdown }
 
-    /// Describes a wait that started at the second `began` and has just expired.
+    /// Describes a wait that has just timed out; `began` is its start, in seconds since the start of the case.
     func wait(since began: Double) -> Objection.Wait { .init(from: began, to: now) }
 
     /// Writes an entry to the journal, and returns its time in seconds since the start of the case.
@@ -100,7 +110,7 @@ struct CaseLab: Sendable {
     /// Reports progress, redacted because a probe's output may contain a secret.
     @Sendable func say(_ line: String) { label.say("\(label.title): \(evidence.journal.redact(line))") }
 
-    /// Reports a phase; the observation `seen` is printed only with `--verbose`.
+    /// Prints a line of progress; with `--verbose`, it also prints `seen`, which is what a check has observed.
     func say(_ line: String, seen: String) {
         say(line)
         Reporter.shared.quote(evidence.journal.redact(seen), of: label.title)

@@ -13,7 +13,9 @@ struct CaseLabel: Sendable {
 }
 
 extension CaseLabel {
-    /// Makes the label of a fidelity gate, or of the quiet runs of a change's base; its title is just `drill`.
+    /// Makes the label of a verdict that consists of checks, such as that of a fidelity gate.
+    ///
+    /// `drill` and `name` fill the verdict's fields for the drill and the case. Progress messages show only `drill`.
     init(_ kind: Verdict.Kind, drill: String, name: String, say: @escaping @Sendable (String) -> Void) {
         self.init(drill: drill, name: name, title: drill, say: say) { blank in
             var verdict = blank
@@ -25,7 +27,9 @@ extension CaseLabel {
         }
     }
 
-    /// The label of a change that is applied to a base.
+    /// Makes the label of a change that is applied to the lab of the commit `base`.
+    ///
+    /// If the change runs in a harder variant, such as "applied twice", the title and the verdict name that variant.
     init(_ changeCase: ChangeCase, base: String, say: @escaping @Sendable (String) -> Void) {
         let plain = CaseLabel(.apply, drill: Verdict.applySuite, name: changeCase.name, say: say)
         let title = changeCase.variant?.name(of: plain.title) ?? plain.title
@@ -33,8 +37,8 @@ extension CaseLabel {
             var verdict = plain.naming(blank)
             verdict.base = base
             verdict.afterDrill = changeCase.afterDrill
-            verdict.badNight = changeCase.variant.map {
-                .init(of: changeCase.nameWithoutVariant, variant: $0.rawValue)
+            verdict.badNight = changeCase.variant.map { variant in
+                Verdict.BadNight(of: changeCase.nameWithoutVariant, variant: variant.rawValue)
             }
             return verdict
         }

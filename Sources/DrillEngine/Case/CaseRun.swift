@@ -8,7 +8,7 @@ import Runbooks
 public actor CaseRun {
     nonisolated let runner: PhaseRunner
     nonisolated let plan: DrillPlan
-    /// The phase that records that a person recovers the lab; if set, it runs once, before the next phase.
+    /// Is set by `leaveToAPerson(_:)`, and runs once before the next phase, to record that a person does the recovery.
     private var handOver: HandOver?
     /// The scenario that was passed to `steadyState(of:)`, which later phases need too.
     private var scenario: Scenario?
@@ -37,7 +37,9 @@ public actor CaseRun {
     /// Checks that the fault has taken effect, from another place than the one where it was injected.
     public func confirm() async throws {
         guard let fault else { preconditionFailure("a drill must inject the fault before it confirms it") }
-        let lateBackup = plan.variant?.kind == .foundLate ? scenario?.backup : nil
+        // If the damage is found late, the regular backup runs once more, and saves the damaged lab.
+        let isFoundLate = plan.variant?.kind == .foundLate
+        let lateBackup = isFoundLate ? scenario?.backup : nil
         try await run(Confirm(fault: fault, lateBackup: lateBackup))
     }
 
@@ -46,7 +48,7 @@ public actor CaseRun {
     /// If the scenario injects a fault again in the middle of the section, the section is then followed again from its
     /// start.
     public func followSection(of scenario: Scenario) async throws {
-        self.scenario?.expect = scenario.expect
+        useFinalCheck(of: scenario)
         try await run(FollowSection(scenario: scenario, fault: fault, plan: plan))
     }
 
@@ -73,9 +75,11 @@ public actor CaseRun {
         try await checkLedger()
     }
 
-    /// Leaves the recovery to a person; unlike the section, a person does not have to report lost writes.
+    /// Lets a person recover the lab; call it in place of `followSection(of:)`.
+    ///
+    /// A scenario may require the runbook's section to print a notice about lost writes. A person does not have to do that.
     public func leaveToAPerson(_ scenario: Scenario) {
-        self.scenario?.expect = scenario.expect
+        useFinalCheck(of: scenario)
         handOver = HandOver(scenario: scenario, moment: runner.lab.now)
     }
 
@@ -84,6 +88,12 @@ public actor CaseRun {
 
     private var settling: Settle { Settle(fault: fault, expectation: scenario?.expect, plan: plan) }
 
+    /// Makes `settle()` wait for the conditions that this scenario expects after the recovery.
+    private func useFinalCheck(of scenario: Scenario) { self.scenario?.expect = scenario.expect }
+
+    /// Runs the phases in order, and turns their `Objection` into the public error ``DrillEnding``.
+    ///
+    /// If the recovery has just been left to a person, that is recorded first.
     private func run(_ phases: any Phase...) async throws {
         if let handOver = handOver.take() { try await runner.run([handOver]) }
         do { try await runner.run(phases) } catch let objection as Objection {

@@ -22,7 +22,9 @@ public enum DrillEnding: Error, CustomStringConvertible {
 }
 
 extension Objection {
-    /// Converts the error that ended a case; only an `Objection` or a `DrillEnding` can make the case fail.
+    /// Makes the objection for the error that ended a case.
+    ///
+    /// An `Objection` is kept as it is, and `DrillEnding.failed` fails the case. Any other error leaves the case unproven.
     init(_ error: any Error, cause: Verdict.Cause) {
         switch error {
         case let objection as Objection: self = objection

@@ -38,15 +38,15 @@ public struct DrillPlan: Sendable {
     public var mutation: String?
     /// What makes this case harder than usual, such as a fault that strikes twice; nil for an ordinary case.
     var variant: NightVariant?
-    /// The number of the step after which the operator starts the section again, if that happens only once.
+    /// The number of the only step after which the operator stops, and starts the section again from its beginning.
     ///
-    /// `BreakSearch` sets it, to try one step in each attempt.
+    /// `BreakSearch` sets it, to try another step in each attempt. Otherwise it is nil.
     var onlyBreak: Int?
     /// The case's name as the profile declares it; `caseName` may differ, for example in a harder variant of the case.
     let declaredName: String
     /// Remarks from checking the runbook's text before the drill; they are copied to the verdict.
     package var notes: [String] = []
-    /// Sentences about goals that production would miss even if this case passes.
+    /// Warnings for the verdict, each about a goal that production would miss even if this case passes.
     package var warnings: [String] = []
     /// The folder in which the case's record is saved as JSON, for this project's own tests; nil if it is not saved.
     var recordings: String?
@@ -73,7 +73,7 @@ public struct DrillPlan: Sendable {
 
     var label: CaseLabel { CaseLabel(drill: drill, name: caseName, title: title, say: say, naming: naming) }
 
-    /// Returns a copy of a verdict with this case's name, its section, the digest of its row in the map, and its budget.
+    /// Returns a copy of a verdict with all that is known before the case runs, such as its name, section and budget.
     func naming(_ blank: Verdict) -> Verdict {
         var verdict = blank
         verdict.drill = drill
@@ -89,7 +89,7 @@ public struct DrillPlan: Sendable {
         return verdict
     }
 
-    /// Returns a copy of a record with the facts from this plan that `Ruling` needs.
+    /// Returns a copy of a case's record with the facts from this plan that are needed to compute the verdict.
     func completing(_ blank: CaseRecord) -> CaseRecord {
         var record = blank
         record.section.lines = section.steps.map(\.position)

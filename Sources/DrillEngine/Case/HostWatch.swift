@@ -15,9 +15,17 @@ final class HostWatch: Sendable {
     /// If more seconds than this pass between two samples of the host's load, this process was paused.
     private static let pauseSeconds = 3.0
 
+    /// What the sampling thread shares with the case.
+    private struct State {
+        var delays: [Delay] = []
+        /// The time of the last sample, in seconds since the start of the case.
+        var lastSample: Double
+        var isOver = false
+    }
+
     private let sandbox: Sandbox
     private let now: @Sendable () -> Double
-    private let state: Mutex<(delays: [Delay], sampled: Double, isOver: Bool)>
+    private let state: Mutex<State>
     /// The start of the watch, on a clock that keeps running while a Linux host is suspended.
     private let began = ContinuousClock.now
     /// The start of the watch, on a clock that stops while the host is suspended.
@@ -27,11 +35,11 @@ final class HostWatch: Sendable {
     init(of sandbox: Sandbox, now: @escaping @Sendable () -> Double) {
         self.sandbox = sandbox
         self.now = now
-        state = Mutex(([], now(), false))
+        state = Mutex(State(lastSample: now()))
         Thread.detachNewThread { [weak self] in
-            var queued = Self.secondsInRunQueue()
+            var totalSecondsQueued = Self.secondsInRunQueue()
             while self?.state.withLock(\.isOver) == false {
-                self?.sample(queued: &queued)
+                self?.sample(updating: &totalSecondsQueued)
                 Thread.sleep(forTimeInterval: 1)
             }
         }
@@ -39,20 +47,31 @@ final class HostWatch: Sendable {
 
     /// Ends the watch, and records what it has seen.
     func complete(_ record: inout HostRecord) async {
-        record.delays = state.withLock { state in
+        record.delays = stopSampling()
+        record.slept = secondsAsleep()
+        record.stop = sandbox.diskWatch.reason
+        record.harm = await killedMachineOrFullDisk()
+    }
+
+    /// Tells the sampling thread to end, and returns the periods in which the host has delayed the case.
+    private func stopSampling() -> [Delay] {
+        state.withLock { state in
             state.isOver = true
             // After a pause of this process, a timeout may end the case before the sampling thread has run again. That
             // thread has then not recorded the pause, so it is added here.
             let now = now()
-            let wasPaused = now - state.sampled > Self.pauseSeconds
+            let wasPaused = now - state.lastSample > Self.pauseSeconds
             guard wasPaused else { return state.delays }
-            return state.delays + [Delay(span: state.sampled...now, share: 0)]
+            return state.delays + [Delay(span: state.lastSample...now, share: 0)]
         }
-        // Only one of the two clocks runs while the host sleeps. A sleep of less than 2 s does not affect a drill.
-        let asleep = (began.duration(to: .now) - beganAwake.duration(to: .now)).seconds
-        record.slept = asleep < 2 ? nil : asleep
-        record.stop = sandbox.diskWatch.reason
-        record.harm = await killedMachineOrFullDisk()
+    }
+
+    /// Returns how long the host has slept during the watch; nil for less than 2 s, which does not affect a drill.
+    private func secondsAsleep() -> Double? {
+        let totalTime = began.duration(to: .now)
+        let timeAwake = beganAwake.duration(to: .now)
+        let asleep = (totalTime - timeAwake).seconds
+        return asleep < 2 ? nil : asleep
     }
 
     /// Says that the host has killed a machine, or that the host's disk is full; nil if neither has happened.
@@ -78,29 +97,34 @@ final class HostWatch: Sendable {
     static func delay(in span: ClosedRange<Double>, queued: Double, share: Double, isOwnLoad: () -> Bool)
         -> Delay?
     {
-        // A sample is late if this process was paused, or if the thread had to wait for a processor. So that wait is
-        // subtracted, and a long remainder means a pause. `share` cannot tell the two apart: it is also low after a pause,
-        // because all timers in the sandbox then expire at once.
+        // Samples are one second apart. A much longer span that the wait for a processor does not explain means that this
+        // process was paused. This is tested first, because `share` is also low after a pause, when all timers fire at once.
         let secondsOutsideQueue = span.upperBound - span.lowerBound - queued
-        if secondsOutsideQueue > pauseSeconds { return Delay(span: span, share: 0) }
+        let wasPaused = secondsOutsideQueue > pauseSeconds
+        if wasPaused { return Delay(span: span, share: 0) }
         let isStarvedByHost = share < starvingShare && !isOwnLoad()
         return isStarvedByHost ? Delay(span: span, share: share) : nil
     }
 
-    private func sample(queued: inout Double) {
+    /// Measures the host's load once, and records a delay if the host has caused one since the last sample.
+    ///
+    /// - Parameter totalSecondsQueued: How long this thread had waited for a processor, in total, at the last sample.
+    private func sample(updating totalSecondsQueued: inout Double) {
         let share = Self.shareOfProcessor()
-        let before = queued
-        queued = Self.secondsInRunQueue()
-        let span = state.withLock(\.sampled)...now()
-        let delay = Self.delay(in: span, queued: queued - before, share: share, isOwnLoad: sandbox.isOwnLoad)
+        let previousTotal = totalSecondsQueued
+        totalSecondsQueued = Self.secondsInRunQueue()
+        let span = state.withLock(\.lastSample)...now()
+        let delay = Self.delay(
+            in: span, queued: totalSecondsQueued - previousTotal, share: share, isOwnLoad: sandbox.isOwnLoad)
         state.withLock { state in
-            state.sampled = span.upperBound
+            state.lastSample = span.upperBound
             if let delay { state.delays.append(delay) }
         }
     }
 
     /// For how long this thread has waited for a processor so far; 0 if the kernel does not count that.
     private static func secondsInRunQueue() -> Double {
+        // The second field of this file is the waiting time.
         let fields = HostFiles.text("/proc/thread-self/schedstat")?.split(separator: " ")
         let nanoseconds: Double = fields?.dropFirst().first.flatMap { Double($0) } ?? 0
         return nanoseconds / 1e9

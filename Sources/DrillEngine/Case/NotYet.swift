@@ -4,7 +4,7 @@ public struct NotYet: Error, CustomStringConvertible {
     public let description: String
     /// Whether the probe got no answer in time, so that it saw nothing at all.
     package var isTimeout = false
-    /// The exit status of the command that has failed; it is only set if a caller needs it.
+    /// The exit status of the command that has failed; nil unless the code that throws the error sets it.
     package var exit: Int?
 
     /// Makes the error from what was seen.

@@ -20,11 +20,11 @@ struct SectionPlayer: Sendable {
     let title: String
     let stepDeadline: Duration
     let say: @Sendable (String) -> Void
-    /// The values of the `<placeholders>`.
+    /// The values for the `<placeholders>` in the section's commands, by name.
     var bindings: [String: String] = [:]
     /// Wrong values that the simulated operator types, by the secret's name.
     var slips: [String: String] = [:]
-    /// Receives the steps' output in place of the journal; it is set if that output may quote a backup of production.
+    /// Where the steps' output goes if it may quote a backup of production; if nil, the output goes to the journal.
     var backupOutput: BackupOutput?
     /// A check that must succeed before the simulated operator touches a machine.
     var beforeTouchingMachines: @Sendable () async throws -> Void = {}
@@ -33,7 +33,9 @@ struct SectionPlayer: Sendable {
 
     /// Follows a section, or a part of one.
     ///
-    /// - Returns: The outcome, and how the case ends if the section was not followed to its end.
+    /// The follower's callbacks cannot end the case themselves. So their errors are stored, and handled after the section.
+    ///
+    /// - Returns: The outcome, and the objection that ends the case; that is nil if the section was followed to its end.
     func follow(_ section: Section) async throws -> (outcome: SectionOutcome, ending: Objection?) {
         let launch = try ShellLaunch(
             in: system.sandbox.namespace, root: system.operatorRoot(isDrilled: true),
@@ -46,19 +48,14 @@ struct SectionPlayer: Sendable {
                 section, in: shell, human: human, bindings: bindings,
                 stepDeadline: stepDeadline,
                 errands: { step in
-                    do {
-                        if step.isAtTheMachines { try await beforeTouchingMachines() }
-                        return try await system.perform(step)
-                    } catch {
+                    do { return try await perform(step) } catch {
                         let objection = Self.objection(toManualStep: error, at: step)
                         manualStepObjection.withLock { stored in stored = objection }
                         throw error
                     }
                 }, goesOn: goesOn
             ) { event in
-                // A step may create a new secret and print it. The journal must know that secret to redact it.
-                if case .stepFinished = event { learnSecrets() }
-                do { try journal.record(entry(for: event)) } catch {
+                do { try writeToJournal(event) } catch {
                     firstJournalError.withLock { first in first = first ?? error }
                 }
                 report(event, in: section)
@@ -70,6 +67,19 @@ struct SectionPlayer: Sendable {
         return (outcome, manualStepObjection.withLock(\.self) ?? ending(of: outcome))
     }
 
+    /// Does a manual step, such as switching a machine on, and returns what was done.
+    private func perform(_ step: ManualAction) async throws -> ManualActionReport {
+        if step.isAtTheMachines { try await beforeTouchingMachines() }
+        return try await system.perform(step)
+    }
+
+    private func writeToJournal(_ event: SectionEvent) throws {
+        // A step may create a new secret and print it. The journal must know that secret to redact it.
+        if case .stepFinished = event { learnSecrets() }
+        try journal.record(entry(for: event))
+    }
+
+    /// Makes the simulated operator, who types the secrets; where `slips` has a wrong value, it types that value instead.
     private func simulatedHuman() throws -> SimulatedHuman {
         do {
             return try SimulatedHuman(
@@ -88,6 +98,7 @@ struct SectionPlayer: Sendable {
         }
     }
 
+    /// Prints a step's output with `--verbose`, or gives it to `backupOutput` if it may quote a backup of production.
     private func reportOutput(of step: StepRecord, in section: Section) {
         let output = "\(step.stdout)\n\(step.stderr)"
         if let backupOutput {
@@ -99,7 +110,8 @@ struct SectionPlayer: Sendable {
 
     /// Converts an event for the journal, and leaves out a step's output if it may quote a backup of production.
     private func entry(for event: SectionEvent) -> JournalEntry {
-        guard backupOutput != nil, case .stepFinished(var record) = event else { return JournalEntry(event) }
+        let mayQuoteBackup = backupOutput != nil
+        guard mayQuoteBackup, case .stepFinished(var record) = event else { return JournalEntry(event) }
         record.stdout = CaseRecord.withheld
         record.stderr = ""
         return JournalEntry(.stepFinished(record))
@@ -122,17 +134,29 @@ struct SectionPlayer: Sendable {
     /// Returns nil if the runbook may be to blame. It may have asked for something impossible, such as switching on a
     /// machine that has no disk, or it may have left a machine unable to boot.
     static func ending(ofManualStep error: any Error, at step: ManualAction) -> DrillEnding? {
+        if let ending = error as? DrillEnding { return ending }
+        guard isOutsideRunbooksControl(error, at: step) else { return nil }
+        return .unproven("the simulated operator's manual step failed: \(error)")
+    }
+
+    /// Whether this program or the host has caused the error of a manual step, so that the runbook is not to blame.
+    private static func isOutsideRunbooksControl(_ error: any Error, at step: ManualAction) -> Bool {
+        let isNewMachine = step == .replace
         switch error {
-        case let ending as DrillEnding: ending
-        case let error as MachineError where error.isLostForGood: nil
-        // If an existing machine does not boot, the runbook may have broken it. The step `.replace` boots a new machine,
-        // which the runbook has not touched. That failure and all other control errors are blamed on the host, below.
-        case let error as ControlError where error.guestDidNotComeUp && step != .replace: nil
-        case is MachineError, is ControlError, is WaitError, is BoundaryError,
-            // A new machine did not get the operator's SSH key. That is this program's task, and not the runbook's.
-            is DrillError where step == .replace:
-            .unproven("the simulated operator's manual step failed: \(error)")
-        default: nil
+        case let error as MachineError:
+            // A machine that is lost for good cannot be switched on, and the runbook should not ask for that.
+            return !error.isLostForGood
+        case let error as ControlError:
+            // If a machine does not boot, the runbook may have broken it, unless the machine is new.
+            let mayBeBrokenByRunbook = error.guestDidNotComeUp && !isNewMachine
+            return !mayBeBrokenByRunbook
+        case is WaitError, is BoundaryError:
+            return true
+        case is DrillError:
+            // A new machine did not get the operator's SSH key. Installing that key is this program's task.
+            return isNewMachine
+        default:
+            return false
         }
     }
 
@@ -140,9 +164,12 @@ struct SectionPlayer: Sendable {
     private func ending(of outcome: SectionOutcome) -> Objection? {
         guard var explanation = outcome.explanation else { return nil }
         let now = journal.elapsed.seconds
-        let mayNeedTime = outcome.steps.last?.hasExpired == true && system is any ProbedSystem
-        if mayNeedTime { explanation.next = "If the step needs more time, set the drill's `stepTimeout`." }
-        let expiredWait = outcome.secondsOfExpiredStep.map { Objection.Wait(from: now - $0, to: now) }
+        if hasHitStepTimeout(outcome) {
+            explanation.next = "If the step needs more time, set the drill's `stepTimeout`."
+        }
+        let expiredWait = outcome.secondsOfExpiredStep.map { seconds in
+            Objection.Wait(from: now - seconds, to: now)
+        }
         return switch outcome.end {
         case .followed: nil
         case .failed, .notRun:
@@ -152,6 +179,11 @@ struct SectionPlayer: Sendable {
         case .unplayed: .unproven(.section, explanation)
         case .interrupted(let line): .unproven(.cutOff, "\(Verdict.wasCutOff) at \(outcome.file):\(line)")
         }
+    }
+
+    /// Whether the last step was cut off by the drill's `stepTimeout`; always false for a lab without probes.
+    private func hasHitStepTimeout(_ outcome: SectionOutcome) -> Bool {
+        outcome.steps.last?.hasExpired == true && system is any ProbedSystem
     }
 }
 
@@ -196,6 +228,7 @@ extension StepRole {
 }
 
 extension JournalEntry {
+    /// Makes the journal's entry for an event; a manual step is stored in the same form as an answer to a prompt.
     fileprivate init(_ event: SectionEvent) {
         self =
             switch event {

@@ -17,9 +17,9 @@ package protocol AppliedChange: Sendable {
     var settling: Duration { get }
     /// The rules by which the change is judged.
     var rules: RecoveryRules { get }
-    /// The record in which the phases collect facts about this change, before any phase has run.
+    /// The initial record of this change, to which the phases add what they observe.
     var newRecord: ChangeRecord { get }
-    /// The data that each drill's faults damage, by the drill's name; only for the base's drills with production backups.
+    /// The base's drills that restore a backup of production, by name, each with the data that its fault damages.
     var realBackupDrills: [String: Targets] { get }
 
     /// The files in which the change adds or lowers a memory limit.
@@ -42,9 +42,10 @@ package protocol AppliedChange: Sendable {
     func objection(to failure: ChangeFailure, base: LabSurvey?) async -> Objection
     /// The base's lab, with the probes of the changed project.
     func changedSystem(in sandbox: Sandbox) throws -> any SurveyedSystem
-    /// Finds out where the lab's files came from, such as a playbook or the repository, to tell settings from data.
+    /// Finds out where the lab's files came from, such as a playbook or the repository.
     ///
-    /// `first` is the survey before the change. The result also lists the files that the change has installed since then.
+    /// A file's origin shows whether it is a setting or data. The result covers the files in `first`, which is the survey
+    /// before the change, and also the files that the change has installed.
     func origins(of first: LabSurvey, in sandbox: Sandbox) throws -> Origins
     /// Tries a new SSH login with sudo on each machine, and returns the errors by the machine's name.
     func refusedLogins(in sandbox: Sandbox) async throws -> [String: String]
@@ -61,7 +62,8 @@ package protocol ScheduledJobs: Sendable {
     ///
     /// - Parameters:
     ///   - changed: The paths of the files that a change has written, by the machine's name.
-    ///   - afterEach: Is called after each job, before the next one starts. It returns whether it has surveyed the lab.
+    ///   - afterEach: Is called after each job, before the next one starts. It may take a survey of the lab, and returns
+    ///     true if it has done so.
     func run(
         in sandbox: Sandbox, surveyedAs survey: LabSurvey, changed: [String: Set<String>],
         afterEach: (@Sendable (EndedJob) async -> Bool)?, say: @Sendable (String) -> Void

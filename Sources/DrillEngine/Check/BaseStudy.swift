@@ -6,7 +6,7 @@ import Surveys
 
 /// Measures how the base's lab behaves without a change, usually in a single sandbox, and caches the result.
 struct BaseStudy: Sendable {
-    /// The measurements of the base that are available so far; nil means that one is still missing.
+    /// The measurements of the base so far; each property is nil until it has been measured or found in the cache.
     private struct Known {
         var plainRuns: [QuietRun]?
         var saved: SavedData?
@@ -18,6 +18,9 @@ struct BaseStudy: Sendable {
     private let jobs: any ScheduledJobs
     private let say: @Sendable (String) -> Void
 
+    /// Prepares the study of the base's lab in `fixture`; nothing is measured yet.
+    ///
+    /// - Parameter mayReboot: Whether the quiet runs may include a reboot of the machines.
     init(of fixture: DrillFixture, jobs: any ScheduledJobs, mayReboot: Bool, label: CaseLabel) throws {
         guard let profile = fixture.environment.profile as? any SurveyedProfile else {
             throw DrillError("a change can only be applied to a profile with a manifest")
@@ -37,17 +40,7 @@ struct BaseStudy: Sendable {
         var known = try await Known(
             plainRuns: quietRuns.cachedPlainRuns(), saved: lab.cachedData(savedBy: jobs),
             specification: quietRuns.cachedSpecification())
-        if known.plainRuns == nil {
-            say("running the base without the change, to see what it does by itself, answers and saves")
-            do {
-                try await ScratchLab.with(lab.restore(in: place), of: lab.profile) { scratch in
-                    try await measure(&known, in: scratch)
-                }
-            } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
-                // The error is not final: each measurement that is still missing is tried again below.
-                Reporter.shared.quote("one sandbox has not shown all of the base", of: lab.title)
-            }
-        }
+        if known.plainRuns == nil { try await tryMeasuringAll(&known, in: place) }
         let plainRuns =
             if let runs = known.plainRuns { runs } else { try await quietRuns.plain(in: place, say: say) }
         let specification = try await Result.ofBase {
@@ -58,51 +51,80 @@ struct BaseStudy: Sendable {
             plainRuns: plainRuns, saved: savedData(known.saved, in: place), specification: specification)
     }
 
+    /// Starts one sandbox, and adds all that can be measured in it to `known`.
+    ///
+    /// It only throws if the run is interrupted. After any other error, the caller measures what is still missing.
+    private func tryMeasuringAll(_ known: inout Known, in place: QuietRuns.Place) async throws {
+        say("running the base without the change, to see what it does by itself, answers and saves")
+        do {
+            try await ScratchLab.with(lab.restore(in: place), of: lab.profile) { scratch in
+                try await measure(&known, in: scratch)
+            }
+        } catch  where !isInterrupted {
+            Reporter.shared.quote("one sandbox has not shown all of the base", of: lab.title)
+        }
+    }
+
+    /// Whether the whole run is being stopped, so that an error says nothing about the base.
+    private var isInterrupted: Bool { Task.isCancelled || OpenSandboxes.areClosing }
+
     /// Measures the base in one sandbox: it makes the quiet runs, records the answers to requests, and runs the jobs.
     ///
     /// The scheduled jobs run last, because they may change the lab, and that must not affect the other measurements.
     private func measure(_ known: inout Known, in scratch: ScratchLab) async throws {
         guard let system = scratch.system as? any QuestionedSystem else { return }
-        let stages = quietRuns.plainPlan.stages
         var sandbox = try await QuietSandbox(scratch, of: lab, plan: quietRuns.plainPlan)
-        let firstRun = try await quietRuns.keep(sandbox.complete(stages[0]))
-
+        let firstRun = try await quietRuns.keep(sandbox.complete(quietRuns.plainPlan.stages[0]))
         var specification = try await Specification(of: system, surveyedAs: sandbox.first)
-        let surveyAfterRequests = try await scratch.survey(after: sandbox.first)
-        specification.leavesNoTrace = !SurveyComparison(
-            from: sandbox.running, to: surveyAfterRequests, churn: firstRun.churn
-        ).hasFindings
+        specification.leavesNoTrace = try await isUnchanged(scratch, since: firstRun, in: sandbox)
 
-        var hasBooted = true
-        if let bootStage = stages.dropFirst().first {
-            let bootRun = try await recordingFailure(bootStage) { try await sandbox.complete(bootStage) }
-            hasBooted = bootRun.id != QuietRun.idOfFailure
-            // Quiet runs are cached, and later cases excuse all data that changes in them. So the run with the boot is
-            // dropped if the requests above have changed data. Otherwise that data would seem to change by itself.
-            if !hasBooted {
-                known.plainRuns = [firstRun, bootRun]
-            } else if specification.leavesNoTrace {
-                known.plainRuns = try await [firstRun, quietRuns.keep(bootRun)]
-            }
-            // A server may make a new key or certificate at each boot. So ask again, and drop the answers that differ.
-            if hasBooted { try await specification.confirm(in: system) }
-        } else {
-            known.plainRuns = [firstRun]
-        }
+        let bootRun = try await runWithReboot(in: &sandbox)
+        known.plainRuns = try await usableRuns(
+            firstRun, bootRun, requestsChangedData: !specification.leavesNoTrace)
+        let hasBootFailed = bootRun?.id == QuietRun.idOfFailure
+        // A server may make a new key or certificate at each boot. So ask again, and drop the answers that differ.
+        if bootRun != nil, !hasBootFailed { try await specification.confirm(in: system) }
         await quietRuns.keep(specification)
         known.specification = specification
-        if hasBooted, known.saved == nil { known.saved = try await lab.run(jobs, in: scratch) }
+
+        if !hasBootFailed, known.saved == nil { known.saved = try await lab.run(jobs, in: scratch) }
     }
 
-    /// Runs one stage of a quiet run; an error becomes a failed `QuietRun`, unless the whole run is being interrupted.
-    private func recordingFailure(_ stage: QuietRun.Plan, _ body: () async throws -> QuietRun) async throws
-        -> QuietRun
+    /// Surveys the lab again, and returns whether it is as it was after `quietRun`, apart from what changes by itself.
+    private func isUnchanged(_ scratch: ScratchLab, since quietRun: QuietRun, in sandbox: QuietSandbox)
+        async throws -> Bool
     {
-        do { return try await body() } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
-            return QuietRun(stage, endedBy: error)
+        let newSurvey = try await scratch.survey(after: sandbox.first)
+        return !SurveyComparison(from: sandbox.running, to: newSurvey, churn: quietRun.churn).hasFindings
+    }
+
+    /// Makes the second quiet run, which reboots the machines; returns nil if the plan has no such run.
+    ///
+    /// An error is returned as a failed `QuietRun`, unless the study is interrupted.
+    private func runWithReboot(in sandbox: inout QuietSandbox) async throws -> QuietRun? {
+        guard let bootStage = quietRuns.plainPlan.stages.dropFirst().first else { return nil }
+        do { return try await sandbox.complete(bootStage) } catch  where !isInterrupted {
+            return QuietRun(bootStage, endedBy: error)
         }
     }
 
+    /// Returns the base's quiet runs, and caches `bootRun` if it is valid; returns nil if it must be repeated.
+    ///
+    /// Clients' requests were sent between the two runs. If they have changed data, `bootRun` is not valid: that data would
+    /// seem to change by itself, and later cases would ignore differences in it.
+    private func usableRuns(_ firstRun: QuietRun, _ bootRun: QuietRun?, requestsChangedData: Bool)
+        async throws -> [QuietRun]?
+    {
+        guard let bootRun else { return [firstRun] }
+        let hasBootFailed = bootRun.id == QuietRun.idOfFailure
+        if hasBootFailed { return [firstRun, bootRun] }
+        if requestsChangedData { return nil }
+        return try await [firstRun, quietRuns.keep(bootRun)]
+    }
+
+    /// Returns the data that the base's scheduled jobs save, or the reason why it could not be measured.
+    ///
+    /// The jobs only run if `known` is nil. An error is only thrown if the run is interrupted.
     private func savedData(_ known: SavedData?, in place: QuietRuns.Place) async throws -> Result<
         SavedData, Objection
     > {
@@ -112,7 +134,7 @@ struct BaseStudy: Sendable {
                 say("running the scheduled jobs without the change, to see what they save")
             }
             return .success(saved)
-        } catch  where !Task.isCancelled && !OpenSandboxes.areClosing {
+        } catch  where !isInterrupted {
             return .failure(
                 .unproven(.backup, "it is not known what the jobs save without the change: \(error)"))
         }

@@ -14,6 +14,12 @@ package struct BrokenService: Decodable, Sendable {
     var words: String {
         "\(name) \(hasDied ? "has failed" : "is not ready")" + (LastError.of(output).map { ": \($0)" } ?? "")
     }
+
+    /// Whether a text mentions the service by the second word of its name, such as `nginx.service`.
+    fileprivate func isMentioned(in text: String) -> Bool {
+        guard let shortName = name.split(separator: " ").dropFirst().first else { return false }
+        return text.contains(shortName)
+    }
 }
 
 /// An error during or after applying a change, together with the services that are broken at that time.
@@ -31,6 +37,8 @@ package struct ChangeFailure: Sendable {
     package let wait: Objection.Wait?
     private let broken: [BrokenService]
 
+    /// Describes an error, with the broken services and the failing probes that may explain it.
+    ///
     /// - Parameter failingProbes: The probes that fail after a failed step, each with its error.
     init(
         _ error: any Error, isOfAStep: Bool, broken: [BrokenService], failingProbes: [String] = [],
@@ -39,21 +47,27 @@ package struct ChangeFailure: Sendable {
         self.isOfAStep = isOfAStep
         self.broken = broken
         let explanation: Explanation = "\(error)"
-        let text = explanation.lines.joined(separator: "\n")
-        self.error = text
-        // A timeout may later be blamed on a busy host. That does not explain a dead service, so the wait is dropped then.
-        self.wait = broken.contains(where: \.hasDied) ? nil : wait
+        self.error = explanation.lines.joined(separator: "\n")
+        // A timeout may be excused if the host was busy. But more time does not help a dead service, so no wait is kept.
+        let hasDeadService = broken.contains(where: \.hasDied)
+        self.wait = hasDeadService ? nil : wait
         let errorLines = (error as? DrillError)?.headline.map { [$0] } ?? explanation.lines
-        // Causes are listed before the error. For a failed health check, each broken service counts as a cause. For a
-        // failed step, a service only counts if the error names it, as in "Unable to start nginx.service".
-        let listedServices = broken.prefix(Self.mostServices)
-        let causes = listedServices.filter { service in
-            !isOfAStep
-                || service.name.split(separator: " ").dropFirst().first.map(errorLines[0].contains) == true
-        }
-        let others = listedServices.filter { service in !causes.contains { $0.name == service.name } }
-        let probes = failingProbes.prefix(Self.mostServices).map { "this probe fails too: \($0)" }
-        facts = causes.map(\.words) + errorLines + others.map(\.words) + probes
+        let probeFacts = failingProbes.prefix(Self.mostServices).map { "this probe fails too: \($0)" }
+        facts = Self.causesFirst(errorLines: errorLines, broken: broken, isOfAStep: isOfAStep) + probeFacts
+    }
+
+    /// Lists the services that have likely caused an error, then the error's lines, and then the other broken services.
+    ///
+    /// If a health check has failed, every broken service is a likely cause. If a step has failed, a service is only a
+    /// likely cause if the error's first line mentions it, as in "Unable to start nginx.service".
+    private static func causesFirst(errorLines: [String], broken: [BrokenService], isOfAStep: Bool)
+        -> [String]
+    {
+        let services = broken.prefix(mostServices)
+        let causes = services.filter { !isOfAStep || $0.isMentioned(in: errorLines[0]) }
+        let causeNames = Set(causes.map(\.name))
+        let others = services.filter { !causeNames.contains($0.name) }
+        return causes.map(\.words) + errorLines + others.map(\.words)
     }
 
     /// The error, and the output of each broken service.
@@ -62,22 +76,34 @@ package struct ChangeFailure: Sendable {
 
 extension CaseLab {
     /// Returns an error together with the services that have broken since the change began, which may explain it.
+    ///
+    /// - Parameters:
+    ///   - isOfAStep: True if a step that applies the change has failed; false if a health check has failed.
+    ///   - began: When that step or check began, in seconds since the start of the case.
     func failure(_ error: any Error, isOfAStep: Bool, since began: Double, in record: CaseRecord) async
         -> ChangeFailure
     {
         let wait = error.isExpiredWait ? wait(since: began) : nil
-        let allBroken =
-            await (system as? any ProbedSystem)?.brokenServices(since: now - (record.injected ?? began)) ?? []
-        // Only a part of the output is quoted later. Secrets are removed first, since half a secret is not recognised.
-        let broken = allBroken.filter { !record.crashes.restless.contains($0.name) }.map { service in
-            var service = service
-            service.output = evidence.journal.redact(service.output)
-            return service
-        }
+        let changeBegan = record.injected ?? began
+        let broken = await brokenServices(since: changeBegan, ignoring: record.crashes.restless)
         // A step may fail although all services run, for example if an earlier step has installed a bad certificate. The
         // probes may then show the cause.
         let probes = isOfAStep && broken.isEmpty ? await failingProbes() : []
         return ChangeFailure(error, isOfAStep: isOfAStep, broken: broken, failingProbes: probes, wait: wait)
+    }
+
+    /// Returns the services that have broken since a time of the case, except those with a name in `ignored`.
+    ///
+    /// Secrets are removed from their output now. It is shortened later, and half a secret would not be recognised.
+    private func brokenServices(since moment: Double, ignoring ignored: Set<String>) async -> [BrokenService]
+    {
+        guard let system = system as? any ProbedSystem else { return [] }
+        let all = await system.brokenServices(since: now - moment)
+        return all.filter { !ignored.contains($0.name) }.map { service in
+            var service = service
+            service.output = evidence.journal.redact(service.output)
+            return service
+        }
     }
 
     /// Runs each probe once, and returns the name and the error of those that fail.

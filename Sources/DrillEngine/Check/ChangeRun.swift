@@ -17,23 +17,47 @@ package struct ChangeRun: Sendable {
     /// The title of the runbook section that each drill follows, by the drill's name.
     private let sections: [String: String]
 
-    /// Builds the base's lab, unless the cache has it.
+    /// Prepares to apply a change, and builds the base's lab unless the cache has it.
+    ///
+    /// - Parameters:
+    ///   - project: The project with the change.
+    ///   - base: The project before the change.
+    ///   - restoringCase: A drill's case that restores the lab's data before the change is applied; nil to run none.
     package init(
         _ change: some AppliedChange, of project: DrillEnvironment, on base: DrillEnvironment,
-        jobs: any ScheduledJobs, after first: DrillCase? = nil
+        jobs: any ScheduledJobs, after restoringCase: DrillCase? = nil
     ) async throws {
         self.change = change
         self.jobs = jobs
-        if let first {
-            restore = RestoreFirst(
-                one: first, plan: try await base.judgedPlan(drill: first.drill, case: first.name))
-        } else {
-            restore = nil
-        }
-        let rows =
-            (try? RecoveryMap(contentsOf: project.checkout.recoveryMap).rows(profile: project.profile.name))
-            ?? []
-        sections = Dictionary(rows.map { ($0.drill, $0.section) }) { $1 }
+        restore = try await Self.restorePhase(for: restoringCase, in: base)
+        sections = Self.sectionTitlesByDrill(in: project)
+        fixture = try await Self.prepareLab(of: base, toJudge: project)
+        let label = CaseLabel(.apply, drill: Verdict.applySuite, name: Verdict.applyCase, say: project.say)
+        let mayReboot = change.rules.skipRestart == nil
+        study = try BaseStudy(of: fixture, jobs: jobs, mayReboot: mayReboot, label: label)
+    }
+
+    /// Returns the phase that runs a drill's case before the change; nil if no case is given.
+    private static func restorePhase(for drillCase: DrillCase?, in base: DrillEnvironment) async throws
+        -> RestoreFirst?
+    {
+        guard let drillCase else { return nil }
+        let plan = try await base.judgedPlan(drill: drillCase.drill, case: drillCase.name)
+        return RestoreFirst(one: drillCase, plan: plan)
+    }
+
+    /// Reads from the project's map which runbook section each drill follows; empty if the map cannot be read.
+    private static func sectionTitlesByDrill(in project: DrillEnvironment) -> [String: String] {
+        let map = try? RecoveryMap(contentsOf: project.checkout.recoveryMap)
+        let rows = map?.rows(profile: project.profile.name) ?? []
+        return Dictionary(rows.map { ($0.drill, $0.section) }) { _, last in last }
+    }
+
+    /// Builds the base's lab or takes it from the cache, and sets it up so that its verdicts are about `project`.
+    private static func prepareLab(of base: DrillEnvironment, toJudge project: DrillEnvironment) async throws
+        -> DrillFixture
+    {
+        // The commit is read before the build, so that a new commit during the build is noticed.
         let commit = await Commit(of: project.checkout)
         var fixture = try await Reporter.shared.showingPreparation(
             of: "the base", logged: BuildLog(in: base.cache).path
@@ -42,10 +66,7 @@ package struct ChangeRun: Sendable {
         }
         fixture.subject = project
         fixture.preparedAt = commit
-        self.fixture = fixture
-        study = try BaseStudy(
-            of: fixture, jobs: jobs, mayReboot: change.rules.skipRestart == nil,
-            label: CaseLabel(.apply, drill: Verdict.applySuite, name: Verdict.applyCase, say: project.say))
+        return fixture
     }
 
     /// Whether this host can run `count` more sandboxes of the lab, in addition to those that run now.
@@ -60,21 +81,36 @@ package struct ChangeRun: Sendable {
     {
         let changeCase = ChangeCase(afterDrill: restore?.one.drill, variant: variant)
         let label = CaseLabel(changeCase, base: change.base, say: fixture.subject.say)
-        // To save time, a second sandbox measures the unchanged base while the change is applied. That is not possible if
-        // a drill runs before the change, because the base's quiet runs are then needed from the start.
-        let studiesBeside = await hasRoom(forSandboxes: 2) && restore == nil
-        let knownBase = try await studiesBeside ? nil : studyBase(in: .queue)
+        let knownBase = try await studyBaseFirstIfNeeded()
+        // A drill that runs before the change is the first round of the case.
+        let round: CaseLab.Round = restore == nil ? .only : .second
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
             draft.keepsLab = fixture.holdsFailedLabs(of: run)
             return try await CheckRun.run(
                 label, on: fixture.environment.profile.system(in: sandbox), draft: draft,
                 quietRuns: study.quietRuns, recordings: fixture.subject.settings.recordings,
-                round: restore == nil ? .only : .second
-            ) {
-                try await play(variant, in: $0, knowing: knownBase)
+                round: round
+            ) { checks in
+                try await play(variant, in: checks, knowing: knownBase)
             }
         }.verdict
+    }
+
+    /// Measures the unchanged base now; returns nil if a second sandbox can do that while the change is applied.
+    ///
+    /// A second sandbox saves time, but the host must have room for it. It is not used if a drill runs before the change,
+    /// because the base's quiet runs are then needed from the start.
+    private func studyBaseFirstIfNeeded() async throws -> UnchangedLab? {
+        let canStudyMeanwhile = await hasRoom(forSandboxes: 2) && restore == nil
+        if canStudyMeanwhile { return nil }
+        return try await studyBase(in: .queue)
+    }
+
+    /// Returns `knownBase`, or, if that is nil, measures the base in a second sandbox beside that of the change.
+    private func studyBaseBeside(unlessKnown knownBase: UnchangedLab?) async throws -> UnchangedLab {
+        if let knownBase { return knownBase }
+        return try await studyBase(in: .beside)
     }
 
     private func studyBase(in place: QuietRuns.Place) async throws -> UnchangedLab {
@@ -94,11 +130,8 @@ package struct ChangeRun: Sendable {
     {
         try await change.review(in: checks)
         guard await checks.holds else { return await checks.note("Nothing was applied.") }
-        async let measuredBase = knownBase == nil ? studyBase(in: .beside) : knownBase
-        try await checks.runner.run([
-            BeginChange(change: change, sections: sections, keepsDeclarations: variant != .appliedTwice),
-            OfferPackages(change: change, fixture: fixture),
-        ])
+        async let pendingBase = studyBaseBeside(unlessKnown: knownBase)
+        try await checks.runner.run(openingPhases(for: variant))
         let answersAfterRestore = try await restoreFirst(in: checks, knowing: knownBase)
         try await checks.runner.run(preparation(for: variant) + [StartClients()])
         let judgedChange = variant == .takenBack ? change.reverted : change
@@ -107,28 +140,50 @@ package struct ChangeRun: Sendable {
             [Apply(change: judgedChange, timings: fixture.subject.timings)], on: changedLab)
 
         if knownBase == nil { checks.say("waiting for the sandbox that runs the base without the change") }
-        guard let unchanged = try await measuredBase else { return }
-        let expectedAnswers = answersAfterRestore ?? unchanged.specification
-        // `KeepRunning` waits until each restarted service has run for 30 s. The survey and the login come before it, so
-        // that they use this time.
-        var phases: [any Phase] = [
-            AddUnchangedLab(base: unchanged), SurveyChange(change: judgedChange), LogIn(change: judgedChange),
-            KeepRunning(change: judgedChange), ReadBack(),
-        ]
+        let base = try await pendingBase
+        var phases = basicChecks(of: judgedChange, against: base)
         if variant != .appliedTwice {
-            phases += [
-                Ask(base: expectedAnswers, isEarly: true), RunJobs(jobs: jobs),
-                RebootOrSurvey(change: judgedChange),
-                Ask(base: expectedAnswers),
-            ]
+            phases += furtherChecks(of: judgedChange, expecting: answersAfterRestore ?? base.specification)
         }
         try await checks.runner.run(phases, on: changedLab)
     }
 
-    /// Returns the phases that run before the step that is judged: the first survey and, in a variant, the change itself.
+    /// Returns the phases that record the rules for judging the change, and offer its new packages to the lab.
+    private func openingPhases(for variant: Verdict.ChangeVariant?) -> [any Phase] {
+        // The user may have allowed the change to lose some data. Applying it a second time must lose nothing more.
+        let allowsLosses = variant != .appliedTwice
+        return [
+            BeginChange(change: change, sections: sections, keepsDeclarations: allowsLosses),
+            OfferPackages(change: change, fixture: fixture),
+        ]
+    }
+
+    /// Returns the phases that check the lab's data, logins, services and writes after a change.
+    private func basicChecks(of change: any AppliedChange, against base: UnchangedLab) -> [any Phase] {
+        // `KeepRunning` waits until each restarted service has run for 30 s. It comes after the survey and the login, so
+        // that a part of this time has already passed.
+        [
+            AddUnchangedLab(base: base), SurveyChange(change: change), LogIn(change: change),
+            KeepRunning(change: change), ReadBack(),
+        ]
+    }
+
+    /// Returns the phases that check the answers to clients' requests, the scheduled jobs, and a reboot after a change.
     ///
-    /// A change that is applied twice is compared with the lab after the first time. A reverted one is compared with
-    /// the base.
+    /// The requests are sent at the end. If they are known to change no data, they are also sent before the jobs run.
+    private func furtherChecks(
+        of change: any AppliedChange, expecting answers: Result<Specification, Objection>
+    ) -> [any Phase] {
+        [
+            Ask(base: answers, isEarly: true), RunJobs(jobs: jobs), RebootOrSurvey(change: change),
+            Ask(base: answers),
+        ]
+    }
+
+    /// Returns the phases that survey the lab for a later comparison and, in a variant, apply the change for the first time.
+    ///
+    /// Their order decides what the lab is compared with. Applying a change again must keep the lab as it was after the
+    /// first time. Reverting a change must bring the lab back to the base.
     private func preparation(for variant: Verdict.ChangeVariant?) -> [any Phase] {
         let applyFirst = ApplyFirst(change: change, timings: fixture.subject.timings)
         let survey = SurveyBase(change: change)
@@ -143,6 +198,7 @@ package struct ChangeRun: Sendable {
     ///
     /// With the restored data, the lab may serve other pages than the base. So these answers replace those of the base.
     ///
+    /// - Parameter unchanged: The measurements of the base, which are never nil if there is such a drill.
     /// - Returns: The answers, or why they are not known. Nil if there is no such drill, or the lab cannot be asked.
     private func restoreFirst(in checks: CheckRun, knowing unchanged: UnchangedLab?) async throws -> Result<
         Specification, Objection
@@ -152,6 +208,7 @@ package struct ChangeRun: Sendable {
         guard let system = checks.system as? any QuestionedSystem else { return nil }
         return try await .ofBase {
             var restoredAnswers = try await Specification(of: system, surveyedAs: system.settledSurvey())
+            // Answers that vary by themselves in the base, for example at each boot, cannot be compared.
             restoredAnswers.leaveOutWhatVaries(in: try unchanged.specification.get())
             return restoredAnswers
         }

@@ -9,7 +9,12 @@ package struct CheckRun: Sendable {
 
     private var lab: CaseLab { runner.lab }
 
-    /// Runs `body`, and writes the verdict whatever happens on the way.
+    /// Runs the checks in `body`, and writes the verdict even if `body` throws.
+    ///
+    /// - Parameters:
+    ///   - quietRuns: Shows what changes in the lab by itself; nil if no surveys are compared.
+    ///   - recordings: A folder in which the case's record is saved for this project's own tests; nil to save none.
+    ///   - round: `.second` if `body` runs a drill before the change that is judged.
     static func run(
         _ label: CaseLabel, on system: any SystemUnderTest, draft: VerdictDraft,
         quietRuns: QuietRuns? = nil, recordings: String? = nil, round: CaseLab.Round = .only,
@@ -20,11 +25,17 @@ package struct CheckRun: Sendable {
         let run = CheckRun(runner: PhaseRunner(in: lab, beginningWith: lab.newRecord))
         let attempt = try await Attempt(with: run.runner) { try await body(run) }
         try attempt.saveRecord(in: recordings)
-        // The phases have already printed their own checks. `Ruling` has appended more, about the ledger and the surveys.
-        for check in (attempt.verdict.checks ?? []).dropFirst(attempt.record.draft.checks?.count ?? 0) {
-            run.lab.report(check)
-        }
+        run.reportRemainingChecks(of: attempt)
         return try await attempt.finish()
+    }
+
+    /// Prints the checks that were added when the verdict was computed, such as those of the ledger and the surveys.
+    ///
+    /// The verdict's list begins with the checks of the phases, which have printed them already.
+    private func reportRemainingChecks(of attempt: Attempt) {
+        let allChecks = attempt.verdict.checks ?? []
+        let printedCount = attempt.record.draft.checks?.count ?? 0
+        for check in allChecks.dropFirst(printedCount) { lab.report(check) }
     }
 
     /// The lab, which was healthy before the first check.
@@ -62,6 +73,7 @@ package struct CheckRun: Sendable {
                 try await lab.player(human: human, stepDeadline: stepDeadline).follow(
                     section, filling: &record)
             } catch let objection as Objection {
+                // The record keeps the details, such as a timeout, because a `DrillEnding` has only a result and a reason.
                 record.ending = objection
                 record.expiredCheck = objection.wait
                 throw DrillEnding(objection)

@@ -35,9 +35,11 @@ extension DrillFixture {
     ) async throws -> (verdict: Verdict, evidence: EvidenceCase) {
         let label = CaseLabel(.gate, drill: gate.name, name: gate.summary, say: environment.say)
         var fixture = self
+        // A gate must see the machines' real software versions, and not those in the cache.
         fixture.observesAgain = true
         return try await fixture.inFreshLab(label, in: run) { sandbox, draft in
             var draft = draft
+            // A lab that differs from `parity.yml` has "drift", and is usually refused. A gate that judges drift still runs.
             if gate.judgesDrift, draft.hasDrift { draft.refusal = nil }
             return try await CheckRun.run(
                 label, on: environment.profile.system(in: sandbox), draft: draft, gate.check)

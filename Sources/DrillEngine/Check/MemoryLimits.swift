@@ -2,18 +2,23 @@
 ///
 /// Some lab machines do not enforce memory limits. A limit that is too low then goes unnoticed in the lab.
 ///
-/// There are two sources. The running lab reports the limits of units and pods, even if a template has computed them. The
-/// changed files are read as well, because Docker discards a limit that it cannot enforce, and a job may not be running now.
+/// The limits are read from the running units and pods, which also shows those that a template has computed. But Docker
+/// discards a limit that it cannot enforce, and a job may not be running now. So the changed files are searched as well.
 package enum MemoryLimits {
     /// The names of the workloads, such as Deployments, that have a new memory limit or a lower one than before.
     static func lowered(from before: [Service], to after: [Service]) -> [String] {
-        func limits(_ services: [Service]) -> [String: [String]] {
-            Dictionary(grouping: services, by: \.workload).mapValues { replicas in
-                Set(replicas.compactMap(\.memoryLimit)).sorted()
-            }
+        let oldLimits = limitsByWorkload(of: before)
+        let loweredLimits = limitsByWorkload(of: after).filter { workload, newLimits in
+            lowers(oldLimits[workload] ?? [], to: newLimits)
         }
-        let old = limits(before)
-        return limits(after).filter { lowers(old[$0.key] ?? [], to: $0.value) }.keys.sorted()
+        return loweredLimits.keys.sorted()
+    }
+
+    /// The memory limits of each workload, by its name; a limit that several replicas share is listed once.
+    private static func limitsByWorkload(of services: [Service]) -> [String: [String]] {
+        Dictionary(grouping: services, by: \.workload).mapValues { replicas in
+            Set(replicas.compactMap(\.memoryLimit)).sorted()
+        }
     }
 
     /// Whether an edit of a file, from the text `before` to the text `after`, adds a memory limit or lowers one.
@@ -23,17 +28,22 @@ package enum MemoryLimits {
 
     /// Whether a limit may have been added or lowered, given the limits before and after a change.
     ///
-    /// Limits that are in both lists are ignored. The others are paired in the order of their sizes.
+    /// Limits that are in both lists are ignored. The others are sorted by size, and compared in pairs. For example, from
+    /// `[1g, 4g]` to `[2g, 1g]`, the `1g` is ignored, and `4g` is lowered to `2g`.
     private static func lowers(_ before: [String], to after: [String]) -> Bool {
-        var old = before
-        var new = [String]()
+        var onlyBefore = before
+        var onlyAfter = [String]()
         for limit in after {
-            if let same = old.firstIndex(of: limit) { old.remove(at: same) } else { new.append(limit) }
+            if let index = onlyBefore.firstIndex(of: limit) {
+                onlyBefore.remove(at: index)
+            } else {
+                onlyAfter.append(limit)
+            }
         }
-        let oldSizes = old.compactMap(bytes).sorted()
-        let newSizes = new.compactMap(bytes).sorted()
+        let oldSizes = onlyBefore.compactMap(bytes).sorted()
+        let newSizes = onlyAfter.compactMap(bytes).sorted()
         // A limit such as `$LIMIT` has no known size, so it may be lower than before.
-        let hasUnknownLimit = newSizes.count < new.count
+        let hasUnknownLimit = newSizes.count < onlyAfter.count
         let hasAddedLimit = newSizes.count > oldSizes.count
         let hasLowerLimit = zip(newSizes, oldSizes).contains { newSize, oldSize in newSize < oldSize }
         return hasUnknownLimit || hasAddedLimit || hasLowerLimit
@@ -59,17 +69,21 @@ package enum MemoryLimits {
             {
                 return words.firstMatch(of: /:\s*["']?([^\s"']+)/)?.1
             }
-            // The quick test for "emory" (Memory or memory) spares most lines the slow regular expression.
+            // The regular expression is slow, so it only runs on lines that contain "Memory", "memory" or "mem_".
             return line.contains("emory") || line.contains("mem_") ? line.firstMatch(of: limit)?.1 : nil
         }
         .map(String.init).filter { $0 != "infinity" }
     }
 
-    /// A size such as `512Mi` or `1g`, roughly: all units count as powers of 1024.
+    /// Converts a size such as `512Mi` or `1g` to bytes; nil if the text is not a size.
+    ///
+    /// The result is approximate, because `M` and `Mi` both count as a power of 1024.
     private static func bytes(_ size: String) -> Double? {
         guard let match = size.lowercased().wholeMatch(of: /([0-9.]+)([kmgt]?)i?b?/),
             let number = Double(match.1)
         else { return nil }
-        return number * (["k": 0x1p10, "m": 0x1p20, "g": 0x1p30, "t": 0x1p40][match.2] ?? 1)
+        let bytesPerUnit: [Substring: Int] = ["k": 1 << 10, "m": 1 << 20, "g": 1 << 30, "t": 1 << 40]
+        let unit = match.2
+        return number * Double(bytesPerUnit[unit] ?? 1)
     }
 }

@@ -9,6 +9,8 @@ package struct ReviewRun: Sendable {
     private var fixture: DrillFixture
     private let baseCommit: String
 
+    /// Prepares a sandbox without machines from `base`, whose verdicts are about the changed `project`.
+    ///
     /// - Parameter base: The project as it was at `baseCommit`. Its provider must be `NoMachines`.
     package init(of project: DrillEnvironment, on base: DrillEnvironment, at baseCommit: String) async throws
     {

@@ -33,27 +33,40 @@ struct CrashWatch: Sendable {
         var suspects = try await services().filter { secondsLeft(for: $0) > 0 }
         guard !suspects.isEmpty else { return Outcome() }
         say("watching whether these keep running: \(suspects.map(\.name).joined(separator: ", ").brief)")
-        let deathIDsAtStart = Dictionary(suspects.map { ($0.name, $0.death?.id) }) { first, _ in first }
+        let atStart = Dictionary(suspects.map { ($0.name, $0) }) { first, _ in first }
         var waited = 0.0
-        while waited < Self.longest, let longestSecondsLeft = suspects.map(secondsLeft).max() {
-            let pause = min(longestSecondsLeft + 0.5, 5, Self.longest - waited)
+        while waited < Self.longest, !suspects.isEmpty {
+            let pause = min(pauseBeforeNextReading(of: suspects), Self.longest - waited)
             try await sleep(pause)
-            let began = ContinuousClock.now
-            let watched = try await services().filter { deathIDsAtStart[$0.name] != nil }
-            waited += pause + began.duration(to: .now).seconds
-            let dying = watched.filter { $0.death != nil && $0.death?.id != deathIDsAtStart[$0.name] }
+            let readingBegan = ContinuousClock.now
+            let watched = try await services().filter { atStart[$0.name] != nil }
+            waited += pause + readingBegan.duration(to: .now).seconds
+            let dying = watched.filter { $0.hasCrashed(since: atStart[$0.name]) }
             guard dying.isEmpty else { return Outcome(dying: dying, didWait: true) }
             suspects = watched.filter { secondsLeft(for: $0) > 0 }
         }
         return Outcome(down: suspects.filter(\.isRestarting), didWait: true)
     }
 
+    /// The seconds until all `suspects` will have run for long enough, plus a small margin; at most 5 s.
+    private func pauseBeforeNextReading(of suspects: [Service]) -> Double {
+        let longestSecondsLeft = suspects.map(secondsLeft).max() ?? 0
+        return min(longestSecondsLeft + 0.5, 5)
+    }
+
+    /// How many more seconds a service must be watched; one that the change has started must run for at least 30 s.
     private func secondsLeft(for service: Service) -> Double {
         max(service.secondsUntilTrusted, isNew(service) ? 30 - (service.uptime ?? 30) : 0)
     }
 }
 
 extension Service {
+    /// Whether the service has a crash that an `earlier` reading of the same service does not show.
+    fileprivate func hasCrashed(since earlier: Service?) -> Bool {
+        guard let death else { return false }
+        return death.id != earlier?.death?.id
+    }
+
     /// How many more seconds the service must run before a crash loop is ruled out.
     ///
     /// It must run twice as long as it did before its last crash, plus 5 s. If it crashed after 10 s, it must run for 25 s.
@@ -70,7 +83,7 @@ extension Service {
 }
 
 extension [Service] {
-    /// How many seconds into the past to look for crashes, when services are read to find the ``restless`` ones.
+    /// How many seconds to look back for crashes, to find the services that are already in a crash loop.
     package static let memory = 600.0
 
     /// The names of the services that are in a crash loop.
@@ -85,6 +98,8 @@ extension ProbedSystem {
     /// Reads the services, with their crashes since `moment`, which is in seconds since the start of the case.
     ///
     /// A busy machine may not answer, so the reading is retried for a while.
+    ///
+    /// - Parameter onlyDeaths: Whether services without a crash may be left out, which is much faster.
     func services(since moment: Double, in journal: Journal, onlyDeaths: Bool = false) async throws
         -> [Service]
     {

@@ -32,7 +32,7 @@ package struct HopeWatch: Sendable {
         self.earlierSeconds = earlierSeconds
     }
 
-    /// Runs a wait, and watches the services meanwhile.
+    /// Runs `wait` and returns its result, but cancels it as soon as a service is certain to stay broken.
     ///
     /// - Throws: The error of the wait, or `Hopeless` with the services that stay broken.
     package func during<Value: Sendable>(_ wait: @escaping @Sendable () async throws -> Value) async throws
@@ -40,21 +40,23 @@ package struct HopeWatch: Sendable {
     {
         try await withThrowingTaskGroup(of: Value.self) { group in
             group.addTask { try await wait() }
-            group.addTask { throw try await firstCertainFailure() }
+            group.addTask {
+                let failure = try await firstCertainFailure()
+                throw failure
+            }
             defer { group.cancelAll() }
             guard let value = try await group.next() else { throw CancellationError() }
             return value
         }
     }
 
+    /// Reads the services every few seconds until some are certain to stay broken, and returns the error that names them.
     private func firstCertainFailure() async throws -> Hopeless {
         let began = ContinuousClock.now
         var earlier: [Service] = []
         while true {
             try await Task.sleep(for: .seconds(5) * system.sandbox.provider.slowdown)
-            let seconds = earlierSeconds + began.duration(to: .now).seconds
-            let all = (try? await system.services(since: seconds, onlyDeaths: false)) ?? []
-            let services = all.filter { !ignored.contains($0.name) }
+            let services = await watchedServices(sinceWaitBegan: began)
             let broken = Self.broken(
                 among: services, after: earlier, calmSeconds: calmSeconds, needed: neededUnits)
             if !broken.isEmpty {
@@ -62,6 +64,13 @@ package struct HopeWatch: Sendable {
             }
             earlier = services
         }
+    }
+
+    /// Reads the services that are not ignored, with their recent crashes; empty if the lab does not answer.
+    private func watchedServices(sinceWaitBegan began: ContinuousClock.Instant) async -> [Service] {
+        let secondsToLookBack = earlierSeconds + began.duration(to: .now).seconds
+        let all = (try? await system.services(since: secondsToLookBack, onlyDeaths: false)) ?? []
+        return all.filter { !ignored.contains($0.name) }
     }
 
     /// Returns the services that stay broken, judged by two readings of the lab: `earlier`, and then `services`.
@@ -74,18 +83,31 @@ package struct HopeWatch: Sendable {
         -> [Service]
     {
         let suspects = services.filter { service in
-            guard let death = service.death,
-                let before = earlier.first(where: { $0.name == service.name })?.death
-            else { return false }
-            let hasDiedAgain = death.count >= deathsOfALoop && death.id != before.id
-            let isGivenUp = service.uptime == nil && !service.isRestarting && death == before
-            return hasDiedAgain || isGivenUp && needed.contains(service.name)
+            guard let before = earlier.first(where: { $0.name == service.name }) else { return false }
+            return keepsCrashing(service, since: before)
+                || (needed.contains(service.name) && staysDown(service, since: before))
         }
-        let others = earlier.filter { service in !suspects.contains { $0.name == service.name } }
-        // A service that is not running counts as still starting only if it is being started and has never crashed.
-        let isCalm = others.allSatisfy { service in
-            service.uptime.map { $0 >= calmSeconds } ?? (!service.isRestarting || service.death != nil)
-        }
-        return isCalm ? suspects : []
+        let suspectNames = Set(suspects.map(\.name))
+        let others = earlier.filter { !suspectNames.contains($0.name) }
+        let isAnotherStarting = others.contains { isStillStarting($0, calmSeconds: calmSeconds) }
+        return isAnotherStarting ? [] : suspects
+    }
+
+    /// Whether a service that had crashed `before` has crashed again, and often enough to be in a crash loop.
+    private static func keepsCrashing(_ service: Service, since before: Service) -> Bool {
+        guard let death = service.death, let earlierDeath = before.death else { return false }
+        return death.count >= deathsOfALoop && death.id != earlierDeath.id
+    }
+
+    /// Whether a service is still down after the crash that `before` shows, and will not be restarted.
+    private static func staysDown(_ service: Service, since before: Service) -> Bool {
+        guard let death = service.death, death == before.death else { return false }
+        return service.uptime == nil && !service.isRestarting
+    }
+
+    /// Whether a service has run for less than `calmSeconds`, or is about to start and has not crashed.
+    private static func isStillStarting(_ service: Service, calmSeconds: Double) -> Bool {
+        if let uptime = service.uptime { return uptime < calmSeconds }
+        return service.isRestarting && service.death == nil
     }
 }

@@ -8,7 +8,7 @@ struct ProbeMonitor: Sendable {
     /// The shortest and the longest pause between two checks of a probe, in seconds.
     var pauses = 1.0...20
     var isFaultConfirmed: @Sendable () -> Bool = { true }
-    /// The probes whose outage can fail the verdict; while one fails, it is repeated after the shortest pause, for accuracy.
+    /// The names of the probes whose outage can fail the case, and must therefore be measured exactly.
     var judged: Set<String> = []
 
     /// Runs the probes until the task is cancelled, and then returns the periods in which they have failed.
@@ -21,6 +21,7 @@ struct ProbeMonitor: Sendable {
         }
     }
 
+    /// Checks one probe again and again until the task is cancelled, and returns the periods in which it has failed.
     private func failures(of name: String, _ check: () async throws -> Void) async -> [ProbeFailure] {
         var endedFailures = [ProbeFailure]()
         var ongoingFailure = ProbeFailure?.none
@@ -33,23 +34,40 @@ struct ProbeMonitor: Sendable {
                 if let failure = ongoingFailure.take() { endedFailures.append(failure) }
             } catch {
                 guard !Task.isCancelled else { break }
-                ongoingFailure =
-                    ongoingFailure ?? .init(probe: name, from: checkBegan, to: checkBegan, seen: "\(error)")
+                if ongoingFailure == nil {
+                    ongoingFailure = ProbeFailure(
+                        probe: name, from: checkBegan, to: checkBegan, seen: "\(error)")
+                }
             }
-            // The pause is a multiple of the time that the check took. While all probes succeed, they together run for about
-            // a quarter of the time. A failing probe gets a shorter pause, because the pause counts as part of its outage.
-            let factorOfFailure = judged.contains(name) ? 0 : 4
-            let pauseFactor = ongoingFailure == nil ? 4 * probes.count : factorOfFailure
-            let pause = (now() - checkBegan) * Double(pauseFactor)
-            let until = ContinuousClock.now + .seconds(min(pause, pauses.upperBound))
-            // A fault may take a while to act. So a probe that still succeeded before the fault was confirmed is
-            // checked again right after the confirmation. Otherwise it could miss the whole outage.
-            repeat {
-                try? await Task.sleep(for: .seconds(pauses.lowerBound))
-            } while .now < until && !Task.isCancelled
-                && !(beganBeforeConfirmation && ongoingFailure == nil && isFaultConfirmed())
+            let isFailing = ongoingFailure != nil
+            let seconds = pauseSeconds(for: name, isFailing: isFailing, checkSeconds: now() - checkBegan)
+            await pause(for: seconds, endsAtConfirmation: beganBeforeConfirmation && !isFailing)
         }
         ongoingFailure?.to = now()
-        return endedFailures + [ongoingFailure].compactMap(\.self)
+        if let ongoingFailure { endedFailures.append(ongoingFailure) }
+        return endedFailures
+    }
+
+    /// Returns the pause before a probe's next check, as a multiple of the time that its last check took.
+    ///
+    /// Probes that succeed get long pauses, so that all of them together run for only about a quarter of the time. A failing
+    /// probe gets a shorter pause, because the pause counts as part of its outage.
+    private func pauseSeconds(for name: String, isFailing: Bool, checkSeconds: Double) -> Double {
+        let factorWhileFailing = judged.contains(name) ? 0 : 4
+        let factor = isFailing ? factorWhileFailing : 4 * probes.count
+        return min(checkSeconds * Double(factor), pauses.upperBound)
+    }
+
+    /// Sleeps for about `seconds`, and at least for the shortest pause.
+    ///
+    /// - Parameter endsAtConfirmation: Whether to wake up early once the fault is confirmed. A fault may take a while to
+    ///   act. So a probe that succeeded before the confirmation is checked again soon, or it could miss the whole outage.
+    private func pause(for seconds: Double, endsAtConfirmation: Bool) async {
+        let end = ContinuousClock.now + .seconds(seconds)
+        while true {
+            try? await Task.sleep(for: .seconds(pauses.lowerBound))
+            if .now >= end || Task.isCancelled { return }
+            if endsAtConfirmation, isFaultConfirmed() { return }
+        }
     }
 }

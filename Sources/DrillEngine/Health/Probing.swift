@@ -7,14 +7,19 @@ final class Probing: Sendable {
     private let task = Mutex<Task<[ProbeFailure], Never>?>(nil)
     private let isFaultConfirmed = Atomic(false)
 
+    /// Starts the lab's probes in the background, unless they are already running.
+    ///
+    /// - Parameter judged: The names of the probes whose outage can fail the case, and is therefore measured exactly.
     func start(in lab: CaseLab, judging judged: Set<String> = []) {
         guard let system = lab.system as? any ProbedSystem else { return }
-        let slowdown = Double(lab.slowdown)
+        let shortestPause = Double(lab.slowdown)
         isFaultConfirmed.store(false, ordering: .relaxed)
         let monitor = ProbeMonitor(
-            probes: system.probes, now: { lab.now }, pauses: slowdown...20 * slowdown,
+            probes: system.probes, now: { lab.now }, pauses: shortestPause...(20 * shortestPause),
             isFaultConfirmed: { self.isFaultConfirmed.load(ordering: .relaxed) }, judged: judged)
-        task.withLock { $0 = $0 ?? Task { await monitor.failures() } }
+        task.withLock { task in
+            if task == nil { task = Task { await monitor.failures() } }
+        }
     }
 
     func faultIsConfirmed() { isFaultConfirmed.store(true, ordering: .relaxed) }
@@ -29,11 +34,23 @@ final class Probing: Sendable {
         }
         for failure in failures { _ = try? lab.mark(failure.entry) }
         guard !failures.isEmpty else { return }
-        // For an applied change, the verdict judges the longest outage of each probe that checks a page or a port.
-        let judged = failures.filter { record.change?.clientProbes?.contains($0.probe) == true }
-        let longestFirst = judged.sorted { $0.seconds > $1.seconds }.map { ($0.probe, $0.from...$0.to) }
-        record.change?.outages = Dictionary(longestFirst) { longest, _ in longest }
-        let totalSeconds = Dictionary(failures.map { ($0.probe, $0.seconds) }, uniquingKeysWith: +)
-        record.draft.probeFailedSeconds = totalSeconds.mapValues { seconds in (seconds * 10).rounded() / 10 }
+        // A change is judged by the longest outage of each probe that checks a page or a port.
+        let clientProbes = record.change?.clientProbes ?? []
+        record.change?.outages = Self.longestOutages(of: clientProbes, in: failures)
+        record.draft.probeFailedSeconds = Self.totalSecondsByProbe(failures)
+    }
+
+    /// Returns the longest period in which each of the `probes` has failed, by the probe's name.
+    private static func longestOutages(of probes: Set<String>, in failures: [ProbeFailure]) -> [String:
+        ClosedRange<Double>]
+    {
+        let longestFirst = failures.filter { probes.contains($0.probe) }.sorted { $0.seconds > $1.seconds }
+        return Dictionary(longestFirst.map { ($0.probe, $0.from...$0.to) }) { longest, _ in longest }
+    }
+
+    /// Adds up for how long each probe has failed, rounded to a tenth of a second.
+    private static func totalSecondsByProbe(_ failures: [ProbeFailure]) -> [String: Double] {
+        let totals = Dictionary(failures.map { ($0.probe, $0.seconds) }, uniquingKeysWith: +)
+        return totals.mapValues { seconds in (seconds * 10).rounded() / 10 }
     }
 }
