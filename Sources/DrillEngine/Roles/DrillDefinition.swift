@@ -33,11 +33,13 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     public let details: [String]
     /// Whether the lab recovers from this case's fault by itself, without the runbook's section.
     public let healsItself: Bool
-    /// Words that identify the step after which the fault is injected again; nil if it is injected once.
+    /// Some words from the runbook step after which the fault is injected a second time; nil if it is injected only once.
     public let relapse: String?
     /// Whether the case needs machines that enforce limits on memory and on the number of processes.
     package var needsLimits = false
-    /// Whether the lab asks for limits on memory and processes also when its machines are containers; VMs always have them.
+    /// Whether the lab wants limits on memory and processes for machines that are containers.
+    ///
+    /// This does not matter for VMs, which always have such limits.
     package var limitsContainers = false
     /// Whether the case restores real backups from production; if so, nothing may leave its sandbox.
     package var readsRealBackups = false
@@ -73,15 +75,18 @@ public struct DrillCase: Sendable, Hashable, CustomStringConvertible {
     /// This case without its bad-night variant, as the profile declares it.
     package var plain: DrillCase { with(nil) }
 
-    /// Returns this case with another bad-night variant, or the plain case if `other` is nil.
+    /// Returns this case as the bad-night variant `other`, or without any variant if `other` is nil.
     package func with(_ other: NightVariant?) -> DrillCase {
+        let nameWithoutVariant = variant?.plainCase ?? name
         var copy = self
-        copy.name = other?.name ?? variant?.plainCase ?? name
+        copy.name = other?.name ?? nameWithoutVariant
         copy.variant = other
         return copy
     }
 
     /// Returns the sorted names of the capabilities that this case needs and that the provider lacks.
+    ///
+    /// Limits on memory and processes count as one such capability.
     public func missing(from provider: any Provider) -> [String] {
         let lacksLimits = needsLimits && !provider.enforcesLimits(limitsContainers: limitsContainers)
         let limits = lacksLimits ? [ResourceLimits.name] : []

@@ -35,9 +35,9 @@ public protocol FaultInjector: Sendable {
 extension FaultInjector {
     /// By default, no store may lose an acknowledged write.
     public var allowedLoss: [String: Double] { [:] }
-    /// By default, no store has to accept writes before the section begins.
+    /// By default, the fault may stop any store until the section begins.
     public var bystanders: Set<String> { [] }
-    /// By default, no store has to accept writes before a person touches a machine.
+    /// By default, no store counts as redundant, so none has to keep working without the broken part.
     public var survivors: Set<String> { [] }
     /// By default, there is nothing to prepare.
     public func prepare() async throws {}

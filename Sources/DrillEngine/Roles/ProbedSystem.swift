@@ -39,13 +39,13 @@ extension ProbedSystem {
 package struct Service: Decodable, Sendable, Equatable {
     /// An unplanned exit of a service.
     package struct Death: Decodable, Sendable, Equatable {
-        /// The time of the exit as the service's manager writes it; it distinguishes one death from the next.
+        /// A text that tells this exit from others: its time, as systemd, Docker or Kubernetes reports it.
         package var id: String
         /// How the service's process ended, such as `exit 137`.
         package var how: String
         /// How many seconds the service had run before this exit.
         ///
-        /// Only time within the period that the caller asked about is counted, for example within the last 60 s.
+        /// Only the time within the requested period counts. If the last 60 s were requested, this is at most 60.
         package var lived: Double
         /// How often the service has died.
         package var count: Int
@@ -63,13 +63,13 @@ package struct Service: Decodable, Sendable, Equatable {
     package var isRestarting = false
     /// The service's last unplanned exit within the period that the caller asked about; nil if there was none.
     package var death: Death?
-    /// Its memory limit in bytes, or as Kubernetes writes a quantity.
+    /// The service's memory limit, as a number of bytes or in the form of Kubernetes, such as `512Mi`.
     package var memoryLimit: String?
 }
 
 /// A fault that the engine checks again after the recovery.
 package protocol RecheckedFault: FaultInjector {
-    /// Finds out whether other checks, such as the lab's probes, also show the fault.
+    /// Finds out and remembers whether other checks, such as the lab's probes, also show the fault.
     ///
     /// The engine calls this after it has confirmed the fault, so the fault is known to be present.
     func didConfirm() async
@@ -81,7 +81,7 @@ package protocol RecheckedFault: FaultInjector {
     func awaitReactions() async -> String?
     /// Waits until the fault is gone.
     ///
-    /// - Parameter timeout: A longer timeout for a recovery by hand that is still in progress; nil for the usual timeout.
+    /// - Parameter timeout: A longer time to wait, if a person is still repairing the lab by hand; otherwise nil.
     /// - Throws: ``FaultRemains`` if the fault is still there.
     func awaitEnd(within timeout: Duration?) async throws -> FaultEnd
     /// Stops looking for the fault in a folder, because the service that used this folder has moved to another one.
@@ -100,6 +100,11 @@ package struct FaultRemains: Error, CustomStringConvertible {
     /// The damaged folder, if the fault affects only one folder; otherwise nil.
     let folder: (machine: String, path: String)?
 
+    /// Creates the error from the observation that shows the fault.
+    ///
+    /// - Parameters:
+    ///   - next: Advice for the user, in case that observation is misleading.
+    ///   - folder: The damaged folder, if the fault affects only one folder.
     package init(_ sign: String, next: String? = nil, folder: (machine: String, path: String)? = nil) {
         self.sign = sign
         self.next = next

@@ -12,19 +12,20 @@ package protocol QuestionedSystem: SurveyedSystem {
     func chooseQuestions(by survey: LabSurvey) async throws -> (questions: Questionnaire, answers: Answers)
     /// Asks the given questions, and returns the lab's answers.
     ///
-    /// - Parameter seconds: How long the lab has been healthy. Errors that its services logged before that are ignored.
-    ///   It is nil for the lab before any change or fault, so that all logged errors count.
+    /// - Parameter seconds: How long the lab has been healthy; only errors that its services have logged in that time count.
+    ///   Pass nil before any change or fault, to count all logged errors.
     func answers(to questions: Questionnaire, healthyFor seconds: Double?) async throws -> Answers
 }
 
 extension QuestionedSystem {
     /// Repeats the questions until the lab gives the answers in `base` or the time is over, and returns the last answers.
     ///
-    /// A service that gives no answer at all gets half a minute. It may have no probe, and so may still be starting in a
-    /// healthy lab. If an answer is wrong, or a question could not be asked, the questions are repeated only once.
+    /// The questions are repeated for up to 30 s, or longer on VMs, while a service does not answer at all. That service
+    /// may still be starting, even if all probes succeed. After a wrong answer, or a question that could not be asked, they
+    /// are repeated only once.
     ///
     /// - Parameter isAwaited: Gets each answer that worked in `base` and no longer does. It returns false if waiting for
-    ///   that answer is useless, for example because the user has declared that it may differ.
+    ///   that answer is useless, for example because the user has allowed it to differ.
     func answers(
         untilLike base: Specification, healthyFor seconds: Double? = nil,
         isAwaited: (AnswerDifference) -> Bool = { _ in true }

@@ -36,7 +36,9 @@ public struct Scenario: Sendable {
         ///
         /// This is for a case in which a second part, such as the backup, was already broken and nobody had noticed.
         public var mayExceedBudget = false
-        /// Reads from the steps' output the time of the last write that was not lost; nil if no step has to print it.
+        /// Finds the time of the last surviving write in the outputs of the section's steps.
+        ///
+        /// This property is nil if the section does not have to print that time.
         public var lastSurvivor: (@Sendable ([String]) -> Date?)?
 
         /// Creates a notice that only requires the section to print these words.
@@ -65,7 +67,7 @@ public struct Scenario: Sendable {
     public var healsItself = false
     /// Finds the production backups that the section restores, and makes them visible to its steps.
     package var realBackups: (@Sendable () async throws -> RealBackups)?
-    /// The case as its profile declares it; nil if the lab does not support surveys.
+    /// The profile's definition of this case; only labs that support surveys set it.
     package var declared: DrillCase?
     /// What the recovery must achieve besides a healthy lab and a complete ledger; nil if the lab does not support surveys.
     package var rules: RecoveryRules?

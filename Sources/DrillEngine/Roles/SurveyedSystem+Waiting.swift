@@ -5,43 +5,49 @@ import Surveys
 extension SurveyedSystem {
     /// Surveys the lab once nothing in it is starting any more, so that each case begins from the same state.
     ///
-    /// It waits at most 15 s for services that are starting.
+    /// For the first 15 s, or longer on VMs, the survey is repeated if it fails or finds a service that is starting. After
+    /// that time, the next result or error is final.
+    ///
+    /// - Parameter earlier: An earlier survey of the same lab. The places that it has found are read too.
     func settledSurvey(withData: Bool = true, after earlier: LabSurvey? = nil) async throws -> LabSurvey {
         let slowdown = sandbox.provider.slowdown
-        let deadline = ContinuousClock.now + .seconds(15) * slowdown
-        return try await eventually(
-            "the lab is surveyed", within: .seconds(300) * slowdown, every: .seconds(1)
-        ) {
+        let endOfRetries = ContinuousClock.now + .seconds(15) * slowdown
+        let timeoutForStuckSurvey = Duration.seconds(300) * slowdown
+        // `eventually` tries again after nil and after any error but `Hopeless`.
+        return try await eventually("the lab is surveyed", within: timeoutForStuckSurvey, every: .seconds(1))
+        {
             do {
                 let latestSurvey = try await survey(withData: withData, after: earlier)
-                let mayUseSurvey = latestSurvey.starting.isEmpty || .now > deadline
+                let mayUseSurvey = latestSurvey.starting.isEmpty || .now > endOfRetries
                 return mayUseSurvey ? latestSurvey : nil
-            } catch  where .now > deadline {
-                // Before the deadline, a survey that fails is tried again. After it, `Hopeless` ends the tries.
-                throw Hopeless("\(error)")
+            } catch {
+                if .now > endOfRetries { throw Hopeless("\(error)") }
+                throw error
             }
         }
     }
 
-    /// Surveys the lab until `compare` finds no difference or the time is over, and returns the last survey.
+    /// Surveys the lab until it is like the survey `before`, and returns the last survey with its comparison.
     ///
-    /// The function waits for the whole timeout only if waiting may help, as when a service is still starting.
+    /// The survey is repeated until `timeout` only as long as waiting may help, as when a service is still starting.
     ///
-    /// - Parameter readsTwice: Whether any other difference leads to one more survey. Data can differ for a moment,
-    ///   because a standby database may lag behind its primary.
+    /// - Parameters:
+    ///   - readsTwice: Whether a first survey with any difference is always repeated once. Data can differ for a moment,
+    ///     because a standby database may lag behind its primary.
+    ///   - compare: Compares a new survey with `before`.
     func survey(
         untilLike before: LabSurvey, withData: Bool = true, within timeout: Duration, readsTwice: Bool = true,
         by compare: (LabSurvey) -> SurveyComparison
     ) async throws -> (survey: LabSurvey, comparison: SurveyComparison) {
         let deadline = ContinuousClock.now + timeout
-        var mayReadAgain = readsTwice
+        var isFirstSurvey = true
         while true {
             let latestSurvey = try await settledSurvey(withData: withData, after: before)
             let comparison = compare(latestSurvey)
-            let waitsForService = comparison.mayPass && .now < deadline
-            let readsAgain = mayReadAgain && !comparison.differences.isEmpty
-            guard waitsForService || readsAgain else { return (latestSurvey, comparison) }
-            mayReadAgain = false
+            let waitingMayHelp = comparison.mayPass && .now < deadline
+            let needsSecondSurvey = readsTwice && isFirstSurvey && !comparison.differences.isEmpty
+            guard waitingMayHelp || needsSecondSurvey else { return (latestSurvey, comparison) }
+            isFirstSurvey = false
             try await Task.sleep(for: min(timeout, .seconds(2)))
         }
     }

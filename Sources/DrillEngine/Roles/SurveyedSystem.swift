@@ -10,7 +10,9 @@ package protocol SurveyedSystem: ProbedSystem {
     ///
     /// - Parameter earlier: An earlier survey of the same lab. The places that it has found are read too.
     func survey(withData: Bool, after earlier: LabSurvey?) async throws -> LabSurvey
-    /// Takes a quick survey of the files only, which later shows which files have been touched.
+    /// Takes a quick survey of the files only; comparing it with another survey shows which files have been touched.
+    ///
+    /// - Parameter first: An earlier survey of the same lab. The places that it has found are read too.
     func traces(after first: LabSurvey) async -> LabSurvey
     /// Restarts the running machines, runs the steps that follow every boot, and waits until the lab is healthy.
     ///
@@ -28,12 +30,14 @@ extension SurveyedSystem {
 
 /// A profile that supports surveys, which read all services and data of its lab.
 package protocol SurveyedProfile: Profile {
-    /// Whether a difference between two surveys can fail a case, and the machines are restarted after a recovery.
+    /// Whether a case fails if the survey after the recovery differs from the one before the fault.
     ///
-    /// This is true if the manifest has `schema: 3` or later.
+    /// If so, the machines are also restarted after the recovery. This is true if the manifest has `schema: 3` or later.
     var judgesBySurvey: Bool { get }
 
     /// Adds to a cache key all inputs, besides the checkpoint, that affect the result of a quiet run.
+    ///
+    /// - Parameter drillCase: The case whose backup the quiet run takes; nil if it takes no backup.
     func addSurveyInputs(to key: inout CacheKey, withBackupOf drillCase: DrillCase?) throws
 }
 
@@ -46,13 +50,14 @@ package struct FailedBoot: Error, Explained, CustomStringConvertible {
     /// Whether the lab might have become healthy with more time; false if a unit has failed.
     let isTimeout: Bool
 
-    /// Creates the error from the failed probes and the failed units.
+    /// Creates the error from the failed probes in `health`, and from the failed systemd units.
     ///
     /// - Parameter units: The last error of each failed unit, by a name such as `unit nginx.service on web`.
     package init(_ health: Unhealthy, units: [String: String]) {
         names = Set(health.names + units.keys)
         let unitFailures = units.sorted(by: <).map { unit, error in "\(unit) has failed: \(error)" }
         explanation = Explanation(unitFailures) + health.explanation
+        // A probe may only need more time, but waiting does not repair a failed unit.
         isTimeout = units.isEmpty
     }
 }

@@ -18,7 +18,7 @@ public protocol SystemUnderTest: Sendable {
 
     /// Prepares the files, tools and variables that the runbook's steps see on the operator's side.
     ///
-    /// - Parameter isDrilled: True if a drill will run its steps there. Files that no commit has are then hidden, because
+    /// - Parameter isDrilled: Whether a drill will run its steps there. Files that are in no commit are then hidden, because
     ///   nobody else could repeat a drill that uses them.
     func operatorRoot(isDrilled: Bool) throws -> OperatorRoot
     /// Returns the fault and the checks of a case in this lab.

@@ -4,7 +4,8 @@ package import Runbooks
 extension DrillCase {
     /// The bad-night variants of this case, including variants that cannot run and are only listed.
     package var variants: [DrillCase] {
-        // A profile that is written in Swift has no manifest, and so no `night`. Its variants are only listed.
+        // `night` has the manifest's settings for bad nights. A profile that is written in Swift has no manifest. So each
+        // of its variants gets an obstacle, which makes the run list it as skipped.
         let unsupported = NightVariant.Kind.allCases.map { kind in
             NightVariant(kind, of: name, obstacle: "the profile's cases are written in Swift")
         }
@@ -15,9 +16,12 @@ extension DrillCase {
     /// Returns one bad-night variant for each step of the section.
     ///
     /// In the variant for step 2, for example, the operator stops once, after step 2, and begins again at step 1. These
-    /// variants run only if the user selects them by name.
-    func singleBreaks(in runbook: Runbook, of row: RecoveryMap.Row) throws -> [DrillCase] {
-        guard night != nil else { return [] }
+    /// variants run only if the user selects them by name. A profile without a manifest has none of them.
+    ///
+    /// - Parameter row: The drill's row in RECOVERY_MAP.md, which names the section.
+    func variantsForEachStep(in runbook: Runbook, of row: RecoveryMap.Row) throws -> [DrillCase] {
+        let supportsBadNight = night != nil
+        guard supportsBadNight else { return [] }
         let section = try runbook.section(titled: row.section, drill: drill, case: name)
         return section.steps.indices.map { index in
             with(NightVariant(.startedOver, of: name, afterStep: index + 1))
@@ -26,6 +30,7 @@ extension DrillCase {
 }
 
 extension Verdict.BadNight {
+    /// Creates the entry with which the evidence names a bad-night variant and its original case.
     package init(_ variant: NightVariant) {
         self.init(
             of: variant.plainCase, variant: variant.kind.rawValue, afterStep: variant.afterStep)

@@ -28,20 +28,22 @@ public enum CaseSelection {
         return try cases(among: drills.flatMap(\.cases), matching: texts)
     }
 
-    /// Returns the cases in `all` that match any of the texts.
+    /// Returns the cases in `all` that match any of the texts; an empty list of texts selects all usual cases.
     ///
-    /// The name of a plain case also selects its bad-night variants. A variant such as "started over after step
-    /// 2" is selected only by a text that matches no other case.
+    /// A case is usual unless it is a bad-night variant for one step, such as "started over after step 2". Such a variant
+    /// is selected only by a text that matches no usual case.
+    ///
+    /// - Throws: `DrillError` for a text that matches nothing.
     static func cases(among all: [DrillCase], matching texts: [String]) throws -> [DrillCase] {
-        // These are all cases except the variants that start over after one particular step.
-        let usual = all.filter { $0.variant?.afterStep == nil }
-        guard !texts.isEmpty else { return usual }
+        let usualCases = all.filter { $0.variant?.afterStep == nil }
+        guard !texts.isEmpty else { return usualCases }
         var chosen: [DrillCase] = []
         for text in texts {
-            guard let matchingCases = matches(of: text, among: usual) ?? matches(of: text, among: all) else {
+            let matchingCases = matches(of: text, among: usualCases) ?? matches(of: text, among: all)
+            guard let matchingCases else {
                 throw DrillError(
                     "no case matches \"\(text)\"",
-                    next: "choose one of these: \(usual.map(\.name).joined(separator: "; "))")
+                    next: "choose one of these: \(usualCases.map(\.name).joined(separator: "; "))")
             }
             chosen += matchingCases
         }
@@ -49,6 +51,8 @@ public enum CaseSelection {
     }
 
     /// Returns the cases whose name is `text`, or else the cases whose name contains `text`; nil if there are none.
+    ///
+    /// The exact name of a case also matches the bad-night variants of that case.
     private static func matches(of text: String, among cases: [DrillCase]) -> [DrillCase]? {
         let exact = cases.filter { candidate in candidate.name == text || candidate.plain.name == text }
         if !exact.isEmpty { return exact }
@@ -56,23 +60,28 @@ public enum CaseSelection {
         return partial.isEmpty ? nil : partial
     }
 
-    /// Returns the cases and fidelity gates that the names and texts select; all of them if both lists are empty.
+    /// Returns the selected cases and fidelity gates; all of them if `names` and `texts` are both empty.
     ///
+    /// - Parameters:
+    ///   - names: The names of drills and of fidelity gates, in any letter case.
+    ///   - texts: The names of cases, or parts of such names.
     /// - Throws: `DrillError` for a name or a text that matches nothing.
     public static func casesAndGates(
         of profile: any Profile, named names: [String], matching texts: [String]
     ) throws -> (cases: [DrillCase], gates: [FidelityGate]) {
+        let selectsEverything = names.isEmpty && texts.isEmpty
+        let selectedGates = selectsEverything ? profile.gates : gates(of: profile, named: names)
         let gateNames = profile.gates.map { $0.name.lowercased() }
         let drillNames = names.filter { !gateNames.contains($0.lowercased()) }
+        let namesOnlyGates = !names.isEmpty && drillNames.isEmpty
+        let selectedCases = namesOnlyGates ? [] : try cases(of: profile, drills: drillNames, matching: texts)
+        return (selectedCases, selectedGates)
+    }
+
+    /// Returns the profile's fidelity gates that have one of these names, in any letter case.
+    private static func gates(of profile: any Profile, named names: [String]) -> [FidelityGate] {
         let wantedNames = names.map { $0.lowercased() }
-        let selectsEverything = names.isEmpty && texts.isEmpty
-        let gates = profile.gates.filter { gate in
-            selectsEverything || wantedNames.contains(gate.name.lowercased())
-        }
-        let selectsOnlyGates = !names.isEmpty && drillNames.isEmpty
-        // `drillNames` is empty here, and `cases(of:drills:matching:)` would take that to mean all drills.
-        if selectsOnlyGates { return ([], gates) }
-        return (try cases(of: profile, drills: drillNames, matching: texts), gates)
+        return profile.gates.filter { gate in wantedNames.contains(gate.name.lowercased()) }
     }
 
     /// Returns the names of the drills that contain one of the cases listed in a text such as `one; another`.
@@ -103,7 +112,7 @@ public enum CaseSelection {
 extension DrillEnvironment {
     /// Returns the evidence entry for a case that must be skipped; nil if the case can run.
     ///
-    /// A case is skipped if the provider lacks a capability for it, or if it is a variant that does not apply.
+    /// A case is skipped if the provider lacks a capability for it, or if it is a bad-night variant that cannot run.
     public func skipping(_ one: DrillCase) -> SkippedCase? {
         if let variant = one.variant, let obstacle = variant.obstacle {
             var skipped = SkippedCase(drill: one.drill, case: one.name, missingCapabilities: [], command: "")

@@ -10,21 +10,32 @@ extension Checkout {
     package func digests(of profile: any Profile) throws -> Digests {
         let git = Git(in: path)
         let materials = materials(of: profile)
-        var digests: Digests
-        if let folder = profile.profileFiles.tree?.folder {
-            digests = try digestsOfWorkingTree(at: folder, materials: materials, git: git)
-        } else {
-            let stored = git.storedContents(at: [materials.folder, ProfileMaterials.sharedFolder])
-            digests = try ProfileMaterials.digests(ofProfile: materials.folder, in: path, stored: stored)
-        }
+        var digests = try digestsOfFiles(of: profile, materials: materials, git: git)
         if let committedFiles = try? git.files(at: "HEAD") {
             digests.parts = materials.digests(ofCommit: committedFiles)
         }
-        let runbook = try? profile.runbook()
-        digests.runbookFiles = try runbook?.sections.first?.context.digestOfFiles()
+        digests.runbookFiles = try digestOfFilesThatRunbookCalls(in: profile)
         digests.clones = digestsOfClones(of: profile)
         digests.harness = digestOfThisProgram()
         return digests
+    }
+
+    /// Computes the digests of a profile's own files, which are either in a user's repository or built in.
+    private func digestsOfFiles(of profile: any Profile, materials: ProfileMaterials, git: Git) throws
+        -> Digests
+    {
+        if let userFolder = profile.profileFiles.tree?.folder {
+            return try digestsOfWorkingTree(at: userFolder, materials: materials, git: git)
+        }
+        let contentsInGit = git.storedContents(at: [materials.folder, ProfileMaterials.sharedFolder])
+        return try ProfileMaterials.digests(ofProfile: materials.folder, in: path, stored: contentsInGit)
+    }
+
+    /// Computes the digest of the files that the runbook's steps may call; nil if there are none, or no readable runbook.
+    private func digestOfFilesThatRunbookCalls(in profile: any Profile) throws -> String? {
+        guard let runbook = try? profile.runbook() else { return nil }
+        // The files are listed for the whole runbook, so it is enough to ask one section.
+        return try runbook.sections.first?.context.digestOfFiles()
     }
 
     /// Returns the rules that say which files belong to a profile.
@@ -46,14 +57,22 @@ extension Checkout {
         -> Digests
     {
         let tree = try WorkingTree(of: folder)
-        let files = tree.paths.filter { !tree.ofSubmodules.contains($0) }.map(materials.path)
-        var linkTargets: [String: String] = [:]
+        let pathsOutsideSubmodules = tree.paths.filter { !tree.ofSubmodules.contains($0) }
+        let files = pathsOutsideSubmodules.map(materials.path)
+        let links = targetsOfSymbolicLinks(among: files)
+        let regularFiles = files.filter { links[$0] == nil }
+        // Git may store other bytes than the disk has, such as other line endings. The gate sees only what git stores.
+        let contentsInGit = git.storedContents(at: [materials.path(".")])
+        return try materials.digests(of: regularFiles, links: links, in: path, stored: contentsInGit)
+    }
+
+    /// Returns the target of each of these files that is a symbolic link, by the link's path in this checkout.
+    private func targetsOfSymbolicLinks(among files: [String]) -> [String: String] {
+        var targets: [String: String] = [:]
         for file in files {
-            linkTargets[file] = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/\(file)")
+            targets[file] = try? FileManager.default.destinationOfSymbolicLink(atPath: "\(path)/\(file)")
         }
-        let regularFiles = files.filter { linkTargets[$0] == nil }
-        let stored = git.storedContents(at: [materials.path(".")])
-        return try materials.digests(of: regularFiles, links: linkTargets, in: path, stored: stored)
+        return targets
     }
 
     /// Returns the digest of each clone by its name; nil if there are no clones.
@@ -64,6 +83,9 @@ extension Checkout {
         return clones.isEmpty ? nil : Dictionary(uniqueKeysWithValues: clones)
     }
 
+    /// Returns the digest that identifies this program; nil if its sources cannot be read.
+    ///
+    /// If this checkout has the program's sources, the digest is computed from them. Otherwise it is that of the version.
     private func digestOfThisProgram() -> String? {
         guard isSourceOfThisProgram else { return PackageVersion.digest }
         return try? SourceDigest.of(SourceDigest.harness, in: path)
@@ -78,13 +100,17 @@ extension Section.Context {
     fileprivate func digestOfFiles() throws -> String? {
         guard !files.isEmpty else { return nil }
         let paths = try files.flatMap { try SourceDigest.files(at: $0, in: folder) }
-        // Submodules are left out, because the gate compares them by their git ids. A folder with a `.git` is a submodule.
+        let contentsInGit = Git(in: folder).storedContents(at: files)
+        // Submodules are left out, because the gate compares them by their git ids.
+        return try SourceDigest.of(Self.withoutSubmodules(paths), in: folder, stored: contentsInGit)
+    }
+
+    /// Returns the paths that are not inside a submodule, which is any folder that has a `.git`.
+    private static func withoutSubmodules(_ paths: [String]) -> [String] {
         let gitFiles = paths.filter { $0.hasSuffix("/.git") }
         let submoduleFolders = gitFiles.map { String($0.dropLast(".git".count)) }
-        let pathsOutsideSubmodules = paths.filter { path in
+        return paths.filter { path in
             !submoduleFolders.contains { submodule in path.hasPrefix(submodule) }
         }
-        return try SourceDigest.of(
-            pathsOutsideSubmodules, in: folder, stored: Git(in: folder).storedContents(at: files))
     }
 }

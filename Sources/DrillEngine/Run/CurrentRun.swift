@@ -41,9 +41,12 @@ public actor CurrentRun {
     }
 
     /// Returns the run's evidence; the first call creates its folder.
+    ///
+    /// After this call, ``folders`` tells where the evidence and the checkpoint's secrets are.
     public func evidence(of fixture: DrillFixture) async throws -> EvidenceRun {
         let run = try await openedEvidence.value { [shelf, store, digests] in
-            try await fixture.openRun(on: shelf, in: store, digests: digests.value(fixture.digests))
+            let labDigests = try await digests.value(fixture.digests)
+            return try await fixture.openRun(on: shelf, in: store, digests: labDigests)
         }
         openedFolders.withLock { $0 = (evidence: run.folder, secrets: fixture.checkpoint.safe) }
         return run
@@ -77,13 +80,14 @@ public actor CurrentRun {
         try await withLab(labelled: plan.label, of: fixture, body)
     }
 
+    /// Does the same as ``withLab(for:of:_:)`` for a case that is given only by its label.
     nonisolated(nonsending) func withLab<Value>(
         labelled label: CaseLabel, of fixture: DrillFixture,
         _ body: (Sandbox, VerdictDraft) async throws -> Value
     ) async throws -> Value {
         var hasLab = false
-        // To save time, the digests of the lab's files are computed while the lab is restored. An error is ignored
-        // here, because `evidence(of:)` then computes them again and throws that error.
+        // To save time, the digests of the lab's files are computed while the lab is restored. If that fails, the error is
+        // ignored here. `evidence(of:)` later tries again, and throws if it fails too.
         Task { [digests] in _ = try? await digests.value(fixture.digests) }
         do {
             let spare = await fixture.spare?.take()
@@ -99,8 +103,8 @@ public actor CurrentRun {
                 return try await body(sandbox, draft)
             }
         } catch let error where !hasLab && !Task.isCancelled && !OpenSandboxes.areClosing {
-            // The case got no lab, so it is recorded as unproven. If that fails too, the second error is dropped,
-            // because the first one is more useful.
+            // The case got no lab, so it is recorded as unproven. An error while recording it is dropped, because the
+            // error that says why there is no lab is more useful.
             try? await missedCases.add(label, because: error, redactor: fixture.redactor())
             throw error
         }
@@ -125,7 +129,14 @@ public actor CurrentRun {
         }
         draft.add(try await parity(of: fixture, with: inspection, in: run))
         // The baseline is read from the machines, so a sandbox without machines has none.
-        guard !sandbox.machines.isEmpty else { return draft }
+        if !sandbox.machines.isEmpty { try await addBaseline(of: system, to: &draft) }
+        return draft
+    }
+
+    /// Adds the run's baseline to a draft, or refuses the case if the baseline cannot be read.
+    ///
+    /// If the case is already refused for another reason, it keeps that reason.
+    private func addBaseline(of system: any SystemUnderTest, to draft: inout VerdictDraft) async throws {
         do {
             draft.baseline = try await sharedBaseline(readFrom: system)
         } catch {
@@ -134,10 +145,12 @@ public actor CurrentRun {
                 draft.refusal = DrillEnding.unproven("the lab was not healthy at the start: \(error)")
             }
         }
-        return draft
     }
 
-    /// Checks the isolation, and returns the reason why no fault may be injected; nil if the check succeeds.
+    /// Checks that a sandbox is isolated from production.
+    ///
+    /// - Returns: Nil if it is isolated. Otherwise the check's error, with which the case is recorded as unproven.
+    /// - Throws: The check's error instead, if no case may be recorded yet.
     private func checkIsolation(with inspection: Inspection, in run: EvidenceRun) async throws -> (any Error)?
     {
         do {
@@ -146,17 +159,19 @@ public actor CurrentRun {
             return nil
         } catch {
             try Task.checkCancellation()
-            // The first case that passes this check writes the software versions into the run's record, and that record
-            // cannot be changed once any case has begun. A returned error lets this case begin, as unproven. So while a
-            // later case can still write the missing versions, the error is thrown, and this case does not begin.
-            let lacksVersions = run.record.observed.isEmpty
-            if lacksVersions, Self.allowsFurtherCases(run.record) { throw error }
+            // Recording a case would freeze the run's record, and the software versions could never be added to it.
+            if Self.stillExpectsVersions(run.record) { throw error }
             return error
         }
     }
 
-    private static func allowsFurtherCases(_ record: RunRecord) -> Bool {
-        (try? mayGoOn(record)) != nil
+    /// Whether the run's record lacks the lab's software versions, and a later case may still add them.
+    ///
+    /// A case adds them after it has passed the isolation check. If the run's first check has failed, no case can pass it.
+    private static func stillExpectsVersions(_ record: RunRecord) -> Bool {
+        guard record.observed.isEmpty else { return false }
+        let laterCaseCanPass = (try? mayGoOn(record)) != nil
+        return laterCaseCanPass
     }
 
     /// Compares the lab's software with `parity.yml`; only the first call does the work and records the result.
@@ -165,7 +180,8 @@ public actor CurrentRun {
     {
         try await observedParity.value {
             let parity =
-                try await fixture.observesAgain ? inspection.observe() : inspection.observe(onceFor: fixture)
+                try await fixture.observesAgain
+                ? inspection.observe() : inspection.cachedOrObserved(for: fixture)
             try run.update { record in
                 record.observed = parity.observations
                 record.observedAt = parity.taken
@@ -175,9 +191,10 @@ public actor CurrentRun {
         }
     }
 
-    /// Returns the run's baseline, and reads it from `system` if no case has read it yet.
+    /// Returns the record of what a recovery must not change, and reads it from `system` if no case has read it yet.
     ///
-    /// If reading fails, the next caller tries with its own sandbox, because the first sandbox may be stuck.
+    /// Cases that ask at the same time share one attempt. After a failed attempt, each case tries again, for up to 4
+    /// minutes. So a sandbox that is stuck does not keep the other cases from reading the record from their own sandboxes.
     private func sharedBaseline(readFrom system: any SystemUnderTest) async throws -> any Baseline {
         try await eventually("the lab's state is recorded", within: .seconds(240), every: .seconds(1)) {
             [baseline] in
@@ -187,11 +204,11 @@ public actor CurrentRun {
 }
 
 extension DrillFixture {
+    /// Starts a new sandbox from the checkpoint for a case.
     fileprivate func restoreSandbox(for label: CaseLabel) async throws -> Sandbox {
-        // Without machines, a sandbox is nearly idle. So it asks the host only for the room of a `.visit`.
-        try await builder.restore(
-            checkpoint, purpose: "\(label.drill): \(label.name)",
-            use: builder.plan.machines.isEmpty ? .visit : .drill)
+        // A sandbox without machines is nearly idle. With `.visit`, it reserves less of the host's CPU than a drill does.
+        let use: SandboxUse = builder.plan.machines.isEmpty ? .visit : .drill
+        return try await builder.restore(checkpoint, purpose: "\(label.drill): \(label.name)", use: use)
     }
 }
 
@@ -200,7 +217,7 @@ extension VerdictDraft {
     fileprivate mutating func add(_ parity: Inspection.Parity) {
         verdict.sandbox.observed = parity.versions
         verdict.sandbox.substitutions = parity.substitutions
-        // If the lab is not as declared, a pass would say nothing about production.
+        // With other versions than `parity.yml` lists, a passed case would say nothing about production.
         refusal = parity.drift.map(DrillEnding.unproven)
         hasDrift = parity.drift != nil
     }

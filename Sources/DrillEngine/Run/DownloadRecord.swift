@@ -19,7 +19,7 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
         package let rule: String?
         /// The number of requests; a whole HTTPS connection counts as one request.
         package var requests = 0
-        /// The number of bytes that the sandbox received from the host, including headers.
+        /// The number of bytes that the sandbox received from ``host``, including headers.
         package var bytes = 0
 
         /// Makes an entry that has no requests yet.
@@ -48,21 +48,27 @@ package struct DownloadRecord: Codable, Sendable, Equatable {
 
     /// Adds these entries to the record in the sandbox's secret store.
     ///
-    /// That record may already have the downloads of earlier provisioning steps. It is in the secret store because that
-    /// is the only folder that every checkpoint keeps as plain files, which can be read without starting a machine.
+    /// That record may already have the downloads of earlier provisioning steps. The secret store is used because its files
+    /// can be read from any checkpoint without starting a machine. No other folder allows that.
     package func save(in sandbox: Sandbox) throws {
         let file = SharedPath("\(sandbox.safe)/.\(Self.fileName)")
-        let earlier = try? JSONDecoder().decode(Self.self, from: file.data())
-        var merged = earlier?.entries ?? []
-        for entry in entries {
-            guard let index = merged.firstIndex(where: entry.canMerge) else {
-                merged.append(entry)
-                continue
-            }
-            merged[index].requests += entry.requests
-            merged[index].bytes += entry.bytes
-        }
+        let earlierRecord = try? JSONDecoder().decode(Self.self, from: file.data())
+        let merged = Self.merging(entries, into: earlierRecord?.entries ?? [])
         try file.replace(with: EvidenceJSON.pretty.encode(Self(entries: merged)))
+    }
+
+    /// Returns both lists as one; entries that differ only in their counts become one entry with the sum of the counts.
+    private static func merging(_ newEntries: [Entry], into earlierEntries: [Entry]) -> [Entry] {
+        var merged = earlierEntries
+        for entry in newEntries {
+            if let index = merged.firstIndex(where: entry.canMerge) {
+                merged[index].requests += entry.requests
+                merged[index].bytes += entry.bytes
+            } else {
+                merged.append(entry)
+            }
+        }
+        return merged
     }
 
     /// Copies a checkpoint's record of downloads, if it has one, into the evidence folder of a run.

@@ -61,10 +61,11 @@ public struct DrillEnvironment: Sendable {
         try await builder(reportingTo: BringUp(timings: timings, say: say))
     }
 
+    /// Returns the builder of the profile's checkpoint, which reports its steps to `progress`.
     package func builder(reportingTo progress: BringUp) async throws -> CheckpointBuilder {
         var builder = try await profile.builder(on: provider, cache: cache, runs: runs, progress: progress)
-        // Sandboxes are listed under the user's project. `checkout.path` is not used for that, because `checkout` may be
-        // a temporary copy of another revision.
+        // The list of running sandboxes names the project of each. That must be the folder in which the user works, and not
+        // `checkout.path`, which may be a temporary copy of another revision.
         builder.project = SandboxRoll.currentProject
         return builder
     }
@@ -74,18 +75,15 @@ public struct DrillEnvironment: Sendable {
         try await Reporter.shared.preparing("preparing the lab") { try await findOrBuild() }
     }
 
+    /// Returns a fixture with the profile's checkpoint, which is built first if the cache does not have it.
     private func findOrBuild() async throws -> DrillFixture {
         // `parity.yml` is checked first, so that a mistake in it is reported before the long build.
         try profile.checkParityManifest()
-        if let reaped = try await Reaper(runs: runs).reap().message { say(reaped) }
+        try await cleanUpAfterCrashedRuns()
         let commit = await Commit(of: checkout)
         let log = BuildLog(in: cache)
         defer { log.close() }
-        let progress = BringUp(timings: timings, log: log.add) { [say] line in
-            if log.isEmpty { say("the details of this build go to \(log.path)") }
-            log.add(line)
-            say(line)
-        }
+        let progress = progress(loggingTo: log)
         do {
             let builder = try await builder(reportingTo: progress)
             var checkpoint = try await builder.checkpoint()
@@ -96,6 +94,21 @@ public struct DrillEnvironment: Sendable {
         } catch {
             log.add("error: \(error)")
             throw error
+        }
+    }
+
+    /// Removes what crashed runs have left on this host, and tells the user about it.
+    private func cleanUpAfterCrashedRuns() async throws {
+        let cleanup = try await Reaper(runs: runs).reap()
+        if let message = cleanup.message { say(message) }
+    }
+
+    /// Returns a reporter that shows each line of a build's progress to the user, and also writes it to `log`.
+    private func progress(loggingTo log: BuildLog) -> BringUp {
+        BringUp(timings: timings, log: log.add) { [say] line in
+            if log.isEmpty { say("the details of this build go to \(log.path)") }
+            log.add(line)
+            say(line)
         }
     }
 

@@ -8,33 +8,48 @@ extension DrillFixture {
     /// The verdict of a finished case, and the folder of its evidence.
     package typealias Ending = (verdict: Verdict, evidence: EvidenceCase)
 
-    /// Runs a case until it has a verdict.
+    /// Runs a case in a fresh sandbox, shows it in the progress display, and returns its verdict.
     ///
-    /// Most cases need one attempt. In the bad-night variant "started over", the operator begins again after every step.
-    /// If that fails, ``BreakSearch`` asks for more attempts, to find the one step that causes the failure.
+    /// - Parameter body: Runs the phases of the case, such as injecting the fault and following the section.
     func drill(_ plan: DrillPlan, in run: CurrentRun, _ body: @Sendable (CaseRun) async throws -> Void)
         async throws
         -> Ending
     {
         try await showing(plan.label) {
+            // The shared quiet runs come first, so that the host never needs room for their sandbox and the case's at once.
             try await awaitPlainQuietRuns(of: plan)
-            var plan = plan
-            var search = BreakSearch()
-            do {
-                while true {
-                    if let ending = try await attempt(plan, in: run, search: &search, body) { return ending }
-                    // In the next attempt, the operator starts over only after this step.
-                    plan.onlyBreak = search.step
-                }
-            } catch {
-                // If an error interrupts the search, the failed first attempt still gets its verdict.
-                _ = try await search.giveUp()?.finish()
-                throw error
-            }
+            return try await attemptUntilVerdict(plan, in: run, body)
         }
     }
 
-    /// Makes one attempt at a case in a fresh sandbox; returns nil if the search needs another attempt.
+    /// Makes attempts at a case until it has a verdict.
+    ///
+    /// Most cases need one attempt. In the bad-night variant "started over", the operator begins again after every step.
+    /// If that fails, ``BreakSearch`` asks for more attempts, to find the one step that causes the failure.
+    private func attemptUntilVerdict(
+        _ plan: DrillPlan, in run: CurrentRun, _ body: @Sendable (CaseRun) async throws -> Void
+    ) async throws -> Ending {
+        var plan = plan
+        var search = BreakSearch()
+        do {
+            while true {
+                if let ending = try await attempt(plan, in: run, search: &search, body) { return ending }
+                // In the next attempt, the operator starts over only after this step.
+                plan.onlyBreak = search.step
+            }
+        } catch {
+            // If an error interrupts the search, the failed first attempt still gets its verdict.
+            let failedFirstAttempt = try search.giveUp()
+            _ = try await failedFirstAttempt?.finish()
+            throw error
+        }
+    }
+
+    /// Makes one attempt at a case in a fresh sandbox, and returns the verdict; nil if another attempt is needed.
+    ///
+    /// - Parameters:
+    ///   - search: Remembers the failed first attempt, if there is one, and decides which attempt gives the verdict.
+    ///   - body: Runs the phases of the case.
     private func attempt(
         _ plan: DrillPlan, in run: CurrentRun, search: inout BreakSearch,
         _ body: @Sendable (CaseRun) async throws -> Void
@@ -49,6 +64,7 @@ extension DrillFixture {
         }
     }
 
+    /// Runs `work` once in a newly restored lab for the case in `plan`, and reports its verdict.
     package func inFreshLab(
         for plan: DrillPlan, in run: CurrentRun, _ work: (Sandbox, VerdictDraft) async throws -> Ending
     ) async throws -> Ending {
@@ -73,7 +89,7 @@ extension DrillFixture {
     /// Shows a case in the progress display while `work` runs.
     private func showing(_ label: CaseLabel, _ work: () async throws -> Ending) async throws -> Ending {
         try await Reporter.shared.showingCase(label.title) {
-            // If `work` throws before it has reported a result, the case is shown as unproven. Otherwise this does nothing.
+            // Only the first report of a case counts. So the case is shown as unproven only if `work` has reported nothing.
             defer { report(.unproven) }
             return try await work()
         }
@@ -82,17 +98,21 @@ extension DrillFixture {
     /// Reports the result of a case, and keeps its lab running if the case did not pass and KEEP=1 is set.
     private func conclude(_ ending: Ending, in sandbox: Sandbox, of run: CurrentRun) async throws -> Ending {
         report(ending.verdict.result)
+        let wantsLabKept = holdsFailedLabs(of: run) && ending.verdict.result != .passed
         // A lab that has used real backups from production is always deleted.
-        if holdsFailedLabs(of: run), ending.verdict.result != .passed, ending.verdict.backups == nil {
+        let hasUsedRealBackups = ending.verdict.backups != nil
+        if wantsLabKept, !hasUsedRealBackups {
             await Hold.keep(try environment.profile.system(in: sandbox), because: ending.verdict.reason)
         }
         return ending
     }
 
+    /// Whether KEEP=1 is set and applies to this run; it does not apply to controls or to recoveries by hand.
     func holdsFailedLabs(of run: CurrentRun) -> Bool {
         environment.settings.holdsFailedLabs && run.shelf == .verdicts
     }
 
+    /// Shows the result of the current case in the progress display, unless the run was interrupted.
     private func report(_ result: Verdict.Result) {
         // After Ctrl-C, all waiting cases end at once without having run. Their results would only fill the screen.
         if !OpenSandboxes.areClosing, !Task.isCancelled { Reporter.shared.endCase(as: result) }

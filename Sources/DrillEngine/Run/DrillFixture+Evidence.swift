@@ -24,7 +24,7 @@ extension DrillFixture {
         let store = store ?? usualStore(for: shelf)
         let run = try store.openRun(record, signedBy: SigningKey.standard())
         try DownloadRecord.copy(from: checkpoint, to: run)
-        // The script that started this run reads the run's id from this file.
+        // If a script has started this run, it can name a file from which it later reads the run's id.
         if let noteFile = subject.settings.runNote {
             try run.record.id.write(toFile: noteFile, atomically: false, encoding: .utf8)
         }
@@ -35,9 +35,7 @@ extension DrillFixture {
     private func describeLab() throws -> RunRecord {
         var record = RunRecord()
         record.provider = checkpoint.description.provider
-        var limits = checkpoint.limits
-        if let leftOut = try LeftOutTasks(of: checkpoint) { limits.append(leftOut.sentence) }
-        record.providerLimits = limits.isEmpty ? nil : limits
+        record.providerLimits = try limitsOfLab()
         record.reachableHosts = reachableHosts()
         record.profile = environment.profile.name
         record.wallLowered = try IsolationPolicy().isLowered
@@ -45,6 +43,13 @@ extension DrillFixture {
             .init(name: chosen.accelerator.rawValue, tried: chosen.tried, reason: chosen.reason)
         }
         return record
+    }
+
+    /// Returns sentences about what the provider cannot represent and which tasks were skipped; nil if there are none.
+    private func limitsOfLab() throws -> [String]? {
+        var limits = checkpoint.limits
+        if let leftOut = try LeftOutTasks(of: checkpoint) { limits.append(leftOut.sentence) }
+        return limits.isEmpty ? nil : limits
     }
 
     /// Returns the outside hosts that the lab may download from during the run; nil if there are none.
@@ -57,6 +62,7 @@ extension DrillFixture {
         return hosts.isEmpty ? nil : Set(hosts).sorted()
     }
 
+    /// Returns the store for a kind of evidence: the project's store for verdicts, and a subfolder of it for other kinds.
     private func usualStore(for shelf: EvidenceShelf) -> EvidenceStore {
         let verdictStore = subject.evidence
         if shelf == .verdicts { return verdictStore }
@@ -64,10 +70,13 @@ extension DrillFixture {
     }
 
     /// Whether the files that the run tests may differ from the files in `commit`.
+    ///
+    /// - Parameter digests: The run's digests. They show whether a clone, which is another repository that is copied into
+    ///   the lab, has been edited.
     private func isDirty(_ commit: Commit, digests: Digests) throws -> Bool {
-        let changedSincePreparation = preparedAt != nil && preparedAt != commit
+        let commitChangedSincePreparation = preparedAt != nil && preparedAt != commit
         let hasEditedClone = digests.clones?.values.contains(ProfileFiles.Clone.edited) == true
-        return try isOutOfDate() || commit.dirty || changedSincePreparation || hasEditedClone
+        return try isOutOfDate() || commit.dirty || commitChangedSincePreparation || hasEditedClone
     }
 
     /// Returns whether this program or the lab was built from files that have been edited since, and tells the user if so.

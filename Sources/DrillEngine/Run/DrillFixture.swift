@@ -33,9 +33,10 @@ public struct DrillFixture: Sendable {
     ///
     /// The fidelity gate `Parity` sets this, because its purpose is to compare the machines with `parity.yml`.
     package var observesAgain = false
-    /// The short quiet runs that are the same for every case, so that all cases of this fixture share them.
+    /// The results of the short runs without a fault (quiet runs), which all cases of this fixture share.
     let plainQuietRuns = QuietRuns.Shared()
 
+    /// Creates a fixture whose evidence describes the same project that the checkpoint was built from.
     package init(environment: DrillEnvironment, builder: CheckpointBuilder, checkpoint: Checkpoint) {
         self.environment = environment
         subject = environment
@@ -80,7 +81,8 @@ public struct DrillFixture: Sendable {
         digests.image = checkpoint.description.digests["image"]
         digests.checkpoint = checkpoint.description.digests["checkpoint"]
         digests.runbook = try FileDigest.sha256(of: profile.runbookPath)
-        // When a change is applied, the lab was built from the project before the change, which is `environment`.
+        // `subject` and `environment` are usually the same project. But when a change is applied, `subject` has the change,
+        // and the lab was built from `environment`, which does not have it.
         let digestsAtBuild = try environment.checkout.digests(of: environment.profile)
         digests.builtFrom = Digests.lab(plays: digestsAtBuild.plays, clones: digestsAtBuild.clones)
         return digests

@@ -20,12 +20,18 @@ enum Hold {
             Reporter.shared.tell("sandbox \(sandbox.id) cannot be entered: \(error)")
         }
         printInstructions(forSandbox: sandbox.id, reason: reason)
-        _ = try? await eventually("\(sandbox.id) is released", within: longestHold, every: .milliseconds(500))
-        {
+        await waitForRelease(ofSandbox: sandbox.id, holdFile: holdFile)
+    }
+
+    /// Waits until `holdFile` is removed, the task is cancelled, or ``longestHold`` has passed.
+    private static func waitForRelease(ofSandbox id: String, holdFile: String) async {
+        _ = try? await eventually("\(id) is released", within: longestHold, every: .milliseconds(500)) {
+            // `eventually` tries again as long as it gets nil.
             FileManager.default.fileExists(atPath: holdFile) ? nil : ()
         }
     }
 
+    /// Tells the user why a sandbox is kept, and the commands to enter and to release it.
     private static func printInstructions(forSandbox id: String, reason: String) {
         // The printed commands use the path of the built `drillctl`. They cannot use `swift run`, because that would wait
         // until a running `swift test` has ended, and that test may be waiting for this release.

@@ -59,7 +59,7 @@ struct Inspection: Sendable {
     /// Returns the software versions of a checkpoint, from the cache if possible.
     ///
     /// A result that agrees with `parity.yml` is cached, and is reused for 15 minutes.
-    func observe(onceFor fixture: DrillFixture) async throws -> Parity {
+    func cachedOrObserved(for fixture: DrillFixture) async throws -> Parity {
         // Only a `SurveyedProfile` can list its inputs for a cache key. Any other profile gets no caching.
         guard let profile = profile as? any SurveyedProfile else { return try await observe() }
         let key = try cacheKey(of: fixture.checkpoint, profile: profile)
@@ -88,28 +88,49 @@ struct Inspection: Sendable {
         return key
     }
 
-    /// Reads the software versions from the machines, because the playbooks only say what should be installed.
+    /// Returns the software versions that the machines really have, and the lab's stand-ins.
+    ///
+    /// The file `parity.yml` lists the components of the lab, each with its expected version.
     func observe() async throws -> Parity {
         let manifest = try ParityManifest(
             contentsOf: "\(profile.folder)/parity.yml", architecture: sandbox.plan.architecture.kernelName)
-        let observations = try await observeAll(sandbox.machines.isEmpty ? [] : manifest.components)
-        let builtInStandIns = (profile as? any StandInProfile)?.builtInStandIns ?? []
-        let undeclaredStandIns = builtInStandIns.filter { manifest.component($0.component) == nil }
-        let components = manifest.components + undeclaredStandIns
-        return Parity(observations: observations, substitutions: components.substitutions)
+        let observations = sandbox.machines.isEmpty ? [] : try await observeAll(manifest.components)
+        let allComponents = manifest.components + builtInStandIns(missingFrom: manifest)
+        return Parity(observations: observations, substitutions: allComponents.substitutions)
+    }
+
+    /// Returns the stand-ins that are built into the profile and that its `parity.yml` does not list.
+    private func builtInStandIns(missingFrom manifest: ParityManifest) -> [ParityManifest.Component] {
+        guard let profile = profile as? any StandInProfile else { return [] }
+        return profile.builtInStandIns.filter { standIn in manifest.component(standIn.component) == nil }
     }
 
     /// Reads the version of each component from the machines, and returns the results in the order of `components`.
     private func observeAll(_ components: [ParityManifest.Component]) async throws -> [ParityObservation] {
         // Many commands at once can overload emulated machines, so that the nodes of a cluster seem dead to each other.
-        // On such machines, nothing runs at the same time, and the loop below runs one command after the other.
         let mayBeEmulated = sandbox.provider.slowdown > 1
-        let concurrentResults = try await observeConcurrently(mayBeEmulated ? [] : components)
+        if mayBeEmulated { return try await observeOneByOne(components) }
+        return try await observeConcurrentlyAndRecheck(components)
+    }
+
+    /// Reads the versions of the components one after the other.
+    private func observeOneByOne(_ components: [ParityManifest.Component]) async throws -> [ParityObservation]
+    {
+        var observations: [ParityObservation] = []
+        for component in components { observations.append(try await observe(component)) }
+        return observations
+    }
+
+    /// Reads the versions of all components at the same time, and then reads each unexpected version again, alone.
+    ///
+    /// A command that runs together with others may time out, which looks like a wrong version.
+    private func observeConcurrentlyAndRecheck(_ components: [ParityManifest.Component]) async throws
+        -> [ParityObservation]
+    {
+        let firstResults = try await observeConcurrently(components)
         var observations: [ParityObservation] = []
         for (index, component) in components.enumerated() {
-            // A command that ran together with others may have timed out, which looks like a wrong version. So if its result
-            // differs from `parity.yml`, the command is run again alone.
-            if let result = concurrentResults[index], result.comparison != .drift {
+            if let result = firstResults[index], result.comparison != .drift {
                 observations.append(result)
             } else {
                 observations.append(try await observe(component))
@@ -132,24 +153,29 @@ struct Inspection: Sendable {
         }
     }
 
-    /// Runs the version command of one component on each machine that has the component.
-    ///
-    /// If the machines give different answers, the result lists all of them, as in `1.2 / 1.3`.
+    /// Returns the version of one component in the lab, together with the version that `parity.yml` expects.
     private func observe(_ component: ParityManifest.Component) async throws -> ParityObservation {
-        // `here` describes the component in the lab. There is nothing to run if the lab lacks the component (the version
-        // is then nil), or if `parity.yml` gives no command for it (the version is then empty).
-        guard let here = component.here, let command = here.observe else {
-            return ParityObservation(
-                component: component.component, prod: component.prod, expected: component.here?.version,
-                observed: component.here == nil ? nil : "")
-        }
-        let versions = try await answers(to: command, on: here.on ?? sandbox.plan.machines.map(\.name))
+        let observedVersion = try await readVersion(of: component)
         return ParityObservation(
-            component: component.component, prod: component.prod, expected: here.version,
-            observed: versions.sorted().joined(separator: " / "))
+            component: component.component, prod: component.prod, expected: component.here?.version,
+            observed: observedVersion)
+    }
+
+    /// Runs the version command of a component on each machine that has the component.
+    ///
+    /// - Returns: The version, or several such as `1.2 / 1.3` if the machines disagree. The text is empty if `parity.yml`
+    ///   gives no command. The result is nil if `parity.yml` says that the lab does not have the component.
+    private func readVersion(of component: ParityManifest.Component) async throws -> String? {
+        guard let componentInLab = component.here else { return nil }
+        guard let command = componentInLab.observe else { return "" }
+        let machineNames = componentInLab.on ?? sandbox.plan.machines.map(\.name)
+        let versions = try await answers(to: command, on: machineNames)
+        return versions.sorted().joined(separator: " / ")
     }
 
     /// Runs a shell command on several machines at the same time, and returns their outputs without duplicates.
+    ///
+    /// If the command fails on a machine, a text such as `web: exit 1` takes the place of that machine's output.
     private func answers(to command: String, on machineNames: [String]) async throws -> Set<String> {
         try await withThrowingTaskGroup(of: String.self) { group in
             for name in machineNames {

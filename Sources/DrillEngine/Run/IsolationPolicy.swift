@@ -34,7 +34,9 @@ struct IsolationPolicy: Sendable {
 
     /// Throws an error if an isolation check has failed, unless this policy allows that check to fail.
     ///
-    /// - Parameter refusal: The message of that error.
+    /// - Parameters:
+    ///   - proof: The results of the isolation checks.
+    ///   - refusal: The message of that error.
     /// - Throws: ``DrillError`` that names each required check that failed. No fault is injected then.
     func admit(
         _ proof: [BoundaryCheck], or refusal: String = "the isolation check failed, so no fault was injected"
@@ -42,14 +44,18 @@ struct IsolationPolicy: Sendable {
         let failed = proof.filter { !$0.ok }
         let fatal = isLowered ? failed.filter { !Self.isLowerable($0) } : failed
         guard !fatal.isEmpty else { return }
-        var advice = "run `drillctl doctor`"
-        if failed.allSatisfy(Self.isLowerable) {
-            advice += "; \(Self.variable)=lowered runs the drill anyway, but the gate refuses its verdicts"
-        }
         let details = fatal.map { failure in "\(failure.check): \(failure.seen)" }
-        throw DrillError(refusal, lastSeen: details.joined(separator: "\n"), next: advice)
+        throw DrillError(refusal, lastSeen: details.joined(separator: "\n"), next: Self.advice(for: failed))
     }
 
+    /// Says what the user can do about failed checks; it offers `DRILL_WALL=lowered` only if that allows all of them.
+    private static func advice(for failedChecks: [BoundaryCheck]) -> String {
+        let advice = "run `drillctl doctor`"
+        guard failedChecks.allSatisfy(isLowerable) else { return advice }
+        return advice + "; \(variable)=lowered runs the drill anyway, but the gate refuses its verdicts"
+    }
+
+    /// Whether this check may fail if the user has set `DRILL_WALL=lowered`.
     private static func isLowerable(_ check: BoundaryCheck) -> Bool {
         lowerable.contains { name in check.check == "sandbox: \(name)" || check.check == "operator: \(name)" }
     }

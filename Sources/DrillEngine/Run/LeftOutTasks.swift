@@ -20,7 +20,7 @@ package struct LeftOutTasks: Codable, Sendable {
     /// Reads which tasks were skipped when a checkpoint was built; nil if the manifest lists none under `ansible.leaveOut`.
     init?(of checkpoint: Checkpoint) throws { try self.init(inSafe: checkpoint.safe) }
 
-    /// Reads the record in a secret store; nil if there is none.
+    /// Reads the record of skipped tasks from `safe`, the folder of a lab's secrets; nil if the folder has no such record.
     package init?(inSafe safe: String) throws {
         let saved = SharedPath("\(safe)/\(Self.fileName)")
         guard try saved.exists() else { return nil }
@@ -29,15 +29,15 @@ package struct LeftOutTasks: Codable, Sendable {
 
     /// Saves the record in the sandbox's secret store.
     ///
-    /// That is the only folder that every checkpoint keeps as plain files, which can be read without starting a machine.
+    /// That is the only folder whose files can be read from any checkpoint without starting a machine.
     package func save(in sandbox: Sandbox) throws {
         try SharedPath("\(sandbox.safe)/\(Self.fileName)").replace(with: JSONEncoder().encode(self))
     }
 
     /// The sentence that lists the skipped tasks in a verdict.
     ///
-    /// It also names the entries of `ansible.leaveOut`. A step of the runbook may run a playbook, and these entries then
-    /// skip tasks there too, which ``tasks`` does not list.
+    /// The sentence also names the entries of `ansible.leaveOut`, because they can skip more tasks later, when a step of the
+    /// runbook runs a playbook. ``tasks`` has only those that were skipped while the lab was built.
     package var sentence: String {
         let quotedTasks = tasks.map { "\"\($0)\"" }.joined(separator: ", ")
         let named = tasks.isEmpty ? "none while the lab was built" : quotedTasks

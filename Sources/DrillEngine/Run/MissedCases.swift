@@ -32,7 +32,9 @@ actor MissedCases {
         try writeWaitingVerdicts()
     }
 
-    /// Notes that a case has got a lab, so that `run.json` is complete, and writes the verdicts of the missed cases.
+    /// Writes the verdicts of the cases that have got no lab so far, and lets later such verdicts be written at once.
+    ///
+    /// Call this once some case has got a lab. Only then is the run's record complete, so that verdicts may be written.
     ///
     /// - Parameter blank: A verdict with the fields that all verdicts of the run share.
     /// - Throws: `EvidenceError` if a verdict cannot be written.
@@ -41,10 +43,11 @@ actor MissedCases {
         try writeWaitingVerdicts()
     }
 
+    /// Writes an unproven verdict for each waiting case that got no lab; does nothing until the run's record is complete.
     private func writeWaitingVerdicts() throws {
-        guard let (run, blank) = ready else { return }
+        guard let (run, blankVerdict) = ready else { return }
         while let missedCase = waiting.popLast() {
-            var verdict = missedCase.label.naming(blank)
+            var verdict = missedCase.label.naming(blankVerdict)
             verdict.started = missedCase.moment
             verdict.finished = missedCase.moment
             verdict.result = .unproven

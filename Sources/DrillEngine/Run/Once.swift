@@ -4,6 +4,7 @@ package actor Once<Value: Sendable> {
 
     package init() {}
 
+    /// Returns the shared value, and calls `make` only if the value is neither ready nor being computed.
     package func value(_ make: @escaping @Sendable () async throws -> Value) async throws -> Value {
         let task = making ?? Task { try await make() }
         making = task

@@ -19,19 +19,26 @@ extension Profile {
 }
 
 extension CheckedProfile {
-    /// Returns a copy that also knows the simulated manual steps, and the production addresses that no step may
-    /// use.
+    /// Returns a copy with which the check of a runbook also knows the manual steps and the addresses of production.
+    ///
+    /// - Parameters:
+    ///   - manualSteps: The `[HUMAN]` items of the runbook that the simulated operator performs.
+    ///   - production: The addresses that no step may use.
     package func with(manualSteps: HumanTable, production: ProdAddresses) -> CheckedProfile {
         var profile = self
         profile.playedItems = Set(manualSteps.entries.map(\.item))
         profile.manualActions = Set(ManualAction.allCases.map(\.rawValue))
-        profile.addressCheck = { line in
-            guard let found = production.finding(in: line) else { return nil }
-            let resolved = found.token == found.address ? "" : " (\(found.address))"
-            return
-                "\(found.token) is an address of prod\(resolved); use the machine's name instead, or map the address under `hosts`"
-        }
+        profile.addressCheck = { line in Self.complaint(about: line, ifItNames: production) }
         return profile
+    }
+
+    /// Returns the message for a line of a runbook that names an address of production; nil if the line names none.
+    private static func complaint(about line: String, ifItNames production: ProdAddresses) -> String? {
+        guard let found = production.finding(in: line) else { return nil }
+        // `token` is the text as the line has it. The address that it stands for is added if it is written differently.
+        let resolved = found.token == found.address ? "" : " (\(found.address))"
+        return
+            "\(found.token) is an address of prod\(resolved); use the machine's name instead, or map the address under `hosts`"
     }
 }
 
@@ -51,12 +58,14 @@ package struct RunbookJudgement: Sendable {
     package init(
         of runbook: Runbook, rows: [RecoveryMap.Row]?, profile: CheckedProfile, only cases: [DrillCase]? = nil
     ) async throws {
-        let findings = RunbookCheck.findings(
-            runbook: runbook, map: rows, profile: profile, only: cases.map(Self.caseNamesByDrill))
-        let (sections, skipped) = try await ShellLint.check(findings, variables: profile.variables)
-        self.sections = sections
-        let missingMap = rows == nil ? ["titles were not checked: name a RECOVERY_MAP.md with --map"] : []
-        notChecked = profile.gaps + missingMap + skipped
+        let caseNames = cases.map(Self.caseNamesByDrill)
+        let findings = RunbookCheck.findings(runbook: runbook, map: rows, profile: profile, only: caseNames)
+        // The shell linter adds its own findings to those of each section.
+        let linted = try await ShellLint.check(findings, variables: profile.variables)
+        sections = linted.sections
+        let notCheckedWithoutMap =
+            rows == nil ? ["titles were not checked: name a RECOVERY_MAP.md with --map"] : []
+        notChecked = profile.gaps + notCheckedWithoutMap + linted.notChecked
         stoppingWeight = profile.stoppingWeight
     }
 
@@ -96,6 +105,25 @@ package struct RunbookJudgement: Sendable {
     /// The parts of the runbook that a person might carry out but that a drill skips, without duplicates.
     package var notPlayed: [RunbookProblem] { ofDrilledSections { $0.problems(where: \.isLeftOut) } }
 
+    /// Throws a `RunbookError` if any problem prevents a drill from starting; it also lists what a drill would skip.
+    fileprivate func throwIfAnyObstacle(in runbook: Runbook) throws {
+        let obstacles = obstacles
+        guard !obstacles.isEmpty else { return }
+        let advice =
+            "the drill is not started; `drillctl runbook check --suggest` prints the settings that are missing"
+        throw RunbookError(
+            obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: advice)])
+    }
+
+    /// Returns a note for the verdict that lists the lines of the runbook that a drill skips; nil if it skips none.
+    fileprivate func noteOnSkippedLines(of runbook: Runbook) -> String? {
+        let skippedParts = notPlayed
+        guard !skippedParts.isEmpty else { return nil }
+        let lines = skippedParts.compactMap(\.line).map { String($0) }.joined(separator: ", ")
+        let extent = sections.contains(where: \.isPartial) ? "drilled only in part; " : ""
+        return "\(runbook.name): \(extent)not played: line \(lines); `drillctl runbook check` says why"
+    }
+
     /// Collects problems from all sections that have a drill, and removes duplicates.
     private func ofDrilledSections(_ problems: (SectionFinding) -> [RunbookProblem]) -> [RunbookProblem] {
         var listedProblems: Set<RunbookProblem> = []
@@ -117,28 +145,27 @@ extension DrillEnvironment {
         let rows = try RecoveryMap(contentsOf: checkout.recoveryMap).rows(profile: profile.name)
         let judgement = try await RunbookJudgement(
             of: runbook, rows: rows, profile: checkedProfile, only: cases)
-        let obstacles = judgement.obstacles
-        let notPlayed = judgement.notPlayed
-        guard obstacles.isEmpty else {
-            let next =
-                "the drill is not started; `drillctl runbook check --suggest` prints the settings that are missing"
-            throw RunbookError(
-                obstacles + notPlayed + [RunbookProblem(file: runbook.name, line: nil, message: next)])
-        }
+        try judgement.throwIfAnyObstacle(in: runbook)
+
         var notes = judgement.toleratedWithSchemas
-        let expectsLossReport = cases.contains { drillCase in
-            checkedProfile.mustReport[drillCase.drill]?[drillCase.plain.name] != nil
-        }
-        if expectsLossReport, !runbook.mustReport {
+        if Self.ignoresLossReport(runbook, for: cases, of: checkedProfile) {
             notes.append("`mustReport: false`: the section was not asked to report the loss")
         }
-        if !notPlayed.isEmpty {
-            let lines = notPlayed.compactMap(\.line).map { String($0) }.joined(separator: ", ")
-            let extent = judgement.sections.contains(where: \.isPartial) ? "drilled only in part; " : ""
-            notes.append(
-                "\(runbook.name): \(extent)not played: line \(lines); `drillctl runbook check` says why")
-        }
+        if let note = judgement.noteOnSkippedLines(of: runbook) { notes.append(note) }
         return notes
+    }
+
+    /// Whether one of the cases expects its section to report lost writes, but the runbook has switched that check off.
+    private static func ignoresLossReport(
+        _ runbook: Runbook, for cases: [DrillCase], of profile: CheckedProfile
+    )
+        -> Bool
+    {
+        let expectsLossReport = cases.contains { drillCase in
+            let expectedWords = profile.mustReport[drillCase.drill]?[drillCase.plain.name]
+            return expectedWords != nil
+        }
+        return expectsLossReport && !runbook.mustReport
     }
 
     /// Checks the runbook section of a case, and returns the case's plan with the notes of that check.

@@ -50,16 +50,28 @@ package struct ScratchLab: Sendable {
             system: system, journal: journal, secrets: secrets,
             learnSecrets: { try? journal.learn(profile.secrets(in: system.sandbox.safe)) },
             human: try profile.manualSteps(), title: section.title, stepDeadline: stepDeadline, say: { _ in })
-        let began = journal.elapsed
+        let sectionStart = journal.elapsed
         let (outcome, _) = try await player.follow(section)
         try Task.checkCancellation()
         guard let failure = outcome.message else { return nil }
+        return redact(
+            await addingCauses(to: failure, lastStep: outcome.steps.last, sectionStart: sectionStart))
+    }
+
+    /// Returns the message of a failed section, followed by its likely causes in parentheses.
+    ///
+    /// - Parameter sectionStart: The time on the journal's clock at which the section began.
+    private func addingCauses(to failure: String, lastStep: StepRecord?, sectionStart: Duration) async
+        -> String
+    {
         // The last step may have failed only because the sandbox lacks something that production has.
-        if let step = outcome.steps.last, let lack = await system.lack(shownBy: step) {
-            return redact("\(failure) (\(lack.facts[0]). \(lack.next ?? ""))")
+        if let lastStep, let lack = await system.lack(shownBy: lastStep) {
+            let whatIsMissing = lack.facts[0]
+            let advice = lack.next ?? ""
+            return "\(failure) (\(whatIsMissing). \(advice))"
         }
-        let causes = await system.likelyCauses(of: failure, since: (journal.elapsed - began).seconds)
-        return redact(failure + causes.map { " (\($0))" }.joined())
+        let causes = await system.likelyCauses(of: failure, since: (journal.elapsed - sectionStart).seconds)
+        return failure + causes.map { " (\($0))" }.joined()
     }
 
     /// Removes the lab's secrets from a text.

@@ -3,29 +3,37 @@ package import DrillManifest
 extension Selection {
     /// Creates the selection for `make drill` from the variables FILTER, CASES and STALE.
     ///
-    /// - Parameter tests: The names of all tests. FILTER selects a drill also if it matches one of the drill's
-    ///   tests.
+    /// - Parameter tests: The ids of all tests, each of which begins with its suite, such as `Drills.VaultSeal/`.
     /// - Throws: `DrillError` if FILTER matches no drill of the profile.
     package init(ofMake settings: Settings, for profile: any Profile, tests: [String]) throws {
         try settings.checkSwitches()
         self.init(cases: CaseSelection.names(in: settings.cases ?? ""), isStale: settings.stale == "1")
         isBadNight = settings.isBadNight
         guard let filter = settings.filter else { return }
-        guard let pattern = try? Regex("^Drills\\..*(\(filter))").wordBoundaryKind(.simple) else {
-            throw DrillError("FILTER='\(filter)' is not a valid regular expression")
-        }
         // A fidelity gate has no cases. So if CASES names any case, no gate is selected.
         let gateNames = cases.isEmpty ? profile.gates.map(\.name) : []
-        let names = profile.drills.map(\.name) + gateNames
-        drills = names.filter { name in
-            let suite = "Drills.\(name)/"
-            let testsOfSuite = tests.filter { test in test.hasPrefix(suite) }
-            return ([suite] + testsOfSuite).contains { id in id.contains(pattern) }
-        }
+        drills = try Self.suites(
+            among: profile.drills.map(\.name) + gateNames, matching: filter, tests: tests)
         guard !drills.isEmpty else {
             throw DrillError(
                 "no drill of profile \(profile.name) matches FILTER='\(filter)'",
                 next: "`drillctl explain` lists them")
+        }
+    }
+
+    /// Returns the names of the test suites for which the regular expression `filter` matches the suite or one of its tests.
+    ///
+    /// - Parameter tests: The ids of all tests, each of which begins with its suite, such as `Drills.VaultSeal/`.
+    private static func suites(among names: [String], matching filter: String, tests: [String]) throws
+        -> [String]
+    {
+        guard let pattern = try? Regex("^Drills\\..*(\(filter))").wordBoundaryKind(.simple) else {
+            throw DrillError("FILTER='\(filter)' is not a valid regular expression")
+        }
+        return names.filter { name in
+            let suiteID = "Drills.\(name)/"
+            let testsOfSuite = tests.filter { test in test.hasPrefix(suiteID) }
+            return suiteID.contains(pattern) || testsOfSuite.contains { test in test.contains(pattern) }
         }
     }
 
@@ -50,27 +58,37 @@ extension Selection {
         _ suite: String, filters: [String], of profile: any Profile, among profiles: () -> [any Profile]
     ) throws {
         let suitesWithCases = try choose(from: profile).names + profile.gates.map(\.name)
-        let patterns = filters.compactMap { try? Regex($0) }
-        let selectsAnyCase = suitesWithCases.contains { name in
-            patterns.contains { pattern in "Drills.\(name)/".contains(pattern) }
+        guard Self.filters(filters, missAllOf: suitesWithCases) else { return }
+        if profile.hasSuite(named: suite) {
+            // The profile has the suite, so it can only be empty because CASES excludes all its cases.
+            let caseNames = try profile.drill(named: suite).cases.map(\.name).joined(separator: "; ")
+            throw DrillError("CASES names no case of \(suite)", next: "choose one of these: \(caseNames)")
         }
-        guard !patterns.isEmpty, !selectsAnyCase else { return }
-        func hasSuite(_ profile: any Profile) -> Bool {
-            let suites = profile.drills.map(\.name) + profile.gates.map(\.name)
-            return suites.contains(suite)
-        }
-        // The suite is empty either because CASES excludes all its cases, or because this profile does not have it.
-        if hasSuite(profile) {
-            let own = try profile.drill(named: suite).cases.map(\.name)
-            throw DrillError(
-                "CASES names no case of \(suite)", next: "choose one of these: \(own.joined(separator: "; "))"
-            )
-        }
+        let profileWithSuite = profiles().first { $0.hasSuite(named: suite) }
         throw DrillError(
             "profile \(profile.name) has no \(suite), so nothing would be drilled",
-            next: profiles().first(where: hasSuite).map { other in
+            next: profileWithSuite.map { other in
                 "profile \(other.name) has it: DRILL_PROFILE=\(other.name) swift test …"
             })
+    }
+
+    /// Whether the filters of `swift test` select none of these suites.
+    ///
+    /// A filter that is not a valid regular expression is ignored. Without any valid filter, all suites count as selected.
+    private static func filters(_ filters: [String], missAllOf suites: [String]) -> Bool {
+        let patterns = filters.compactMap { try? Regex($0) }
+        guard !patterns.isEmpty else { return false }
+        let selectsAnySuite = suites.contains { name in
+            patterns.contains { pattern in "Drills.\(name)/".contains(pattern) }
+        }
+        return !selectsAnySuite
+    }
+}
+
+extension Profile {
+    /// Whether this profile has a drill or a fidelity gate of this name; each of them is one test suite.
+    fileprivate func hasSuite(named suite: String) -> Bool {
+        drills.contains { $0.name == suite } || gates.contains { $0.name == suite }
     }
 }
 

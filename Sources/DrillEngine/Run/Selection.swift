@@ -53,25 +53,35 @@ package struct Selection: Sendable {
     /// - Throws: `DrillError` for a name that matches nothing.
     package func choose(from profile: any Profile, in checkout: Checkout? = nil) throws -> Chosen {
         if let given { return Chosen(cases: given) }
-        var drills = drills
-        if isStale {
-            drills = try staleDrills(of: profile, in: checkout)
-            guard !drills.isEmpty else { return Chosen() }
-        }
-        // With `isBadNight`, `cases` may name a bad-night variant. So it is matched below, after the variants are added.
-        var (chosen, gates) = try CaseSelection.casesAndGates(
-            of: profile, named: drills, matching: isBadNight ? [] : cases)
-        if isBadNight {
-            let withVariants = try Self.addingVariants(to: chosen, of: profile, in: checkout)
-            chosen = try CaseSelection.cases(among: withVariants, matching: cases)
-            // `casesAndGates` got no names, so it has selected all gates. But the user has asked only for cases.
-            if drills.isEmpty, !cases.isEmpty { gates = [] }
-        }
-        if isOneEach { chosen = Self.firstOfEachDrill(in: chosen) }
-        return Chosen(cases: chosen, gates: gates)
+        let names = isStale ? try staleDrills(of: profile, in: checkout) : drills
+        if isStale, names.isEmpty { return Chosen() }
+        let chosen =
+            if isBadNight {
+                try chooseWithVariants(named: names, from: profile, in: checkout)
+            } else {
+                try CaseSelection.casesAndGates(of: profile, named: names, matching: cases)
+            }
+        let chosenCases = isOneEach ? Self.firstOfEachDrill(in: chosen.cases) : chosen.cases
+        return Chosen(cases: chosenCases, gates: chosen.gates)
+    }
+
+    /// Returns the selected cases, including their bad-night variants, and the selected fidelity gates.
+    ///
+    /// - Parameter names: The names of the wanted drills and fidelity gates; an empty list means all drills.
+    private func chooseWithVariants(named names: [String], from profile: any Profile, in checkout: Checkout?)
+        throws -> (cases: [DrillCase], gates: [FidelityGate])
+    {
+        let named = try CaseSelection.casesAndGates(of: profile, named: names, matching: [])
+        let candidates = try Self.addingVariants(to: named.cases, of: profile, in: checkout)
+        // The user may have named a variant. So the names of cases are matched only after the variants have been added.
+        let matchingCases = try CaseSelection.cases(among: candidates, matching: cases)
+        let asksOnlyForCases = names.isEmpty && !cases.isEmpty
+        return (matchingCases, asksOnlyForCases ? [] : named.gates)
     }
 
     /// Returns the names of the drills that have not passed with the current text of their section.
+    ///
+    /// - Throws: `DrillError` if this selection also names drills or cases, which `--stale` does not allow.
     private func staleDrills(of profile: any Profile, in checkout: Checkout?) throws -> [String] {
         guard drills.isEmpty, cases.isEmpty else {
             throw DrillError(
@@ -81,10 +91,13 @@ package struct Selection: Sendable {
         let check = try MapCheck(
             map: Self.recoveryMap(of: checkout), runbooks: [profile.name: profile.runbook()], drills: [:],
             today: Day(Date()))
-        return try check.standings(ofProfile: profile.name).filter(\.isStale).map(\.row.drill)
+        let staleStandings = try check.standings(ofProfile: profile.name).filter(\.isStale)
+        return staleStandings.map(\.row.drill)
     }
 
     /// Returns the cases, each followed by all its bad-night variants.
+    ///
+    /// That includes one variant for each step of the section, in which the operator starts over only after that step.
     private static func addingVariants(to cases: [DrillCase], of profile: any Profile, in checkout: Checkout?)
         throws -> [DrillCase]
     {
@@ -95,15 +108,16 @@ package struct Selection: Sendable {
             let row = try map.row(profile: profile.name, drill: drillCase.drill)
             all.append(drillCase)
             all += drillCase.variants
-            all += try drillCase.singleBreaks(in: runbook, of: row)
+            all += try drillCase.variantsForEachStep(in: runbook, of: row)
         }
         return all
     }
 
-    /// Keeps only the first case of each drill, together with the variants of that case.
+    /// Keeps only the first case of each drill, together with the bad-night variants of that case.
     private static func firstOfEachDrill(in cases: [DrillCase]) -> [DrillCase] {
         cases.filter { drillCase in
             let firstOfDrill = cases.first { other in other.drill == drillCase.drill }
+            // `plain` is the same for a case and for all its variants.
             return firstOfDrill?.plain == drillCase.plain
         }
     }

@@ -16,7 +16,9 @@ public struct VerdictDraft: Sendable {
     var hasDrift = false
     /// The initial state of the parts of the lab that must not change; nil if it could not be read.
     var baseline: (any Baseline)?
-    /// Returns the source of a case's quiet runs, which show the parts of the lab that change by themselves.
+    /// Returns the object that provides a case's quiet runs; nil if the case has none.
+    ///
+    /// A quiet run has no fault, and so shows which parts of the lab change by themselves.
     var quietRuns: @Sendable (DrillPlan) -> QuietRuns? = { _ in nil }
     /// Whether the case's sandbox is still needed after the verdict, as with `KEEP=1`.
     ///
@@ -34,6 +36,9 @@ public struct VerdictDraft: Sendable {
     /// Reads the secrets in a sandbox's secret store, by name.
     let secrets: @Sendable (_ folder: String) throws -> [String: String]
 
+    /// Creates a draft whose verdict has the commit and the description of the sandbox from the run's record.
+    ///
+    /// - Parameter secrets: Gets the folder of a sandbox's secrets, and returns these secrets by name.
     init(
         _ run: EvidenceRun, of checkout: Checkout,
         secrets: @escaping @Sendable (String) throws -> [String: String]
