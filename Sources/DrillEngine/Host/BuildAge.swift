@@ -9,10 +9,10 @@ package struct BuildAge {
     /// The files and folders from which the drills and their engine are compiled, relative to the checkout.
     package static let sources = SourceDigest.harness + ["Drills"]
 
-    /// The program contains every edit of its sources that was made before this time; nil if the time is unknown.
+    /// The time up to which edits of the sources are compiled into the program.
     ///
-    /// If it is nil, every source counts as newer than the program. After a build without `make`, this is the time of
-    /// linking, so an edit during such a build is not detected.
+    /// It is nil if the program's file cannot be found, and every source then counts as newer. After a build without `make`,
+    /// it is the time of linking, so an edit during that build is not detected.
     let current: Date?
 
     /// The age of the program that this process runs.
@@ -20,28 +20,38 @@ package struct BuildAge {
 
     init(current: Date?) { self.current = current }
 
-    /// Finds out when a program was built, from the dates of its file and of two marker files in the same folder.
+    /// Finds out when the program at this path was built.
     ///
-    /// `make build` leaves the files `begun` and `ended`, whose dates are the start and the end of the build. The start
-    /// is better than the date of the program, for two reasons. First, the user may edit a source after it was compiled
-    /// but before the program is linked. Second, a build that has nothing to link does not update the program's date.
-    ///
-    /// The program's date is used only if a marker is missing, or if the program was linked later without `make`.
+    /// The start of the build is used if it is known. Otherwise the date of the program's file is used.
     init(of program: String?) {
-        let linked = program.flatMap(Self.modified)
-        let folder = program.map { URL(filePath: $0).deletingLastPathComponent() }
-        let begun = folder.flatMap { Self.modified($0.appending(path: "begun").path) }
-        let ended = folder.flatMap { Self.modified($0.appending(path: "ended").path) }
-        if let linked, let begun, let ended, linked <= ended { current = begun } else { current = linked }
+        guard let program, let linked = Self.modified(program) else {
+            current = nil
+            return
+        }
+        current = Self.startOfBuild(of: program, linkedAt: linked) ?? linked
+    }
+
+    /// Returns when `make build` began to build a program; nil if the program was last built without `make`.
+    ///
+    /// This time is more exact than the date of the program's file. A source may be edited between compiling and linking,
+    /// and a build that has nothing to link does not update that date.
+    private static func startOfBuild(of program: String, linkedAt linked: Date) -> Date? {
+        // `make build` touches these two files when it begins and when it ends.
+        let folder = URL(filePath: program).deletingLastPathComponent()
+        guard let begun = modified(folder.appending(path: "begun").path),
+            let ended = modified(folder.appending(path: "ended").path)
+        else { return nil }
+        let wasLinkedAgainLater = linked > ended
+        return wasLinkedAgainLater ? nil : begun
     }
 
     /// The path of the first source that is newer than the program; nil if there is none.
     package func newerSource(in checkout: String, below sources: [String] = sources) -> String? {
-        let current = current ?? .distantPast
+        let builtAt = current ?? .distantPast
         let paths = sources.lazy.flatMap { source in files(at: "\(checkout)/\(source)") }
         return paths.first { path in
             guard let modified = Self.modified(path) else { return false }
-            return modified > current
+            return modified > builtAt
         }
     }
 

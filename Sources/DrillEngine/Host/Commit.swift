@@ -11,30 +11,37 @@ public struct Commit: Sendable, Equatable {
 
     /// Reads the state of a checkout from git.
     public init(of checkout: Checkout) async {
-        (id, dirty) = await Git(in: checkout.path).offPool { git in
-            (git.answer(["rev-parse", "HEAD"]) ?? "unknown", Self.isDirty(checkout, asking: git))
+        // Git blocks while it runs, so it gets a thread of its own.
+        let state = await Git(in: checkout.path).offPool { git in
+            let id = git.answer(["rev-parse", "HEAD"]) ?? "unknown"
+            return (id: id, isDirty: Self.isDirty(checkout, asking: git))
         }
+        id = state.id
+        dirty = state.isDirty
     }
 
+    /// Whether any file differs from the commit, even one that `git status` hides; true if git fails.
     private static func isDirty(_ checkout: Checkout, asking git: Git) -> Bool {
         // These options override the user's git settings, so that a new file always counts as a difference.
         let status = git.answer([
             "status", "--porcelain", "--untracked-files=all", "--ignore-submodules=none",
         ])
         // Git can be told to hide a new or edited file from `git status`. A drill would still compile or run that file.
-        let hasExcluded = hasExcludedFiles(checkout, asking: git)
-        let hasMarked = hasMarkedFiles(checkout, asking: git)
-        return status != "" || hasExcluded || hasMarked
+        let hasHiddenNewFiles = hasExcludedFiles(checkout, asking: git)
+        let mayHaveHiddenEdits = hasMarkedFiles(checkout, asking: git)
+        return status != "" || hasHiddenNewFiles || mayHaveHiddenEdits
     }
 
     /// Whether the folders that drills use have untracked files that no `.gitignore` covers; true if git fails.
     ///
     /// Unlike `git status`, this also finds a file that the user hides with a personal rule, as in `.git/info/exclude`.
     private static func hasExcludedFiles(_ checkout: Checkout, asking git: Git) -> Bool {
-        // In a user's own repository, a file that git ignores does not matter, because the sandbox does not get it.
-        if checkout.kind == .repository { return false }
+        // A sandbox gets no ignored files from a user's repository, so they cannot affect a drill there.
+        let isUsersRepository = checkout.kind == .repository
+        if isUsersRepository { return false }
         let command = ["ls-files", "--others", "--exclude-per-directory=.gitignore", "--"]
-        return git.answer(command + checkout.drilledFolders) != ""
+        guard let untrackedFiles = git.answer(command + checkout.drilledFolders) else { return true }
+        return !untrackedFiles.isEmpty
     }
 
     /// Whether git was told to ignore the edits of a tracked file in the folders that drills use; true if git fails.

@@ -1,7 +1,7 @@
 import Machines
 import Surveys
 
-/// A survey of a sandbox that was started in advance and still waits for a case (see ``SpareLab``).
+/// A survey of a spare sandbox, taken while that sandbox still waits for a case (see ``SpareLab``).
 ///
 /// The case that gets the sandbox can use this survey as its first one, and so injects its fault sooner.
 struct EarlyReading: Sendable {
@@ -22,9 +22,12 @@ struct EarlyReading: Sendable {
         (try? Self.inputs(of: profile)) == inputs
     }
 
+    /// Returns a digest of the profile's settings that decide what a survey reads.
     private static func inputs(of profile: any Profile) throws -> String {
         var key = CacheKey()
-        try (profile as? any SurveyedProfile)?.addSurveyInputs(to: &key, withBackupOf: nil)
+        if let surveyedProfile = profile as? any SurveyedProfile {
+            try surveyedProfile.addSurveyInputs(to: &key, withBackupOf: nil)
+        }
         return key.digest
     }
 }

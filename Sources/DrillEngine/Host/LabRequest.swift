@@ -69,12 +69,12 @@ package struct LabRequest<Question: Codable & Sendable, Answer: Codable & Sendab
     package static func take(from folder: String) -> Self? {
         guard let stored = saved(Stored.self, at: file(in: folder)) else { return nil }
         unlink(file(in: folder))
-        let answers = open(answers(to: stored.asker, in: folder), O_WRONLY | O_APPEND | O_CLOEXEC)
         // The asking process has created the file of answers. If it cannot be opened, no answer can be sent.
-        guard answers >= 0 else { return nil }
-        return Self(
-            asker: stored.asker, question: stored.question,
-            answers: FileHandle(fileDescriptor: answers, closeOnDealloc: true))
+        let answersPath = answers(to: stored.asker, in: folder)
+        let descriptor = open(answersPath, O_WRONLY | O_APPEND | O_CLOEXEC)
+        guard descriptor >= 0 else { return nil }
+        let answersFile = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
+        return Self(asker: stored.asker, question: stored.question, answers: answersFile)
     }
 
     /// Sends an answer; errors are ignored, because the process that asked may have exited.

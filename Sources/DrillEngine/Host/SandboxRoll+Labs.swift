@@ -29,7 +29,8 @@ extension SandboxRoll {
         let (entry, way) = try open(id)
         guard entry.isBeingBuilt else { return (entry, way) }
         // The visit is refused if the builder has already begun to save the lab as a checkpoint.
-        guard BuildVisit(in: entry.folder).begin() else {
+        let isVisitAllowed = BuildVisit(in: entry.folder).begin()
+        guard isVisitAllowed else {
             throw DrillError(
                 "\(entry.id) is built, and is being shut down", next: "wait, then run `drillctl up`")
         }

@@ -90,6 +90,7 @@ public struct SandboxRoll: Sendable {
             next: "wait until `drillctl list` shows it as up or held")
     }
 
+    /// Returns the one sandbox of this project that a person can enter, and throws an error if there are none or several.
     private func onlyOpenSandbox() throws -> (entry: Entry, way: WayIn) {
         var candidates: [(entry: Entry, way: WayIn)] = []
         for entry in entries where entry.isOfThisProject {

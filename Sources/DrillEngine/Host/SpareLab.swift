@@ -26,9 +26,9 @@ package actor SpareLab {
     /// The task that checks whether the spare must be deleted or replaced.
     private var monitoring: Task<Void, Never>?
     /// The task that surveys the spare again and again.
-    private var reading: Task<Void, Never>?
+    private var surveying: Task<Void, Never>?
     private var began = ContinuousClock.now
-    private var latest: EarlyReading?
+    private var latestSurvey: EarlyReading?
     /// Whether the spare sandbox has started and its first survey has ended.
     ///
     /// From then on, the sandbox puts little load on the host.
@@ -43,36 +43,53 @@ package actor SpareLab {
     package func prepare(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder)
         async
     {
-        let hostHasRoom = (try? await builder.obstacle() == nil) == true
-        guard hostHasRoom, restoring == nil else { return }
+        guard await hostHasRoom(asking: builder), !isThere else { return }
         began = .now
         restoring = Task {
             try? await builder.restore(checkpoint, purpose: "ready for the next saved section")
         }
-        reading = Task { await keepSurveying(profile) }
+        surveying = Task { await keepSurveying(profile) }
         monitoring = Task { await monitor(checkpoint, of: profile, by: builder) }
     }
 
+    /// Whether a new sandbox could start on this host without waiting; false if that cannot be found out.
+    private func hostHasRoom(asking builder: CheckpointBuilder) async -> Bool {
+        do {
+            let reasonToWait = try await builder.obstacle()
+            return reasonToWait == nil
+        } catch {
+            return false
+        }
+    }
+
+    /// Whether another sandbox waits for room on this host; to be safe, true if that cannot be found out.
+    private func isRoomNeeded(asking builder: CheckpointBuilder) async -> Bool {
+        guard let waitingSandboxes = try? await builder.waiting() else { return true }
+        return waitingSandboxes != 0
+    }
+
     /// Checks the spare every second: deletes it if another sandbox needs the room, and replaces it if it is too old.
+    ///
+    /// This task is cancelled when the spare is taken or deleted, and it must then change nothing more.
     private func monitor(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder)
         async
     {
         while await sleepUnlessCancelled(for: .seconds(1)) {
-            // If the number of waiting sandboxes cannot be read, it is nil. To be safe, the spare is then deleted too.
-            let waitingSandboxes = try? await builder.waiting()
-            if waitingSandboxes != 0, !Task.isCancelled { await discard() }
+            if await isRoomNeeded(asking: builder), !Task.isCancelled { await discard() }
+            if Task.isCancelled { return }
             let isTooOld = ContinuousClock.now > began + Self.lifetime
-            if isTooOld, !Task.isCancelled {
-                // `renew` calls `handOver()`, which cancels this monitoring task. So `renew` needs a task of its own.
+            if isTooOld {
+                // Deleting the old spare cancels this task, so the replacement needs a task of its own.
                 renewing = Task { await renew(checkpoint, of: profile, by: builder) }
                 return
             }
         }
     }
 
+    /// Deletes the spare sandbox, and then starts a new one unless this task was cancelled.
     private func renew(_ checkpoint: Checkpoint, of profile: any Profile, by builder: CheckpointBuilder) async
     {
-        let oldSandbox = await handOver()?.value
+        let oldSandbox = await detachSpare()?.value
         await oldSandbox?.close()
         if !Task.isCancelled { await prepare(checkpoint, of: profile, by: builder) }
     }
@@ -92,7 +109,7 @@ package actor SpareLab {
             let newSurvey = try? await EarlyReading(of: sandbox, profile: profile)
             // After a cancellation, the sandbox is no longer the spare, so its survey must not be kept.
             if !Task.isCancelled {
-                latest = newSurvey
+                latestSurvey = newSurvey
                 isReady = true
             }
         } while await sleepUnlessCancelled(for: .seconds(30) * sandbox.provider.slowdown)
@@ -100,38 +117,52 @@ package actor SpareLab {
 
     /// Deletes the spare sandbox, even if it is still starting.
     package func discard() async {
-        renewing?.cancel()
-        await renewing.take()?.value
-        let restoring = handOver()
-        restoring?.cancel()
-        await restoring?.value?.close()
+        // A renewal in progress could start a new spare, so it must end first.
+        if let renewal = renewing.take() {
+            renewal.cancel()
+            await renewal.value
+        }
+        guard let restoreTask = detachSpare() else { return }
+        restoreTask.cancel()
+        let sandbox = await restoreTask.value
+        await sandbox?.close()
     }
 
     /// Gives the spare sandbox to the caller, who must close it; returns nil if there is none or it has stopped.
     func take() async -> Taken? {
-        // `handOver()` clears `latest` and `reading`, so they are copied first.
-        let latestSurvey = latest
-        let surveyTask = reading
-        guard let restoring = handOver() else { return nil }
-        let sandbox = await withTaskCancellationHandler {
-            await restoring.value
-        } onCancel: {
-            restoring.cancel()
-        }
-        // The survey task is cancelled, but must have ended before the caller uses the sandbox.
+        // `detachSpare()` clears these two properties, so they are copied first.
+        let survey = latestSurvey
+        let surveyTask = surveying
+        guard let restoreTask = detachSpare() else { return nil }
+        let sandbox = await waitForSandbox(from: restoreTask)
+        // A survey in progress must have stopped before the caller uses the sandbox.
         await surveyTask?.value
-        if let sandbox, sandbox.namespace.isOpen {
-            return Taken(sandbox: sandbox, reading: latestSurvey, age: began.duration(to: .now))
+
+        guard let sandbox else { return nil }
+        let isStillRunning = sandbox.namespace.isOpen
+        guard isStillRunning else {
+            await sandbox.close()
+            return nil
         }
-        await sandbox?.close()
-        return nil
+        return Taken(sandbox: sandbox, reading: survey, age: began.duration(to: .now))
     }
 
-    /// Stops monitoring and surveying the spare sandbox, forgets it, and returns the task whose result is that sandbox.
-    private func handOver() -> Task<Sandbox?, Never>? {
+    /// Waits for the task that restores the sandbox, and cancels that task if the caller is cancelled.
+    private func waitForSandbox(from restoreTask: Task<Sandbox?, Never>) async -> Sandbox? {
+        await withTaskCancellationHandler {
+            await restoreTask.value
+        } onCancel: {
+            restoreTask.cancel()
+        }
+    }
+
+    /// Stops monitoring and surveying the spare sandbox, and leaves it to the caller.
+    ///
+    /// - Returns: The task that restores the sandbox, which may still be running; nil if there is no spare.
+    private func detachSpare() -> Task<Sandbox?, Never>? {
         monitoring.take()?.cancel()
-        reading.take()?.cancel()
-        latest = nil
+        surveying.take()?.cancel()
+        latestSurvey = nil
         isReady = false
         return restoring.take()
     }

@@ -20,9 +20,10 @@ public struct WayIn: Sendable, Codable {
     /// - Throws: An error of the file system.
     public static func leave(to system: any SystemUnderTest) throws {
         let sandbox = system.sandbox
-        let way = WayIn(
-            machines: sandbox.plan.hosts, provider: sandbox.provider.name,
-            door: sandbox.namespace.operatorCommand(try system.operatorRoot(isDrilled: false), []))
+        // A person will work there, and not a drill, so files that are not committed stay visible.
+        let operatorSide = try system.operatorRoot(isDrilled: false)
+        let commandPrefix = sandbox.namespace.operatorCommand(operatorSide, [])
+        let way = WayIn(machines: sandbox.plan.hosts, provider: sandbox.provider.name, door: commandPrefix)
         try JSONEncoder().encode(way).write(to: URL(filePath: file(in: sandbox.folder)), options: .atomic)
     }
 

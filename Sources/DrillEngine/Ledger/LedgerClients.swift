@@ -24,34 +24,41 @@ package final class LedgerClients: Sendable {
     private let plan: LedgerPlan
     private let planName: String
     private let planFile: String
-    /// The numbers that the writes get during the first of the two faults in the variant "struck twice".
+    /// The numbers of the writes in the first round of a case that has two rounds, such as the variant "struck twice".
     ///
-    /// Every write has a number. A case normally counts from 1, so it does not reach this range.
+    /// All other writes of a case are numbered from 1, and do not reach this range.
     private static let firstRound = 800_001..<900_001
 
     /// Creates the clients of a case; they record their times as seconds since the start of that case.
     ///
-    /// The variant "struck twice" injects the fault twice, and each fault with its recovery is one round. The writes of
-    /// the first round are not saved as evidence, and the second round does not read them back.
+    /// - Parameter round: Most cases have only one round. A case such as "struck twice" first breaks and recovers the lab
+    ///   in a round that is not judged. Those writes are not saved as evidence, and the second round does not read them.
     convenience init(in sandbox: Sandbox, of evidence: EvidenceCase, stores: Stores, round: CaseLab.Round)
         throws
     {
-        let isFirstRound = round == .first
-        let journal =
-            isFirstRound
-            ? URL(filePath: sandbox.log("first-writes")) : evidence.folder.appending(path: CaseFiles.ledger)
+        let evidenceFile = evidence.folder.appending(path: CaseFiles.ledger)
         let startOfCase = Monotonic.nanoseconds - UInt64(evidence.journal.elapsed / .nanoseconds(1))
-        try self.init(
-            in: sandbox, journal: journal, epoch: startOfCase, stores: stores,
-            first: isFirstRound ? Self.firstRound.lowerBound : 1,
-            earlier: round == .second ? Self.firstRound : nil)
+        switch round {
+        case .only:
+            try self.init(in: sandbox, journal: evidenceFile, epoch: startOfCase, stores: stores)
+        case .first:
+            let scratchFile = URL(filePath: sandbox.log("first-writes"))
+            try self.init(
+                in: sandbox, journal: scratchFile, epoch: startOfCase, stores: stores,
+                first: Self.firstRound.lowerBound)
+        case .second:
+            try self.init(
+                in: sandbox, journal: evidenceFile, epoch: startOfCase, stores: stores,
+                earlier: Self.firstRound)
+        }
     }
 
-    /// Writes the settings file of `ledger-client` into the sandbox; the program is not started yet.
+    /// Writes the plan, which is the settings file of `ledger-client`, into the sandbox; the program is not started yet.
     ///
     /// - Parameters:
+    ///   - journal: The file in which the program will record its writes.
     ///   - epoch: The moment from which the program counts time, in nanoseconds of the monotonic clock.
-    ///   - first: The number of the first write.
+    ///   - first: The number of the first write. The writes to each store are numbered in their order.
     ///   - earlier: The numbers of writes that other clients made before in this lab. These writes are not read back.
     package init(
         in sandbox: Sandbox, journal: URL, epoch: UInt64, stores: Stores, first: Int = 1,
@@ -63,18 +70,29 @@ package final class LedgerClients: Sendable {
         namespace = sandbox.namespace
         environment = stores.environment
         timeout = stores.timeout
+        planName = "ledger-plan-\(first).json"
+        planFile = "\(sandbox.shared)/\(planName)"
+
+        var plan = Self.basicPlan(named: planName, for: stores, in: sandbox, epoch: epoch)
+        plan.first = first
+        plan.earlier = earlier
+        self.plan = plan
+        try SharedPath(planFile).replace(with: plan.encoded())
+    }
+
+    /// Returns the settings that tell `ledger-client` how to reach the stores, and which signal files to watch.
+    ///
+    /// The drill creates the file `burst` to ask for writes at full speed, and the file `prompt` to ask for one write now.
+    private static func basicPlan(named name: String, for stores: Stores, in sandbox: Sandbox, epoch: UInt64)
+        -> LedgerPlan
+    {
         var plan = LedgerPlan(
             prefix: sandbox.id, epoch: epoch, authority: stores.authority,
             credentials: stores.builtIn.credentials, burst: "/sandbox/\(WriteBurst.file)",
             stores: stores.builtIn.stores)
         plan.clients = stores.clients
-        plan.first = first
-        plan.earlier = earlier
-        planName = "ledger-plan-\(first).json"
-        plan.prompt = "/sandbox/\(planName).prompt"
-        self.plan = plan
-        planFile = "\(sandbox.shared)/\(planName)"
-        try SharedPath(planFile).replace(with: plan.encoded())
+        plan.prompt = "/sandbox/\(name).prompt"
+        return plan
     }
 
     /// Begins to write, and waits until every store has acknowledged a write.
@@ -90,11 +108,10 @@ package final class LedgerClients: Sendable {
 
     /// Writes to every store while `work` runs, without recording the writes in the ledger of any case.
     ///
-    /// After this call, no case may read its writes back from this lab. It would find writes that its ledger does not
-    /// list.
+    /// Do not check a case's ledger on this lab afterwards. The check would find these writes, which that ledger lacks.
     ///
-    /// - Parameter turn: A number that must differ for each call on the same lab. Each turn numbers its writes from
-    ///   a different start, because a store may refuse a write whose number it already has.
+    /// - Parameter turn: Pass a different number for each call on the same lab. It selects a separate range of numbers for
+    ///   the writes, because a store may refuse a write whose number it already has.
     static func write(
         to system: any SystemUnderTest, turn: Int = 0, during work: () async throws -> Void = {}
     ) async throws {
@@ -120,8 +137,8 @@ package final class LedgerClients: Sendable {
 
     /// Waits until each store has accepted a write after the fault, or has shown that it cannot accept one.
     ///
-    /// A restore from a backup can lose the writes that a store accepted after the fault. This wait makes sure that
-    /// such a write is tried before the recovery begins. Otherwise the drill would find that loss only by chance.
+    /// A restore from a backup can lose the writes that a store accepted after the fault. The drill can find that loss only
+    /// if such a write was tried before the recovery.
     ///
     /// - Parameters:
     ///   - injected: The time at which the fault was injected, in seconds since the start of the case.
@@ -161,34 +178,39 @@ package final class LedgerClients: Sendable {
 
     /// Ends the writing, and lets the clients finish the writes in progress.
     ///
-    /// The clients get 270 s for this, which is enough for the slowest store, git. One push may take twice the store's
-    /// timeout. If it must clone first, it may take four times that timeout, which is 120 s. In the worst case:
-    ///
-    /// 1. The push in progress fails after 120 s.
-    /// 2. The client sends more writes for up to 25 s (`LedgerPlan.lastTries`).
-    /// 3. The last of these writes takes another 120 s.
-    ///
     /// - Throws: ``DrillEnding`` if the clients had already exited, perhaps in the middle of a write.
     package func end() async throws {
         guard let client = process.withLock({ $0.take() }) else { return }
         if let exit = client.exit {
             throw DrillEnding.unproven("ledger-client exited with \(exit) before the drill stopped it")
         }
-        await client.terminate(grace: .seconds(270))
+        await client.terminate(grace: Self.timeToFinishWrites)
     }
+
+    /// How long the clients may take to finish their writes after they are told to stop.
+    ///
+    /// The slowest store is git, where a clone and a push together time out after 120 s. The worst case takes 265 s:
+    ///
+    /// 1. The push in progress fails after 120 s.
+    /// 2. The client sends more writes for up to 25 s (`LedgerPlan.lastTries`).
+    /// 3. The last of these writes takes another 120 s.
+    private static let timeToFinishWrites = Duration.seconds(270)
 
     /// Stops the clients and reads the writes back from a lab that may still be broken.
     ///
     /// - Returns: Whether at least one store could be read.
     func readBackBrokenLab() async -> Bool {
         guard !Task.isCancelled, !OpenSandboxes.areClosing else { return false }
-        // The clients get only a fifteenth of the timeout to stop. A working store answers a write within that time.
-        await process.withLock { $0.take() }?.terminate(grace: timeout / 15)
+        // The wait is short, because only the writes to working stores need to finish, and those stores answer quickly.
+        let shortWait = timeout / 15
+        let writer = process.withLock { $0.take() }
+        await writer?.terminate(grace: shortWait)
         do {
             try shortenReadTimeouts()
             try await readBack()
             let accounts = try LedgerJournal(contentsOf: journal.path).accounts()
-            return accounts.contains { account in account.judgement.unread == nil }
+            let storesThatWereRead = accounts.filter { account in account.judgement.unread == nil }
+            return !storesThatWereRead.isEmpty
         } catch {
             return false
         }
@@ -202,20 +224,28 @@ package final class LedgerClients: Sendable {
     func withholdOutput() throws {
         guard let data = FileManager.default.contents(atPath: journal.path) else { return }
         var cleanedJournal = Data()
-        var prefix = ""
+        var testDataPrefix = ""
         for bytes in data.split(separator: UInt8(ascii: "\n")) {
-            guard var line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
-            // Only some lines name the prefix of the test data. It also applies to the lines after them.
-            prefix = line.prefix ?? prefix
-            if line.event != .began, line.detail != nil { line.detail = CaseRecord.withheld }
-            if let content = line.content {
-                let testData = LedgerContent.of(
-                    store: line.store ?? "", prefix: prefix, number: line.number ?? 0)
-                if content != testData { line.content = CaseRecord.withheld }
-            }
-            cleanedJournal += try line.encoded()
+            guard let line = try? JSONDecoder().decode(LedgerLine.self, from: bytes) else { continue }
+            // A client records the prefix of its test data once, when it starts. The lines that follow use the same prefix.
+            testDataPrefix = line.prefix ?? testDataPrefix
+            cleanedJournal += try Self.withoutLabOutput(line, testDataPrefix: testDataPrefix).encoded()
         }
         try cleanedJournal.write(to: journal)
+    }
+
+    /// Returns a line of the ledger in which a placeholder replaces each text that may have come from the lab.
+    private static func withoutLabOutput(_ line: LedgerLine, testDataPrefix: String) -> LedgerLine {
+        var cleaned = line
+        // The detail of a `began` line only says whether the client writes or reads.
+        let mayQuoteLab = line.detail != nil && line.event != .began
+        if mayQuoteLab { cleaned.detail = CaseRecord.withheld }
+        if let content = line.content {
+            let testData = LedgerContent.of(
+                store: line.store ?? "", prefix: testDataPrefix, number: line.number ?? 0)
+            if content != testData { cleaned.content = CaseRecord.withheld }
+        }
+        return cleaned
     }
 
     /// Shortens the read timeout of each store whose last write failed, because such a store will probably not
@@ -243,12 +273,14 @@ package final class LedgerClients: Sendable {
     func readBack() async throws {
         let recordedStores = try LedgerJournal(contentsOf: journal.path).stores.values
         let writeCount = recordedStores.map(\.history.writes.count).reduce(0, +)
-        // The limit grows with the writes. Some stores are read one write at a time, at 0.1 s each on a slow host.
+        // Some stores are read one write at a time. That takes 0.1 s on a slow host, and three times as much is allowed.
         let readTimeout = Duration.seconds(150) + .milliseconds(300 * writeCount)
         let reader = try await startClient("read")
         do {
             try await eventually("every store is read back", within: readTimeout) { () -> Void? in
-                reader.exit == nil ? nil : ()
+                // Returning nil makes `eventually` try again.
+                let isStillReading = reader.exit == nil
+                return isStillReading ? nil : ()
             }
         } catch {
             // The verdict will record a checksum of the file of writes, so the reader must not add to that file later.
@@ -259,8 +291,8 @@ package final class LedgerClients: Sendable {
 
     /// Starts `ledger-client` in the sandbox; `verb` is "write" or "read".
     private func startClient(_ verb: String) async throws -> NamespaceProcess {
-        // Starting the client does not check for cancellation. In a cancelled case, the client could then change the
-        // file of writes after the verdict has recorded the file's checksum.
+        // A cancelled case must not start a client. It could change the file of writes after the verdict has recorded the
+        // file's checksum.
         try Task.checkCancellation()
         return try await namespace.start(
             [LedgerProgram.inside, verb, "--plan", "/sandbox/\(planName)"],
@@ -281,20 +313,29 @@ package final class LedgerClients: Sendable {
         do {
             try await eventually(description, within: timeout, every: .milliseconds(150)) {
                 let ledger = try Self.read(journal, writtenBy: writer)
-                let pendingStores = stores.filter { name in
-                    !condition(ledger.stores[name]?.history ?? WriteHistory())
-                }
-                let reasons = pendingStores.map { name in
-                    "\(name) (\(ledger.stores[name]?.lastError ?? "no answer yet"))"
-                }
-                guard pendingStores.isEmpty else {
-                    throw NotYet("not yet: \(reasons.joined(separator: ", "))")
-                }
+                try Self.require(condition, ofEach: stores, in: ledger)
             }
-        } catch let error as WaitError where error.hopeless || writer?.exit != nil {
-            // The case is unproven, because a failure of the client says nothing about the lab.
-            throw DrillEnding.unproven("\(error)")
+        } catch let error as WaitError {
+            // A failure of the client says nothing about the lab, so the case is unproven and not failed.
+            let clientHasFailed = error.hopeless || writer?.exit != nil
+            if clientHasFailed { throw DrillEnding.unproven("\(error)") }
+            throw error
         }
+    }
+
+    /// Checks that the recorded writes of each store meet a condition.
+    ///
+    /// - Throws: `NotYet`, which names each store that does not meet it, with that store's last error.
+    private static func require(
+        _ condition: (WriteHistory) -> Bool, ofEach stores: [String], in ledger: LedgerJournal
+    ) throws {
+        var pendingStores: [String] = []
+        for name in stores {
+            let store = ledger.stores[name]
+            if condition(store?.history ?? WriteHistory()) { continue }
+            pendingStores.append("\(name) (\(store?.lastError ?? "no answer yet"))")
+        }
+        guard pendingStores.isEmpty else { throw NotYet("not yet: \(pendingStores.joined(separator: ", "))") }
     }
 
     /// Reads the file of recorded writes while the clients still add to it.
@@ -305,6 +346,7 @@ package final class LedgerClients: Sendable {
         do {
             ledger = try LedgerJournal(contentsOf: journal.path)
         } catch let error as LedgerError where error.line != nil {
+            // An error with a line number means that this line is invalid.
             throw Hopeless("\(error)")
         }
         if let exit = writer?.exit {
@@ -316,24 +358,29 @@ package final class LedgerClients: Sendable {
 
 extension WriteHistory {
     /// Whether the last write has waited for an answer much longer than any acknowledged write took.
+    ///
+    /// For example, if the slowest acknowledged write took 1 s, a write counts as hanging after 2 + 3 × 1 = 5 s.
     fileprivate func showsHangingWrite(now: () -> Double) -> Bool {
         guard let last = writes.last, last.answered == nil else { return false }
         let acknowledgedWrites = writes.filter { $0.outcome == .acknowledged }
         let slowest = acknowledgedWrites.map { write in write.ended - write.sent }.max() ?? 0
-        return now() - last.sent > 2 + 3 * slowest
+        let longestNormalWait = 2 + 3 * slowest
+        return now() - last.sent > longestNormalWait
     }
 
     /// Whether the answers since the fault show clearly that the store accepts writes, or that it does not.
     ///
-    /// The last answered write must have been sent after the fault was confirmed. It must either be acknowledged, or be
-    /// at least the second failure since the fault was injected.
+    /// - Parameters:
+    ///   - injected: The time at which the fault was injected.
+    ///   - confirmed: The later time at which the fault was known to be in effect. Only a write that was sent from then on
+    ///     is sure to have met the fault.
     fileprivate func showsEffectOfFault(injected: Double, confirmed: Double) -> Bool {
-        let answered = writes.filter { write in write.answered != nil && write.ended >= injected }
-        guard let last = answered.last, last.sent >= confirmed else { return false }
-        if last.outcome == .acknowledged { return true }
+        let answeredSinceFault = writes.filter { write in write.answered != nil && write.ended >= injected }
+        guard let latest = answeredSinceFault.last, latest.sent >= confirmed else { return false }
+        if latest.outcome == .acknowledged { return true }
         // One failure is not enough, because that write may have used a connection from before the fault.
-        let failureCount = answered.count { $0.outcome != .acknowledged }
-        return failureCount > 1
+        let failureCount = answeredSinceFault.count { $0.outcome != .acknowledged }
+        return failureCount >= 2
     }
 
     /// Whether the store has acknowledged a write that was sent after `moment`, and its latest answer is no failure.

@@ -16,9 +16,10 @@ struct EarlierMutations: Sendable {
         let runNames = (try? store.runs()) ?? []
         for name in runNames.sorted(by: >) {
             let folder = store.root.appending(path: name)
-            guard let record = try? RunRecord(run: folder), Self.isSameLab(record.digests, digests),
-                let list = try? VerdictList(run: folder)
-            else { continue }
+            guard let record = try? RunRecord(run: folder) else { continue }
+            guard Self.isSameLab(record.digests, digests) else { continue }
+            guard let list = try? VerdictList(run: folder) else { continue }
+            // The verdict of an interrupted case says nothing, so that case must run again.
             verdicts += list.verdicts.filter { !$0.isCutOff }
         }
     }
@@ -31,11 +32,13 @@ struct EarlierMutations: Sendable {
         verdicts.first { earlier in Self.isSameTest(earlier, begun) && alteration.isAnswered(by: earlier) }
     }
 
+    /// Whether two runs used the same playbooks, runbook files, checkpoint, and sources of this program (the harness).
     private static func isSameLab(_ left: Digests, _ right: Digests) -> Bool {
         left.plays == right.plays && left.runbookFiles == right.runbookFiles
             && left.checkpoint == right.checkpoint && left.harness == right.harness
     }
 
+    /// Whether two verdicts are about the same case and mutation, with no edit to its section, budgets or drill in between.
     private static func isSameTest(_ left: Verdict, _ right: Verdict) -> Bool {
         let hasSameNames =
             left.drill == right.drill && left.case == right.case && left.mutation == right.mutation

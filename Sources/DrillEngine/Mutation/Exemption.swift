@@ -15,28 +15,32 @@ enum Exemption: Hashable {
         let asWritten: DrillCase
     }
 
-    /// The step at this line of the runbook is not repeated when the operator starts over.
+    /// The step at this line of the runbook is marked to run only once, even if the operator starts the section over.
     case once(line: Int)
-    /// The recovery of this case may change an item of the survey, such as `db: table sessions`.
+    /// In the case named `ofCase`, this item, such as `db: table sessions`, may differ after the recovery.
     case mayDiffer(String, ofCase: String)
-    /// The case does not run this bad-night variant; if `ofCase` is nil, no case of the drill runs it.
+    /// This bad-night variant is skipped for the case named `ofCase`, or for the whole drill if `ofCase` is nil.
     case skipBadNight(NightVariant.Kind, ofCase: String?)
     /// The lab does not have to survive a reboot after the recovery.
     case skipRestart
 
-    /// All exemptions that apply to a case.
+    /// Returns all exemptions of a case, including the `once` rules of the runbook section that it follows.
     static func all(of one: DrillCase, following section: Section) -> Set<Exemption> {
         var all: Set<Exemption> = []
         for rule in section.steps.compactMap(\.once) { all.insert(.once(line: rule.line)) }
         for entry in one.mayDiffer { all.insert(.mayDiffer(entry, ofCase: one.name)) }
-        if let night = one.night {
-            for kind in night.exemptions.keys {
-                let isSetOnCase = night.ownExemptions.contains(kind)
-                all.insert(.skipBadNight(kind, ofCase: isSetOnCase ? one.name : nil))
-            }
-        }
+        all.formUnion(skippedBadNights(of: one))
         if one.skipRestart != nil { all.insert(.skipRestart) }
         return all
+    }
+
+    /// Returns one exemption for each bad-night variant that the manifest skips, for this case or for its whole drill.
+    private static func skippedBadNights(of one: DrillCase) -> [Exemption] {
+        guard let night = one.night else { return [] }
+        return night.exemptions.keys.map { kind in
+            let isSkippedByCaseItself = night.ownExemptions.contains(kind)
+            return .skipBadNight(kind, ofCase: isSkippedByCaseItself ? one.name : nil)
+        }
     }
 
     var name: String {
@@ -49,41 +53,53 @@ enum Exemption: Hashable {
     }
 
     /// Returns the pairs of runs that can show whether a case, or one of its bad-night variants, needs this exemption.
+    ///
+    /// Most pairs run the same case twice: once without the exemption, and once with it.
     func trials(of one: DrillCase) -> [Trial] {
-        let variants = one.variants.filter { $0.variant?.obstacle == nil }
+        let runnableVariants = one.variants.filter { $0.variant?.obstacle == nil }
         switch self {
         case .once:
-            // `once` lets the operator skip a finished step in the variant "started over", so that variant is tested.
-            let startedOver = variants.filter { $0.variant?.kind == .startedOver }
+            // `once` has an effect only when the operator starts the section over.
+            let startedOver = runnableVariants.filter { $0.variant?.kind == .startedOver }
             return startedOver.map { Trial(without: $0, asWritten: $0) }
         case .mayDiffer:
-            return ([one] + variants).map { Trial(without: $0, asWritten: $0) }
-        case .skipBadNight(let kind, _):
-            // If the variant cannot run for this case anyway, there is nothing to compare.
-            guard one.night?.obstacles[kind] == nil else { return [] }
-            let skippedVariant = one.with(NightVariant(kind, of: one.name))
-            return [Trial(without: skippedVariant, asWritten: one)]
+            return ([one] + runnableVariants).map { Trial(without: $0, asWritten: $0) }
         case .skipRestart:
             return [Trial(without: one, asWritten: one)]
+        case .skipBadNight(let kind, _):
+            let couldRunVariant = one.night?.obstacles[kind] == nil
+            guard couldRunVariant else { return [] }
+            // With the exemption, the variant does not run at all. So it is compared with the plain case.
+            let skippedVariant = one.with(NightVariant(kind, of: one.name))
+            return [Trial(without: skippedVariant, asWritten: one)]
         }
     }
 
-    /// Explains why the run without this exemption is worse than the run with it; nil if it is not worse.
+    /// Returns the reason why this exemption is needed; nil if the two verdicts do not show that it is.
     ///
-    /// The run is worse if it no longer passes. For `mayDiffer`, it is also worse if it warns about an item that the
-    /// entry had allowed to change. The reason is that, before `schema: 3`, a changed item causes only a warning, and
-    /// cannot fail the case. Other warnings appear by chance, and do not count.
+    /// It is needed if the case passes with it, and does not pass without it. A `mayDiffer` entry is also needed if it
+    /// prevents a warning about its item.
     ///
     /// - Parameters:
-    ///   - verdict: The verdict of the run without the exemption.
+    ///   - without: The verdict of the run without the exemption.
     ///   - asWritten: The verdict of the run with the exemption.
-    func need(in verdict: Verdict, asWritten: Verdict) -> String? {
-        guard asWritten.result == .passed, isAnswered(by: verdict) else { return nil }
-        guard verdict.result == .passed else { return verdict.reason }
-        guard case .mayDiffer = self else { return nil }
-        let itemsAllowedToChange = asWritten.survey?.declaredItems ?? []
-        let itemsWithWarning = verdict.survey?.warnedItems ?? []
-        guard let item = itemsWithWarning.first(where: itemsAllowedToChange.contains) else { return nil }
+    func need(in without: Verdict, asWritten: Verdict) -> String? {
+        let areComparable = asWritten.result == .passed && isAnswered(by: without)
+        guard areComparable else { return nil }
+        if without.result != .passed { return without.reason }
+        if case .mayDiffer = self { return Self.warningAboutItem(allowedIn: asWritten, warnedOfIn: without) }
+        return nil
+    }
+
+    /// Names an item that one run allowed to differ, and that the other run warns about; nil if there is none.
+    ///
+    /// In a manifest older than `schema: 3`, a changed item cannot fail the case, so this warning is its only effect.
+    /// Warnings about other things appear by chance, and are ignored.
+    private static func warningAboutItem(allowedIn asWritten: Verdict, warnedOfIn without: Verdict) -> String?
+    {
+        let itemsAllowedToDiffer = asWritten.survey?.declaredItems ?? []
+        let itemsWithWarning = without.survey?.warnedItems ?? []
+        guard let item = itemsWithWarning.first(where: itemsAllowedToDiffer.contains) else { return nil }
         return "the case warns of `\(item)`"
     }
 }
@@ -91,24 +107,30 @@ enum Exemption: Hashable {
 extension Exemption: Alteration {
     /// Whether the verdict of a run without this exemption is clear enough to tell if the exemption is needed.
     ///
-    /// `passed` and `failed` are always clear. `unproven` is clear only if the exemption could have prevented its
-    /// cause. For example, without `skipRestart` the lab is rebooted, and the case may be unproven because of that
-    /// reboot.
+    /// `passed` and `failed` are always clear. `unproven` is clear only if the missing exemption can explain it.
     func isAnswered(by verdict: Verdict) -> Bool {
-        let preventableCauses: [Verdict.Cause?] =
-            switch self {
-            case .once, .mayDiffer: [.notSeen]
-            case .skipBadNight: [.notSeen, .fault, .notConfirmed]
-            case .skipRestart: [.notSeen, .restart]
-            }
-        return verdict.result != .unproven || preventableCauses.contains(verdict.cause)
+        if verdict.result != .unproven { return true }
+        // Any exemption may avoid a check of data that the drill cannot see.
+        if verdict.cause == .notSeen { return true }
+        switch self {
+        case .once, .mayDiffer:
+            return false
+        case .skipBadNight:
+            // The variant may be skipped because its fault cannot be injected or confirmed.
+            return verdict.cause == .fault || verdict.cause == .notConfirmed
+        case .skipRestart:
+            // Only a case without this exemption reboots the lab.
+            return verdict.cause == .restart
+        }
     }
 
+    /// Records in the plan that the case runs without this exemption, and removes a `once` rule from the section.
     func apply(to plan: inout DrillPlan) {
         plan.mutation = "without \(name)"
         if case .once(let line) = self { plan.section = plan.section.removingOnce(at: line) }
     }
 
+    /// Returns the scenario without this exemption; only `mayDiffer` and `skipRestart` are stored in a scenario.
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
         if case .mayDiffer(let entry, _) = self { scenario.rules?.mayDiffer.removeAll { $0 == entry } }

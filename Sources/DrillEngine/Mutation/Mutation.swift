@@ -31,9 +31,24 @@ public enum Mutation: Sendable, Hashable {
         case .without(let step): "without line \(step.position)"
         }
     }
+
+    /// Whether a correct drill gives this verdict when it runs the case with this mutation.
+    func expects(_ verdict: Verdict, of one: DrillCase) -> Bool {
+        switch self {
+        case .none, .without:
+            return verdict.result == .passed
+        case .faultOff:
+            return verdict.cause == .notConfirmed
+        case .emptySection:
+            // Without any steps, only a case that is known to heal by itself may pass.
+            let hasHealedItself = one.healsItself && verdict.result == .passed
+            return verdict.result == .failed || hasHealedItself
+        }
+    }
 }
 
 extension Mutation: Alteration {
+    /// Whether the verdict of a run with this mutation is clear enough that the case need not be run again.
     func isAnswered(by verdict: Verdict) -> Bool {
         if verdict.result != .unproven { return true }
         // Without its fault, a case is expected to be unproven, because the fault cannot be confirmed.
@@ -50,11 +65,11 @@ extension Mutation: Alteration {
         }
     }
 
+    /// Returns the scenario as this mutation needs it: without its fault, or without the required notice of lost data.
     func applied(to scenario: Scenario) -> Scenario {
         var scenario = scenario
         if self == .faultOff { scenario.fault = scenario.fault.switchedOff }
-        // A case can require that its section prints a notice about lost data. An empty section prints nothing, so it
-        // would always fail such a case. That would hide a lab that heals by itself, so the requirement is dropped.
+        // An empty section cannot print a notice. If the case failed for that alone, it would hide a lab that heals itself.
         if self == .emptySection { scenario.lossNotice = nil }
         return scenario
     }

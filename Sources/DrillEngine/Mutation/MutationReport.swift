@@ -18,18 +18,13 @@ public struct MutationReport: Sendable, Encodable {
         /// The verdict's reason.
         public let reason: String
 
+        /// Records the verdict that a case got with a mutation, and whether a correct drill should give that verdict.
         init(_ mutation: Mutation, of one: DrillCase, _ verdict: Verdict) {
             self.case = one.name
             self.mutation = mutation.name
             self.verdict = verdict.result.rawValue
             reason = verdict.reason
-            asExpected =
-                switch mutation {
-                case .faultOff: verdict.cause == .notConfirmed
-                case .emptySection:
-                    verdict.result == .failed || (one.healsItself && verdict.result == .passed)
-                case .none, .without: verdict.result == .passed
-                }
+            asExpected = mutation.expects(verdict, of: one)
         }
     }
 
@@ -58,6 +53,7 @@ public struct MutationReport: Sendable, Encodable {
         /// Why the case in ``case`` failed or was unproven without the step; nil if all cases passed.
         public let reason: String?
 
+        /// Decides whether a step is needed, from the verdicts of the cases that were run without it.
         init(_ step: Step, without verdicts: [Verdict]) {
             let failed = verdicts.first { $0.result == .failed }
             let unproven = verdicts.first { $0.result == .unproven }
@@ -95,6 +91,12 @@ public struct MutationReport: Sendable, Encodable {
     /// The steps, in the runbook's order.
     public var steps: [StepResult] = []
     package var exemptions: [ExemptionResult] = []
+
+    /// Whether every case that was run without a change has passed.
+    var passesAsWritten: Bool {
+        let unchangedRuns = controls.filter { $0.mutation == Mutation.none.name }
+        return unchangedRuns.allSatisfy(\.asExpected)
+    }
 
     /// Whether the mutations have found nothing wrong with the drill or its section.
     ///

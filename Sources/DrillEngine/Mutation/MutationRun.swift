@@ -6,8 +6,8 @@ import Synchronization
 
 /// Mutation testing for a runbook: runs a drill with an empty section, without its fault, and without each step.
 ///
-/// The verdicts of these runs are saved, but apart from normal verdicts. They have two uses. The gate may require proof
-/// that a drill fails with an empty section. And an interrupted mutation run can resume from them.
+/// The verdicts of these runs are saved separately from normal verdicts. An interrupted mutation run can resume from them.
+/// The gate also reads them, if it requires proof that a drill fails with an empty section.
 public final class MutationRun: Sendable {
     /// The kinds of mutation.
     public enum Part: String, Sendable, CaseIterable {
@@ -26,7 +26,7 @@ public final class MutationRun: Sendable {
         /// The number of mutations that this process has run itself, without those that an earlier run has answered.
         var drilled = 0
         /// The total number of mutations to run, at most; it goes down when some of them turn out to be unnecessary.
-        var most = 0
+        var maximumTotal = 0
     }
 
     private let fixture: DrillFixture
@@ -51,32 +51,39 @@ public final class MutationRun: Sendable {
         earlier = resumes ? EarlierMutations(in: store, madeWith: try fixture.digests()) : EarlierMutations()
     }
 
-    /// Runs all mutations, as many at the same time as the host has room for.
+    /// Runs the controls, and then tests whether each step is needed.
+    ///
+    /// The controls are the runs whose correct verdict is known: as written, with an empty section, and without the fault.
+    /// As many cases run at the same time as the host has room for.
     public func report() async throws -> MutationReport {
         guard let drill = cases.first?.drill else { throw DrillError("there is no case to mutate") }
         let controls = plannedControls()
         let casesOfStep = try casesByStep(of: drill)
         let stepRunCount = casesOfStep.values.map(\.count).reduce(0, +)
-        progress.withLock { $0.most = controls.count + stepRunCount }
+        progress.withLock { $0.maximumTotal = controls.count + stepRunCount }
 
         var report = MutationReport(drill: drill)
         report.controls = try await Self.sideBySide(controls) { mutation, one in
             try await self.result(ofControl: mutation, in: one)
         }
         // If a case does not pass as written, every step would seem to be needed. So the steps are not tested then.
-        let unchangedRuns = report.controls.filter { $0.mutation == Mutation.none.name }
-        guard unchangedRuns.allSatisfy(\.asExpected) else { return report }
+        if report.passesAsWritten { report.steps = try await results(ofSteps: casesOfStep) }
+        return report
+    }
 
+    /// Tests for all steps at the same time whether they are needed, and returns the results in the runbook's order.
+    private func results(ofSteps casesOfStep: [Step: [DrillCase]]) async throws -> [MutationReport.StepResult]
+    {
         let stepsInOrder = casesOfStep.sorted { left, right in left.key.position < right.key.position }
-        report.steps = try await Self.sideBySide(stepsInOrder) { step, cases in
+        return try await Self.sideBySide(stepsInOrder) { step, cases in
             try await self.result(of: step, in: cases)
         }
-        return report
     }
 
     /// Pairs each case with each selected control: the run as written, with an empty section, or without the fault.
     private func plannedControls() -> [(mutation: Mutation, one: DrillCase)] {
         var mutations: [Mutation] = []
+        // The steps can be tested only if the unchanged case passes, so that run is their control.
         if parts.contains(.steps) { mutations.append(.none) }
         if parts.contains(.empty) { mutations.append(.emptySection) }
         if parts.contains(.fault) { mutations.append(.faultOff) }
@@ -94,6 +101,7 @@ public final class MutationRun: Sendable {
         return casesOfStep
     }
 
+    /// Runs a case as a control, for example with an empty section, and reports whether it got the expected verdict.
     private func result(ofControl mutation: Mutation, in one: DrillCase) async throws
         -> MutationReport.Control
     {
@@ -111,24 +119,35 @@ public final class MutationRun: Sendable {
             verdicts.append(verdict)
             if verdict.result == .failed { break }
         }
-        progress.withLock { $0.most -= cases.count - verdicts.count }
+        let skippedRunCount = cases.count - verdicts.count
+        progress.withLock { $0.maximumTotal -= skippedRunCount }
         return MutationReport.StepResult(step, without: verdicts)
     }
 
     /// Finds out which exemptions of the cases, such as `skipRestart`, are really needed, by running without each one.
+    ///
+    /// The results are sorted by the name of their first case, and then by the name of the exemption.
     package func exemptions() async throws -> [MutationReport.ExemptionResult] {
         let casesOfExemption = try casesByExemption()
-        let trials = casesOfExemption.flatMap { exemption, cases in cases.flatMap(exemption.trials) }
-        let unchangedRunCount = Set(trials.map(\.asWritten)).count
-        progress.withLock { counts in counts.most = counts.done + trials.count + unchangedRunCount }
+        let runCount = Self.maximumRunCount(toTest: casesOfExemption)
+        progress.withLock { counts in counts.maximumTotal = counts.done + runCount }
 
-        try await runFirstCasesAsWritten(of: casesOfExemption)
+        try await cacheFirstUnchangedVerdicts(for: casesOfExemption)
         let results = try await Self.sideBySide(Array(casesOfExemption)) { exemption, cases in
             try await self.result(of: exemption, in: cases)
         }
         return results.sorted { left, right in
             (left.cases[0], left.exemption) < (right.cases[0], right.exemption)
         }
+    }
+
+    /// Returns how many runs it can take to test these exemptions.
+    ///
+    /// Each trial compares a run without the exemption to an unchanged run. Trials of the same case share the unchanged run.
+    private static func maximumRunCount(toTest casesOfExemption: [Exemption: [DrillCase]]) -> Int {
+        let trials = casesOfExemption.flatMap { exemption, cases in cases.flatMap(exemption.trials) }
+        let unchangedCases = Set(trials.map(\.asWritten))
+        return trials.count + unchangedCases.count
     }
 
     /// Returns each exemption with the cases that it applies to.
@@ -143,12 +162,10 @@ public final class MutationRun: Sendable {
         return casesOfExemption
     }
 
-    /// Runs in advance the unchanged cases that the tests of the exemptions will need first.
+    /// Runs the unchanged case of each exemption's first trial, so that its verdict is in the cache.
     ///
-    /// The test of an exemption compares a run without it to a run of the unchanged case. That unchanged verdict is
-    /// cached, but only after its run has ended. All exemptions are tested at the same time, so without this
-    /// preparation several tests could each run the same unchanged case.
-    private func runFirstCasesAsWritten(of casesOfExemption: [Exemption: [DrillCase]]) async throws {
+    /// The exemptions are then tested at the same time. With an empty cache, several of them would run the same case.
+    private func cacheFirstUnchangedVerdicts(for casesOfExemption: [Exemption: [DrillCase]]) async throws {
         var firstCases: Set<DrillCase> = []
         for (exemption, cases) in casesOfExemption {
             if let trial = exemption.trials(of: cases[0]).first { firstCases.insert(trial.asWritten) }
@@ -163,39 +180,49 @@ public final class MutationRun: Sendable {
         -> MutationReport.ExemptionResult
     {
         var result = MutationReport.ExemptionResult(exemption: exemption.name, cases: cases.map(\.name))
-        var remaining = ArraySlice(cases.flatMap(exemption.trials))
-        while result.finding != .needed, let trial = remaining.popFirst() {
-            let verdictWithout = try await verdict(of: exemption, in: trial.without)
-            let passedWithoutWarning = verdictWithout.result == .passed && verdictWithout.warnings == nil
-            // A pass without a warning cannot be worse than the run with the exemption, so no comparison is needed.
-            if passedWithoutWarning { continue }
-            let verdictWith = try await asWritten(trial.asWritten)
-            if let reason = exemption.need(in: verdictWithout, asWritten: verdictWith) {
-                result.finding = .needed
-                result.reason = reason
-            } else if let reason = Self.whyUnproven(
-                exemption, without: verdictWithout, asWritten: verdictWith)
-            {
-                result.finding = .unproven
-                result.reason = reason
-            }
+        var remainingTrials = ArraySlice(cases.flatMap(exemption.trials))
+        while let trial = remainingTrials.popFirst() {
+            guard let objection = try await objection(toRemoving: exemption, in: trial) else { continue }
+            result.finding = objection.finding
+            result.reason = objection.reason
+            if objection.finding == .needed { break }
         }
-        progress.withLock { $0.most -= remaining.count }
+        let skippedRunCount = remainingTrials.count
+        progress.withLock { $0.maximumTotal -= skippedRunCount }
         return result
     }
 
-    /// Explains why two runs leave it unknown whether an exemption is needed; nil if they raise no doubt.
+    /// Compares a run without an exemption to a run with it, to see whether the exemption can be removed.
+    ///
+    /// - Returns: The finding `needed` or `unproven` with its reason; nil if the runs give no reason to keep the exemption.
+    private func objection(toRemoving exemption: Exemption, in trial: Exemption.Trial) async throws
+        -> (finding: MutationReport.StepResult.Need, reason: String)?
+    {
+        let without = try await verdict(of: exemption, in: trial.without)
+        // The exemption cannot improve a pass that has no warning, so the second run is skipped then.
+        if without.result == .passed, without.warnings == nil { return nil }
+
+        let with = try await asWritten(trial.asWritten)
+        if let reason = exemption.need(in: without, asWritten: with) { return (.needed, reason) }
+        if let reason = Self.whyUnproven(exemption, without: without, asWritten: with) {
+            return (.unproven, reason)
+        }
+        return nil
+    }
+
+    /// Explains why two runs, which have not shown that an exemption is needed, do not show the opposite either.
     ///
     /// - Parameters:
     ///   - without: The verdict of the run without the exemption.
     ///   - asWritten: The verdict of the run with the exemption.
+    /// - Returns: Nil if the runs give no reason to keep the exemption.
     private static func whyUnproven(_ exemption: Exemption, without: Verdict, asWritten: Verdict) -> String? {
-        guard without.result != .passed else { return nil }
-        // A `mayDiffer` entry is also tested in the bad-night variants of its case. If a variant fails even with the
-        // entry, it fails for another reason. So it raises no doubt about the entry.
-        if case .mayDiffer = exemption, asWritten.badNight != nil, asWritten.result == .failed { return nil }
-        return asWritten.result == .passed
-            ? without.reason : "it does not pass as written: \(asWritten.reason)"
+        if without.result == .passed { return nil }
+        if asWritten.result == .passed { return without.reason }
+        // A bad-night variant that fails even with the `mayDiffer` entry is no reason to keep that entry.
+        let isVariantThatFailsAnyway = asWritten.badNight != nil && asWritten.result == .failed
+        if case .mayDiffer = exemption, isVariantThatFailsAnyway { return nil }
+        return "it does not pass as written: \(asWritten.reason)"
     }
 
     /// Returns the verdict of the unchanged case, and runs the case only if that verdict is not known yet.
@@ -206,44 +233,53 @@ public final class MutationRun: Sendable {
         return verdict
     }
 
-    /// Runs a case with an alteration, unless an earlier run has already given the verdict.
+    /// Returns the verdict of a case with an alteration; the case is run only if no earlier run has given that verdict.
     private func verdict(of alteration: some Alteration, in one: DrillCase) async throws -> Verdict {
+        let plan = try plan(of: one, with: alteration)
+        let plannedRun = plan.naming(Verdict(drill: one.drill, case: one.name))
+        if let earlierVerdict = earlier.verdict(of: alteration, like: plannedRun) {
+            announceReuse(of: earlierVerdict, titled: plan.title)
+            return earlierVerdict
+        }
+        let ending = try await fixture.drill(plan, in: run) { caseRun in
+            let scenario = try caseRun.system.scenario(of: one.plain)
+            try await caseRun.play(alteration.applied(to: scenario))
+        }
+        announceFinishedRun()
+        return ending.verdict
+    }
+
+    /// Returns the plan of a case or of a bad-night variant, with the alteration applied.
+    private func plan(of one: DrillCase, with alteration: some Alteration) throws -> DrillPlan {
+        // A variant has no plan of its own, so it starts from the plan of its plain case.
         var plan = try fixture.environment.plan(drill: one.drill, case: one.plain.name)
         plan.caseName = one.name
         plan.variant = one.variant
         alteration.apply(to: &plan)
-        let blankVerdict = plan.naming(Verdict(drill: one.drill, case: one.name))
-        let earlierVerdict = earlier.verdict(of: alteration, like: blankVerdict)
-        let verdict: Verdict
-        if let earlierVerdict {
-            verdict = earlierVerdict
-        } else {
-            let ending = try await fixture.drill(plan, in: run) { caseRun in
-                let scenario = try caseRun.system.scenario(of: one.plain)
-                try await caseRun.play(alteration.applied(to: scenario))
-            }
-            verdict = ending.verdict
-        }
-        announce("\(plan.title): \(verdict.result.rawValue)", wasDrilled: earlierVerdict == nil)
-        return verdict
+        return plan
     }
 
-    /// Counts a finished mutation, and tells the user how long the remaining ones may take.
-    private func announce(_ result: String, wasDrilled: Bool) {
+    /// Counts a mutation as done because an earlier run has its verdict, and prints that verdict.
+    private func announceReuse(of verdict: Verdict, titled title: String) {
+        guard !Task.isCancelled else { return }
+        progress.withLock { $0.done += 1 }
+        fixture.environment.say("\(title): \(verdict.result.rawValue), as in an earlier run")
+    }
+
+    /// Counts a mutation that has just run, and tells the user how long the remaining ones may take.
+    private func announceFinishedRun() {
         // A mutation that Ctrl-C interrupted does not count as done.
         guard !Task.isCancelled else { return }
         let counts = progress.withLock { counts in
             counts.done += 1
-            if wasDrilled { counts.drilled += 1 }
+            counts.drilled += 1
             return counts
         }
-        guard wasDrilled else { return fixture.environment.say("\(result), as in an earlier run") }
         let secondsPerMutation = began.duration(to: .now).seconds / Double(counts.drilled)
-        let secondsLeft = secondsPerMutation * Double(counts.most - counts.done)
+        let secondsLeft = secondsPerMutation * Double(counts.maximumTotal - counts.done)
         guard secondsLeft > 0 else { return }
-        fixture.environment.say(
-            "\(counts.done) of at most \(counts.most) mutations are done; this may take up to \(secondsLeft.asTime) more"
-        )
+        let doneSoFar = "\(counts.done) of at most \(counts.maximumTotal) mutations are done"
+        fixture.environment.say("\(doneSoFar); this may take up to \(secondsLeft.asTime) more")
     }
 
     /// Calls `work` for all items at the same time, and returns the results in the order of the items.

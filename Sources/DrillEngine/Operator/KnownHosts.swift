@@ -21,6 +21,7 @@ package struct KnownHosts {
     /// Replaces the line of one machine, or adds it if the machine has none.
     package func learn(_ line: String, of machine: String) throws {
         try Self.change.withLock { _ in
+            // Each line begins with the name of its machine and a comma.
             let otherLines = try lines().filter { oldLine in !oldLine.hasPrefix("\(machine),") }
             try write(otherLines + [line])
         }

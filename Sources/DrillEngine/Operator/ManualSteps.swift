@@ -14,13 +14,17 @@ public struct ManualSteps: Sendable {
     /// and not this limit, decides whether the recovery was fast enough.
     private static let boot = Duration.seconds(300)
 
-    /// Prepares the manual steps of a sandbox; `introduce` exchanges SSH keys with a blank machine.
+    /// Prepares the manual steps of a sandbox.
+    ///
+    /// - Parameter introduce: Sets up SSH keys, so that the operator can log in to a blank machine that replaces an old one.
     public init(in sandbox: Sandbox, introduce: @escaping @Sendable (any Machine) async throws -> Void) {
         self.sandbox = sandbox
         self.introduce = introduce
     }
 
-    /// Does a manual step, and reports what the person saw and did; nil if the step is not done at the machines.
+    /// Does a manual step at the machines, and reports what the person saw and did.
+    ///
+    /// - Returns: Nil for a step that is done elsewhere, such as fetching a disk. Such a step is left to the caller.
     public func perform(_ step: ManualAction) async throws -> ManualActionReport? {
         switch step {
         case .bringBack: try await bringBack()
@@ -42,22 +46,27 @@ public struct ManualSteps: Sendable {
         try await introduce(machine)
     }
 
-    /// Switches on the machines that are off, plugs in loose network cables, and power-cycles hanging machines.
+    /// Does what a person would do at machines that do not answer, and reports what that person saw and did.
     private func bringBack() async throws -> ManualActionReport {
-        let hung = try await machines(where: { try await $0.isHanging })
+        let hanging = try await machines(where: { try await $0.isHanging })
         var report = try await forMachinesThatAreOff("switched on", switchOn)
-        let loose = try await machines(where: { await !$0.isPluggedIn })
-        for name in loose { try await sandbox.machine(name).plugIn() }
-        if !loose.isEmpty {
-            let names = loose.joined(separator: ", ")
-            report.add(saw: "\(names) without a cable", did: "plugged in \(names)")
-        }
-        for fault in await repair() { report.add(saw: fault, did: "repaired that") }
-        for name in hung {
+        try await plugInLooseCables(addingTo: &report)
+        let repairedFaults = await repair()
+        for fault in repairedFaults { report.add(saw: fault, did: "repaired that") }
+        for name in hanging {
             try await switchOffAndOn(name)
             report.add(saw: "\(name)'s screen stands still", did: "switched \(name) off and on")
         }
         return report
+    }
+
+    /// Plugs in the network cable of each machine that is unplugged.
+    private func plugInLooseCables(addingTo report: inout ManualActionReport) async throws {
+        let unplugged = try await machines(where: { await !$0.isPluggedIn })
+        guard !unplugged.isEmpty else { return }
+        for name in unplugged { try await sandbox.machine(name).plugIn() }
+        let names = unplugged.joined(separator: ", ")
+        report.add(saw: "\(names) without a cable", did: "plugged in \(names)")
     }
 
     /// Switches off and on each machine whose disk is constantly busy; a person sees that its disk light stays on.
@@ -77,20 +86,20 @@ public struct ManualSteps: Sendable {
         try await switchOn(machine)
     }
 
-    /// Runs `act` for all machines that are off, at the same time.
+    /// Runs `act` for all machines that are off, at the same time, and reports what the person saw and did.
     ///
     /// - Parameter deed: The words that describe the action in the report, such as "switched on".
     private func forMachinesThatAreOff(
         _ deed: String, _ act: @escaping @Sendable (String) async throws -> Void
     ) async throws -> ManualActionReport {
-        let dark = try await machines(where: { await !$0.isOn })
-        let lights = sandbox.machines.keys.sorted().map { name in
-            "\(name) \(dark.contains(name) ? "off" : "on")"
+        let machinesOff = try await machines(where: { await !$0.isOn })
+        let powerStates = sandbox.machines.keys.sorted().map { name in
+            "\(name) \(machinesOff.contains(name) ? "off" : "on")"
         }
-        try await sandbox.everyMachine(dark) { machine in try await act(machine.name) }
+        try await sandbox.everyMachine(machinesOff) { machine in try await act(machine.name) }
         return ManualActionReport(
-            saw: lights.joined(separator: "; "),
-            did: dark.isEmpty ? "nothing" : "\(deed) \(dark.joined(separator: ", "))")
+            saw: powerStates.joined(separator: "; "),
+            did: machinesOff.isEmpty ? "nothing" : "\(deed) \(machinesOff.joined(separator: ", "))")
     }
 
     /// Returns the sorted names of the machines that meet a condition.

@@ -5,9 +5,8 @@ import Operator
 extension CaseRecord {
     /// Copies the lines `sandbox warning: …` and `sandbox note: …` from the output of the steps into the verdict.
     ///
-    /// In a sandbox, the script `run_ansible.py` runs the Ansible commands of a step. It prints such a line if the step
-    /// had easier conditions than in production. For example, Ansible found its inventory only because the sandbox
-    /// supplies it.
+    /// The sandbox prints such a line if an Ansible command had easier conditions than in production. For example, the
+    /// command may have found its inventory only because the sandbox supplies it.
     mutating func addSandboxRemarks(of outcome: SectionOutcome) {
         // After a restore of a production backup, the output may contain real data, which must not reach the verdict.
         guard !mayQuoteBackup else { return }

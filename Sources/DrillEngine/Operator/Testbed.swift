@@ -61,14 +61,17 @@ public struct Testbed: Sendable {
         return Output(exit: Int(result.exit), stdout: result.stdout, stderr: result.stderr)
     }
 
+    /// Runs a command in the working folder on the operator's side, and throws an error if it does not end in time.
     private func runAsOperator(_ command: [String], input: String?, timeout: Duration) async throws -> Output
     {
         // This shell makes new files private, changes to the working folder, and then starts the command.
         let start = ["/bin/sh", "-c", #"umask 077; cd "$0" && exec "$@""#, workingFolder]
+        let commandOnHost = sandbox.namespace.operatorCommand(root, start + command)
+        let inputBytes = input.map { Array($0.utf8) }
+        let mebibyte = 1 << 20
         do {
             let result = try await HostCommand.run(
-                sandbox.namespace.operatorCommand(root, start + command),
-                input: input.map { Array($0.utf8) }, deadline: timeout * slowdown, outputLimit: 16 << 20)
+                commandOnHost, input: inputBytes, deadline: timeout * slowdown, outputLimit: 16 * mebibyte)
             return Output(exit: Int(result.exit), stdout: result.text, stderr: result.errorText)
         } catch BoundaryError.deadline(_, let after, let partial) {
             // The original error names the wrapper program that enters the sandbox. The new error names the command.

@@ -36,10 +36,11 @@ struct CaseBoard {
     mutating func note(_ line: String, of id: Int, at now: ContinuousClock.Instant) -> String? {
         guard let index = rows.firstIndex(where: { $0.id == id }) else { return nil }
         let title = rows[index].title
-        let words = String(line.trimmingPrefix("\(title): "))
-        let began = rows[index].phase?.since ?? now
-        rows[index].phase = (words: words, since: began)
-        return "\(title): \(words)"
+        // The message may already begin with the title, which must not appear twice.
+        let message = String(line.trimmingPrefix("\(title): "))
+        let startOfCase = rows[index].phase?.since ?? now
+        rows[index].phase = (words: message, since: startOfCase)
+        return "\(title): \(message)"
     }
 
     /// Removes a case and counts its result; returns its title, or nil if the case was already removed.
@@ -58,7 +59,7 @@ struct CaseBoard {
         }
         var parts: [String] = []
         if !counts.isEmpty { parts.append(counts.joined(separator: ", ")) }
-        // "0 to go" is not printed, because it may be wrong. With `--no-parallel`, a case is added only when it starts.
+        // "0 to go" could be wrong, so it is left out: `swift test --no-parallel` reports each case only when it starts.
         if !rows.isEmpty { parts.append("\(rows.count) to go") }
         return parts.joined(separator: "; ")
     }

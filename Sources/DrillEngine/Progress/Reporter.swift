@@ -44,11 +44,14 @@ package final class Reporter: Sendable {
         /// The work in progress before the first case begins, in words; it is printed after a long silence.
         var preparation: String?
         var lastPrintedAt = ContinuousClock.now
-        /// How often a reminder that cases are still running was printed; at the level `brief`, the pauses grow with it.
+        /// The number of "still running" reminders printed so far; it selects the next pause from `briefSilences`.
         var reminders = 0
         var ticker: (any DispatchSourceTimer)?
 
         var isAtTerminal: Bool { screen.size() != nil }
+
+        /// Whether each progress message of a case gets a new line, which stays on the screen.
+        var printsEveryMessage: Bool { level == .verbose || (level == .normal && !isAtTerminal) }
 
         /// The time without output after which the reporter prints a reminder that the run is still going on.
         var allowedSilence: Duration {
@@ -89,18 +92,20 @@ package final class Reporter: Sendable {
         state.withLock { state in Self.show(["\(state.program): \(line.withoutControls)"], in: &state) }
     }
 
-    /// Reports a progress message; inside a case, the message replaces the text of that case's line at a terminal.
+    /// Reports a progress message, as part of the current task's case if there is one.
     package func say(_ line: String) {
         let line = line.withoutControls
         state.withLock { state in
             guard state.level != .quiet else { return }
-            guard let id = Self.currentCase, let lineWithTitle = state.board.note(line, of: id, at: .now)
-            else {
-                return Self.show(["\(state.program): \(line)"], in: &state)
+            if let id = Self.currentCase, let lineWithTitle = state.board.note(line, of: id, at: .now) {
+                if state.printsEveryMessage {
+                    Self.show([lineWithTitle], in: &state)
+                } else {
+                    Self.redrawRunningCases(in: &state)
+                }
+            } else {
+                Self.show(["\(state.program): \(line)"], in: &state)
             }
-            let printsEveryMessage =
-                state.level == .verbose || (state.level == .normal && !state.isAtTerminal)
-            Self.show(printsEveryMessage ? [lineWithTitle] : [], in: &state)
         }
     }
 
@@ -151,17 +156,22 @@ package final class Reporter: Sendable {
     /// Prints the result of the current task's case, together with the counts of all results so far.
     package func endCase(as result: Verdict.Result) { end(Self.currentCase, as: result) }
 
+    /// Removes a case from the progress display, and prints its result.
+    ///
+    /// - Parameters:
+    ///   - id: The case; nil if it was never shown, and then nothing happens.
+    ///   - result: The result to count and print; nil if the case has ended without one.
     private func end(_ id: Int?, as result: Verdict.Result?) {
+        guard let id else { return }
         state.withLock { state in
-            guard let id, let title = state.board.remove(id, counting: result), state.level != .quiet else {
-                return
-            }
-            var lines: [String] = []
+            guard let title = state.board.remove(id, counting: result) else { return }
+            guard state.level != .quiet else { return }
             if let result, state.level != .brief {
                 let coloredResult = state.screen.painted(result.rawValue, result.color)
-                lines.append("\(title): \(coloredResult) (so far \(state.board.tally))")
+                Self.show(["\(title): \(coloredResult) (so far \(state.board.tally))"], in: &state)
+            } else {
+                Self.redrawRunningCases(in: &state)
             }
-            Self.show(lines, in: &state)
         }
     }
 
@@ -172,17 +182,23 @@ package final class Reporter: Sendable {
     func tick(at now: ContinuousClock.Instant) {
         state.withLock { state in
             guard state.level != .quiet else { return }
-            let needsReminder = state.lastPrintedAt.duration(to: now) >= state.allowedSilence
-            if state.board.isEmpty {
-                guard needsReminder, let words = state.preparation else { return }
-                Self.show(["\(state.program): \(words) …"], in: &state)
-            } else if state.isAtTerminal {
-                // There are no new lines to print. This only redraws the line of each running case.
-                Self.show([], in: &state)
-            } else if needsReminder {
-                state.reminders += 1
-                Self.show(Self.reminderLines(of: state, at: now), in: &state)
+            let hasCases = !state.board.isEmpty
+            let wasSilentTooLong = state.lastPrintedAt.duration(to: now) >= state.allowedSilence
+            if hasCases, state.isAtTerminal {
+                Self.redrawRunningCases(in: &state)
+            } else if wasSilentTooLong {
+                Self.printReminder(in: &state, at: now)
             }
+        }
+    }
+
+    /// Prints what the cases are doing or, if there are no cases, what is being prepared for them.
+    private static func printReminder(in state: inout State, at now: ContinuousClock.Instant) {
+        if !state.board.isEmpty {
+            state.reminders += 1
+            show(reminderLines(of: state, at: now), in: &state)
+        } else if let preparation = state.preparation {
+            show(["\(state.program): \(preparation) …"], in: &state)
         }
     }
 
@@ -202,25 +218,41 @@ package final class Reporter: Sendable {
         state.screen.show(lines, live: liveLines(of: state))
     }
 
-    /// Returns one line for each running case, and a last line with the counts of the results.
+    /// Redraws the status of the running cases at a terminal, and prints no new line.
+    private static func redrawRunningCases(in state: inout State) { show([], in: &state) }
+
+    /// Returns the status for a terminal: one line for each running case, and a last line with the counts of the results.
     private static func liveLines(of state: State) -> [String] {
-        guard let columns = state.screen.size()?.columns, state.level != .quiet, !state.board.isEmpty else {
-            return []
-        }
-        // These are the terminal's codes for two text styles.
-        let cyan = "36"
-        let dim = "2"
+        guard let columns = state.screen.size()?.columns else { return [] }
+        guard state.level != .quiet, !state.board.isEmpty else { return [] }
         let running = state.board.running(at: .now)
-        let screen = state.screen
         let longestTitle = running.map(\.title.count).max() ?? 0
         let titleWidth = min(longestTitle, columns / 2)
         let lines = running.map { one in
-            let title = one.title.clipped(to: titleWidth).padded(to: titleWidth)
-            let time = String(repeating: " ", count: max(0, 11 - one.time.count)) + one.time
-            let phase = one.phase.clipped(to: columns - titleWidth - time.count - 4)
-            return "\(screen.painted(title, cyan)) \(screen.painted(time, dim))  \(phase)"
+            liveLine(of: one, titleWidth: titleWidth, lineWidth: columns, on: state.screen)
         }
-        return lines + [screen.painted(state.board.tally, dim)]
+        return lines + [state.screen.painted(state.board.tally, Style.dim)]
+    }
+
+    /// Formats a running case as three columns: its title, its running time, and as much of its latest message as fits.
+    private static func liveLine(
+        of one: CaseBoard.RunningCase, titleWidth: Int, lineWidth: Int, on screen: Screen
+    )
+        -> String
+    {
+        let timeWidth = 11
+        // There are three spaces between the columns, and the last place of the line stays empty.
+        let spacing = 4
+        let title = one.title.clipped(to: titleWidth).padded(to: titleWidth)
+        let time = String(repeating: " ", count: max(0, timeWidth - one.time.count)) + one.time
+        let message = one.phase.clipped(to: lineWidth - titleWidth - time.count - spacing)
+        return "\(screen.painted(title, Style.cyan)) \(screen.painted(time, Style.dim))  \(message)"
+    }
+
+    /// The terminal's codes for text styles.
+    private enum Style {
+        static let cyan = "36"
+        static let dim = "2"
     }
 }
 

@@ -24,17 +24,18 @@ struct Screen {
     mutating func show(_ lines: [String], live: [String]) {
         var text = drawn > 0 ? Self.erase(lastLines: drawn) : ""
         for line in lines { text += line + "\n" }
-        // The next call erases the live lines by moving the cursor up one row for each. That works only if they all fit
-        // on the screen and none of them wraps.
+        // Lines that scroll off the screen could not be erased. One row is kept for the cursor.
         let rows = size()?.rows ?? 0
-        let shown = live.suffix(max(0, rows - 1))
-        if !shown.isEmpty {
-            text += Self.turnWrappingOff
-            for line in shown { text += line + "\n" }
-            text += Self.turnWrappingOn
-        }
-        drawn = shown.count
+        let liveLinesThatFit = live.suffix(max(0, rows - 1))
+        text += Self.withoutWrapping(liveLinesThatFit)
+        drawn = liveLinesThatFit.count
         if !text.isEmpty { write(text) }
+    }
+
+    /// Returns the text that prints each line in exactly one row of the terminal, so that the rows to erase can be counted.
+    private static func withoutWrapping(_ lines: ArraySlice<String>) -> String {
+        guard !lines.isEmpty else { return "" }
+        return turnWrappingOff + lines.joined(separator: "\n") + "\n" + turnWrappingOn
     }
 
     /// Returns a text in a terminal style, such as "36" for cyan; if colours are off, the text is unchanged.
@@ -61,6 +62,7 @@ extension Screen {
         return descriptor < 0 ? nil : FileHandle(fileDescriptor: descriptor)
     }
 
+    /// Asks the system for the size of a terminal window; nil if the size is unknown.
     private static func size(ofTerminal handle: FileHandle) -> (columns: Int, rows: Int)? {
         var size = winsize()
         guard ioctl(handle.fileDescriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
