@@ -13,24 +13,47 @@ struct Apply: Phase {
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let servicesBefore = try await servicesIfLimitsAreIgnored(in: lab)
-        record.ledger.allowedOutage = change.allowedOutage.seconds
-        // On slow machines, a client pauses longer between two writes. That extra time must not count as an outage.
-        for client in lab.system.stores.clients {
-            record.ledger.pauses[client.name] =
-                Double(client.interval) / 1000 * (1 - 1 / Double(lab.slowdown))
-        }
+        recordAllowedOutage(in: lab, &record)
         record.injected = try lab.mark(
             .inject(
                 .init(
                     fault: "the change", target: "the lab of \(change.base.prefix(12))",
                     detail: change.summary)))
         lab.probing.start(in: lab, judging: record.change?.clientProbes ?? [])
+        try await checkThatChangeApplies(in: lab, &record)
+        lab.learnSecrets()
+        try await checkHealth(of: lab, &record)
+        await lab.probing.stop(in: lab, &record)
+        if record.holds, let servicesBefore {
+            try await doubtLowerMemoryLimits(comparedWith: servicesBefore, in: lab, &record)
+        }
+    }
+
+    /// Records how long a store may refuse writes during the change.
+    ///
+    /// On slow machines, a client pauses longer between two writes. That extra time must not count as an outage. For
+    /// example, on machines that are 4 times slower, a pause of 2 s would have been 0.5 s. So 1.5 s of it are extra.
+    private func recordAllowedOutage(in lab: CaseLab, _ record: inout CaseRecord) {
+        record.ledger.allowedOutage = change.allowedOutage.seconds
+        let extraShare = 1 - 1 / Double(lab.slowdown)
+        for client in lab.system.stores.clients {
+            let pauseSeconds = Double(client.interval) / 1000
+            record.ledger.pauses[client.name] = pauseSeconds * extraShare
+        }
+    }
+
+    /// Applies the change, and records whether that has succeeded as the check "applied".
+    private func checkThatChangeApplies(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         try await lab.check("applied", of: change, isAStep: true, &record) { record in
             let unappliedFiles = try await lab.apply(change, timings: timings, record)
-            if record.draft.badNight == nil { record.change?.notApplied = unappliedFiles }
+            let isVariant = record.draft.badNight != nil
+            if !isVariant { record.change?.notApplied = unappliedFiles }
             return change.summary
         }
-        lab.learnSecrets()
+    }
+
+    /// Waits until the probes succeed and each store accepts a write, and records the result as the check "healthy".
+    private func checkHealth(of lab: CaseLab, _ record: inout CaseRecord) async throws {
         try await lab.check("healthy", of: change, &record) { record in
             let began = lab.now
             let seen = try await awaitHealth(of: lab, record).mapValues(record.shown)
@@ -38,11 +61,15 @@ struct Apply: Phase {
             try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
             return seen.inOneLine
         }
-        await lab.probing.stop(in: lab, &record)
-        // If the machines enforce no memory limits, a healthy lab does not prove that a new or lower limit is safe.
-        guard record.holds, let servicesBefore,
-            let servicesAfter = try await servicesIfLimitsAreIgnored(in: lab)
-        else { return }
+    }
+
+    /// Makes the case unproven if the change adds or lowers a memory limit that the lab's machines do not enforce.
+    ///
+    /// On such machines, a healthy lab does not prove that the limit is safe.
+    private func doubtLowerMemoryLimits(
+        comparedWith servicesBefore: [Service], in lab: CaseLab, _ record: inout CaseRecord
+    ) async throws {
+        guard let servicesAfter = try await servicesIfLimitsAreIgnored(in: lab) else { return }
         let withLowerLimits =
             MemoryLimits.lowered(from: servicesBefore, to: servicesAfter) + change.filesWithLowerMemoryLimits
         guard !withLowerLimits.isEmpty else { return }
@@ -53,22 +80,34 @@ struct Apply: Phase {
                 next: "drillctl apply --provider qemu"))
     }
 
-    /// Waits for the probes, unless a service is certain to stay broken.
+    /// Waits until the probes succeed, and returns what they have observed.
+    ///
+    /// The wait ends early if a service is certain to stay broken.
     private func awaitHealth(of lab: CaseLab, _ record: CaseRecord) async throws -> [String: String] {
         guard let system = lab.system as? any ProbedSystem else {
             return try await lab.system.becomesHealthy(within: change.settling)
         }
-        let running = record.survey?.before.items(.unit).filter { $0.states.contains(.runs) } ?? []
-        let watch = HopeWatch(
-            of: system, ignoring: record.crashes.restless, calmSeconds: record.allowedOutage,
-            neededUnits: Set(running.map { "unit \($0.name) on \($0.place)" }),
-            earlierSeconds: lab.now - (record.injected ?? lab.now))
+        let watch = watchForBrokenServices(of: system, at: lab.now, record)
         do {
             return try await watch.during { try await system.becomesHealthy(within: change.settling) }
         } catch is Hopeless {
-            // The watch has only ended the wait early. The probes run once more to decide, and their error lists all problems.
+            // The watch has only ended the wait early. The probes decide once more, and their error lists all problems.
             return try await system.becomesHealthy(within: .zero)
         }
+    }
+
+    /// Returns a watch that throws `Hopeless` as soon as a service is certain to stay broken.
+    ///
+    /// It counts all crashes since the change began, except those of services that kept crashing before.
+    private func watchForBrokenServices(of system: any ProbedSystem, at now: Double, _ record: CaseRecord)
+        -> HopeWatch
+    {
+        let ranBeforeChange = record.survey?.before.items(.unit).filter { $0.states.contains(.runs) } ?? []
+        let secondsSinceChange = now - (record.injected ?? now)
+        return HopeWatch(
+            of: system, ignoring: record.crashes.restless, calmSeconds: record.allowedOutage,
+            neededUnits: Set(ranBeforeChange.map { "unit \($0.name) on \($0.place)" }),
+            earlierSeconds: secondsSinceChange)
     }
 
     /// Reads the lab's services if its machines do not enforce memory limits; returns nil if they do.
@@ -103,6 +142,9 @@ struct KeepRunning: Phase {
     let cause = Verdict.Cause.check
     let change: any AppliedChange
 
+    /// Watches the services for crashes, and records the result as the check "stays healthy".
+    ///
+    /// If the watch had to wait, the probes must succeed again afterwards.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         try await lab.check("stays healthy", of: change, &record) { record in
             try await WatchCrashes(watchesNew: true).run(in: lab, &record)
@@ -134,6 +176,10 @@ extension CaseLab {
     ///
     /// An error in `body` fails the check. A `DrillEnding` or an `EvidenceError` is thrown again instead, because it is an
     /// error of this program, and not of the change.
+    ///
+    /// - Parameters:
+    ///   - isAStep: Whether `body` applies the change, and does not only observe the lab.
+    ///   - body: Returns a description of what it has observed.
     fileprivate func check(
         _ name: String, of change: any AppliedChange, isAStep: Bool = false, _ record: inout CaseRecord,
         _ body: (inout CaseRecord) async throws -> String
@@ -146,19 +192,20 @@ extension CaseLab {
         } catch let error where !(error is DrillEnding || error is EvidenceError) {
             try Task.checkCancellation()
             if error.isExpiredWait { record.expiredCheck = wait(since: began) }
-            backupOutput.show("\(name): \(error)")
-            let errorWithoutOutput =
-                (error as? DrillError)?.withoutOutput ?? (error as? Unhealthy)?.names.inWords
-            addCheck(
-                .init(
-                    name: name, holds: false,
-                    seen: record.withholdsOutput ? errorWithoutOutput ?? CaseRecord.withheld : "\(error)"),
-                to: &record)
+            addFailedCheck(name, with: error, to: &record)
             // The explanation below quotes the services' output, which may contain data from a backup of production.
             guard !record.withholdsOutput else { return }
             let failure = await failure(error, isOfAStep: isAStep, since: began, in: record)
             let objection = await change.objection(to: failure, base: record.survey?.before)
             record.change?.failure = objection
         }
+    }
+
+    /// Records that a check has failed; the record gets no output of the lab if that may quote a backup of production.
+    private func addFailedCheck(_ name: String, with error: any Error, to record: inout CaseRecord) {
+        backupOutput.show("\(name): \(error)")
+        let errorWithoutOutput = (error as? DrillError)?.withoutOutput ?? (error as? Unhealthy)?.names.inWords
+        let seen = record.withholdsOutput ? errorWithoutOutput ?? CaseRecord.withheld : "\(error)"
+        addCheck(.init(name: name, holds: false, seen: seen), to: &record)
     }
 }

@@ -13,9 +13,13 @@ struct BeginChange: Phase {
     /// False if the change is applied twice: those losses happen the first time, and the second time must lose nothing more.
     let keepsDeclarations: Bool
 
+    /// Writes the rules and the facts that are known before the change is applied into the record.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.rules = change.rules
-        if !keepsDeclarations { record.rules?.mayDiffer.removeAll { DeclaredOutage($0) == nil } }
+        if !keepsDeclarations {
+            // Of all that the user has allowed to differ, only an outage stays allowed.
+            record.rules?.mayDiffer.removeAll { entry in DeclaredOutage(entry) == nil }
+        }
         record.change = change.newRecord
         record.change?.sections = sections
         record.change?.realBackupDrills = change.realBackupDrills
@@ -45,6 +49,9 @@ struct AddUnchangedLab: Phase {
     let explainsFailure = true
     let base: UnchangedLab
 
+    /// Copies the base's quiet runs, and what its scheduled jobs save, into the record.
+    ///
+    /// If it is not known what the jobs save, the case becomes unproven.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.survey?.plainRuns = base.plainRuns
         do { record.change?.savedBefore = try base.saved.get() } catch { record.doubts.append(error) }
@@ -58,7 +65,9 @@ struct SurveyBase: Phase {
     let cause = Verdict.Cause.start
     let change: any AppliedChange
 
+    /// Surveys the lab before the change, and meanwhile finds out which machines already refuse an SSH login.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        // The record already has a survey if a drill has just restored data. Comparing the two shows what it has restored.
         let beforeRestore = record.survey.take()?.before
         guard let system = lab.system as? any SurveyedSystem else { return }
         async let refusedLogins = change.refusedLogins(in: system.sandbox)
@@ -82,12 +91,24 @@ struct SurveyChange: Phase {
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let first = record.survey?.before else { return }
         try await record.doubting(.survey, "the lab could not be surveyed after the change") { record in
-            var origins = try change.origins(of: first, in: lab.system.sandbox)
-            origins.backups = record.change?.savedBefore?.copies ?? [:]
-            let isRepeated = record.draft.badNight?.variant == Verdict.ChangeVariant.appliedTwice.rawValue
-            record.survey?.origins = isRepeated ? origins.afterTheChange : origins
-            try await Survey(settling: record.holds ? change.settling : .zero).run(in: lab, &record)
+            let origins = try originsOfFiles(surveyedAs: first, in: lab, record)
+            record.survey?.origins = origins
+            // After a failed change, the survey does not wait for services to start.
+            let settling = record.holds ? change.settling : .zero
+            try await Survey(settling: settling).run(in: lab, &record)
         }
+    }
+
+    /// Finds out where the lab's files came from, such as a playbook or a backup job, to tell settings from data.
+    ///
+    /// If the change is applied twice, the files that it has installed also count as settings.
+    private func originsOfFiles(surveyedAs first: LabSurvey, in lab: CaseLab, _ record: CaseRecord) throws
+        -> Origins
+    {
+        var origins = try change.origins(of: first, in: lab.system.sandbox)
+        origins.backups = record.change?.savedBefore?.copies ?? [:]
+        let isAppliedTwice = record.draft.badNight?.variant == Verdict.ChangeVariant.appliedTwice.rawValue
+        return isAppliedTwice ? origins.afterTheChange : origins
     }
 }
 
@@ -99,6 +120,9 @@ struct LogIn: Phase {
     let explainsFailure = true
     let change: any AppliedChange
 
+    /// Tries a new SSH login on each machine, and records the errors.
+    ///
+    /// This phase runs again after a reboot. A machine that has refused a login before keeps its earlier error.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let earlier = record.change?.refusedAfter ?? [:]
         record.change?.refusedAfter = try await change.refusedLogins(in: lab.system.sandbox)
@@ -128,13 +152,18 @@ struct RebootOrSurvey: Phase {
     let change: any AppliedChange
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard record.survey?.readings.isEmpty == false else { return }
-        if record.change?.appliesNothing != true {
+        let wasSurveyedAfterChange = record.survey?.readings.isEmpty == false
+        guard wasSurveyedAfterChange else { return }
+        let hasAppliedNothing = record.change?.appliesNothing == true
+        if !hasAppliedNothing {
+            // `Reboot` decides by itself whether the change calls for a reboot.
             try await Reboot(timeout: change.settling).run(in: lab, &record)
         }
+        let hasRunJobs = record.change?.savedAfter?.jobs.isEmpty == false
+        let mayHaveChangedSinceSurvey = record.crashes.didWait || hasRunJobs
         if record.rebooted != nil {
             try await LogIn(change: change).run(in: lab, &record)
-        } else if record.crashes.didWait || record.change?.savedAfter?.jobs.isEmpty == false {
+        } else if mayHaveChangedSinceSurvey {
             try await Survey(settling: change.settling).run(in: lab, &record)
         }
     }

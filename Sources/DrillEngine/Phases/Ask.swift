@@ -3,10 +3,10 @@ import Judges
 import Questions
 import Surveys
 
-/// Sends the lab the same requests as its base, for example for web pages, and records the answers.
+/// Sends the lab the requests that it has answered before the change or the fault, and records the new answers.
 ///
-/// A request may change data, for example a counter of visits. So this phase comes after the last survey, unless the
-/// base has shown that the requests change no data.
+/// A request, such as one for a web page, may change data, such as a counter of visits. So this phase comes after the last
+/// survey, unless the requests are known to change no data.
 struct Ask: Phase {
     let cause = Verdict.Cause.answers
     /// The requests with the base's answers, or the reason why they are not known.
@@ -19,30 +19,48 @@ struct Ask: Phase {
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let system = lab.system as? any QuestionedSystem,
-            let healthySince = record.survey?.lastReadingBegan,
-            !isEarly || (try? base.get().leavesNoTrace) == true
+            let healthySince = record.survey?.lastReadingBegan, !mayDisturbLaterSurvey
         else { return }
-        let isAfterBoot = record.rebooted != nil
         // The requests are sent at most once before a reboot, and once after it.
-        guard record.answers?.rounds.last?.isAfterBoot != isAfterBoot else { return }
+        let isAfterBoot = record.rebooted != nil
+        let hasAlreadyAsked = record.answers?.rounds.last?.isAfterBoot == isAfterBoot
+        guard !hasAlreadyAsked else { return }
         try await record.doubting(cause, "it is not known whether the lab answers as before") { record in
             let base = try base.get()
             var answersRecord = record.answers ?? AnswersRecord(base: base.answers)
-            let declared = Declarations(patterns: record.rules?.mayDiffer ?? [])
-            let earlierDifferences = answersRecord.rounds.flatMap {
-                AnswerComparison(of: $0.answers, with: base.answers).differences
-            }
-            let isHealthy = record.holds
+            let isWorthWaitingFor = ruleForWaiting(comparedWith: base, record)
             let began = lab.now
             if answersRecord.rounds.isEmpty { lab.say("asking what clients get after \(record.subject)") }
-            // A missing answer is only waited for if the lab is healthy, and the loss is neither known nor allowed.
-            let answers = try await system.answers(untilLike: base, healthyFor: began - healthySince) {
-                loss in
-                isHealthy && !earlierDifferences.contains(loss) && loss.entries(among: declared).isEmpty
-            }
+            let answers = try await system.answers(
+                untilLike: base, healthyFor: began - healthySince, isAwaited: isWorthWaitingFor)
             answersRecord.rounds.append(
                 .init(answers, wait: lab.wait(since: began), isAfterBoot: isAfterBoot))
             record.answers = answersRecord
+        }
+    }
+
+    /// Whether a survey may still follow, and the requests may change data that it compares.
+    private var mayDisturbLaterSurvey: Bool {
+        let areRequestsHarmless = (try? base.get().leavesNoTrace) == true
+        return isEarly && !areRequestsHarmless
+    }
+
+    /// Returns a function that decides whether to wait for a request that worked in `base` and no longer does.
+    ///
+    /// Waiting is useless if a check has already failed, if the request differed in the same way when it was sent before,
+    /// or if the user has allowed the answer to differ.
+    private func ruleForWaiting(comparedWith base: Specification, _ record: CaseRecord) -> (AnswerDifference)
+        -> Bool
+    {
+        let allowedByUser = Declarations(patterns: record.rules?.mayDiffer ?? [])
+        let earlierRounds = record.answers?.rounds ?? []
+        let knownDifferences = earlierRounds.flatMap { round in
+            AnswerComparison(of: round.answers, with: base.answers).differences
+        }
+        let isHealthy = record.holds
+        return { difference in
+            isHealthy && !knownDifferences.contains(difference)
+                && difference.entries(among: allowedByUser).isEmpty
         }
     }
 }
@@ -53,18 +71,24 @@ struct Ask: Phase {
 struct AskAfterRecovery: Phase {
     let cause = Verdict.Cause.answers
 
+    /// Compares the lab's answers with those of a healthy lab, if the recovery has changed settings or permissions.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, rules.areEnforced, record.surveysData,
             lab.system is any QuestionedSystem,
-            let quietRuns = lab.quietRuns, let survey = record.survey,
-            survey.hasOtherSetUp(by: rules) || survey.hasOtherPermissions(by: rules)
+            let quietRuns = lab.quietRuns, let survey = record.survey
         else { return }
+        let mayAnswerDifferently = survey.hasOtherSetUp(by: rules) || survey.hasOtherPermissions(by: rules)
+        guard mayAnswerDifferently else { return }
         let base = try await Result.ofBase { try await quietRuns.specification(in: .beside, say: lab.say) }
         let earlierDoubts = record.doubts
         try await Ask(base: base).run(in: lab, &record)
-        // If `profile.yml` has a `schema` below 4, these requests must not affect the result. So any new reason to call
-        // the case unproven becomes a note.
-        guard !rules.accountsForDamage else { return }
+        // If `profile.yml` has a `schema` below 4, these requests must not affect the result.
+        let mayAffectResult = rules.accountsForDamage
+        if !mayAffectResult { turnNewDoubtsIntoNotes(keeping: earlierDoubts, in: &record) }
+    }
+
+    /// Turns each doubt that was added after `earlierDoubts` into a note, so that it does not make the case unproven.
+    private func turnNewDoubtsIntoNotes(keeping earlierDoubts: [Objection], in record: inout CaseRecord) {
         for doubt in record.doubts.dropFirst(earlierDoubts.count) {
             record.note(quoting: "Also, \(doubt.reason).")
         }

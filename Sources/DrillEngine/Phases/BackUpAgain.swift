@@ -6,8 +6,11 @@ struct BackUpAgain: Phase {
     let cause = Verdict.Cause.backup
     let backup: Scenario.Backup?
 
+    /// Takes the case's backup again after the recovery, and fails the case if that does not work.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        guard let backup, record.rules?.areEnforced == true || lab.round == .first else { return }
+        let rulesRequireBackup = record.rules?.areEnforced == true
+        let isBeforeSecondFault = lab.round == .first
+        guard let backup, rulesRequireBackup || isBeforeSecondFault else { return }
         lab.say("taking the backup again")
         let began = lab.now
         let name = "backup after the recovery"

@@ -13,29 +13,49 @@ struct Inject: Phase {
     var backup: Scenario.Backup?
     var isRelapse = false
 
+    /// Injects the fault, and records how many seconds of writes each store may lose.
+    ///
+    /// A relapse is a second fault in the middle of the recovery. It keeps the times that the first fault has recorded.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
-        let name = "\(fault.kind) on \(fault.target)"
-        if !isRelapse { record.draft.fault = .init(kind: fault.kind, target: fault.target) }
-        try await provingNothing(cause, "\(name) could not be prepared") { try await fault.prepare() }
-        if record.injected == nil { await lab.trace(\.beforeFault, &record) }
-        let state = isRelapse ? "the middle of the recovery" : "steady state"
-        let moment = try lab.mark(
-            .inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
-        lab.say("injecting \(name)")
-        try await provingNothing(cause, "\(name) could not be injected") { try await fault.inject() }
-        let lossByStore = isRelapse ? fault.allowedLoss : allowedLoss(at: moment, record)
+        if isRelapse {
+            try await inject(from: "the middle of the recovery", in: lab, &record)
+            record.draft.ledger.concededSeconds.merge(fault.allowedLoss) { _, new in new }
+            return
+        }
+        record.draft.fault = .init(kind: fault.kind, target: fault.target)
+        let moment = try await inject(from: "steady state", in: lab, &record)
+        let lossByStore = allowedLoss(at: moment, record)
         record.draft.ledger.concededSeconds.merge(lossByStore) { _, new in new }
-        guard !isRelapse else { return }
         record.injected = moment
         record.injectedAt = Date(timeIntervalSinceNow: moment - lab.now)
         record.confirmed = nil
         lab.probing.start(in: lab)
     }
 
-    /// The allowed loss of each store in seconds, for a fault that is injected at `moment`.
+    /// Prepares and injects the fault, and returns the moment when the injection began.
+    ///
+    /// - Parameter state: Describes for the journal what the lab was doing before.
+    @discardableResult
+    private func inject(from state: String, in lab: CaseLab, _ record: inout CaseRecord) async throws
+        -> Double
+    {
+        let name = "\(fault.kind) on \(fault.target)"
+        try await provingNothing(cause, "\(name) could not be prepared") { try await fault.prepare() }
+        let isFirstFault = record.injected == nil
+        if isFirstFault { await lab.trace(\.beforeFault, &record) }
+        let moment = try lab.mark(
+            .inject(.init(fault: fault.kind, target: fault.target, detail: "from \(state)")))
+        lab.say("injecting \(name)")
+        try await provingNothing(cause, "\(name) could not be injected") { try await fault.inject() }
+        return moment
+    }
+
+    /// Returns, for each store, how many seconds of writes from before the fault it may lose.
+    ///
+    /// - Parameter moment: The time of the fault, in seconds since the start of the case.
     private func allowedLoss(at moment: Double, _ record: CaseRecord) -> [String: Double] {
         var seconds = fault.allowedLoss
-        // These stores may lose the writes between the fault and the restore, but none from before the fault.
+        // A store in `discards` may lose the writes between the fault and the restore, but none from before the fault.
         for store in record.rules?.discards ?? [] where seconds[store] == nil { seconds[store] = 0 }
         // A store whose replica lags may lose its last writes. Any write since the start of the case may be among them.
         for store in record.rules?.lagging ?? [] { seconds[store] = moment }
@@ -55,6 +75,9 @@ struct Confirm: Phase {
     var lateBackup: Scenario.Backup?
     var isRelapse = false
 
+    /// Checks that the fault has taken effect, and records that.
+    ///
+    /// A relapse is a second fault in the middle of the recovery. It goes only into the journal, and not into the record.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let seen = try await provingNothing(.notConfirmed, "the fault was not confirmed") {
             try await fault.confirm()
@@ -67,21 +90,36 @@ struct Confirm: Phase {
         record.confirmed = moment
         record.draft.fault = .init(kind: fault.kind, target: fault.target, confirmed: true, seen: seen)
         await (fault as? any RecheckedFault)?.didConfirm()
-        let isEnforced = record.rules?.areEnforced == true
-        if isEnforced, let injected = record.injected {
+        try await workBeforeSection(confirmedAt: moment, in: lab, &record)
+    }
+
+    /// Does what must happen in the damaged lab before the section begins; none of it counts as recovery time.
+    private func workBeforeSection(confirmedAt moment: Double, in lab: CaseLab, _ record: inout CaseRecord)
+        async throws
+    {
+        let judgesDamage = record.rules?.areEnforced == true
+        guard judgesDamage || lateBackup != nil else { return }
+        if judgesDamage { try await observeDamage(confirmedAt: moment, in: lab, &record) }
+        if let lateBackup { try await backUpTheDamage(lateBackup, in: lab, &record) }
+        record.draft.addWait(lab.now - moment)
+    }
+
+    /// Finds out which stores and files the fault has damaged, and waits until the lab has reacted to the fault.
+    private func observeDamage(confirmedAt moment: Double, in lab: CaseLab, _ record: inout CaseRecord)
+        async throws
+    {
+        if let injected = record.injected {
             // Tell the clients to try each store now, so that they do that while `trace` reads the files.
             try lab.clients.prompt(since: moment)
             await lab.trace(\.afterFault, &record)
             try await lab.clients.tryEveryStore(broken: injected, since: moment) { lab.now }
         }
-        if isEnforced, let busy = await (fault as? any RecheckedFault)?.awaitReactions() {
-            record.draft.note("The section began while \(busy).")
+        if let unfinishedReaction = await (fault as? any RecheckedFault)?.awaitReactions() {
+            record.draft.note("The section began while \(unfinishedReaction).")
         }
-        if let lateBackup { try await backUpTheDamage(lateBackup, in: lab, &record) }
-        // The work since the confirmation has delayed the section, and must not count as recovery time.
-        if isEnforced || lateBackup != nil { record.draft.addWait(lab.now - moment) }
     }
 
+    /// Takes a backup of the damaged lab, and records the result; a failure of this backup does not fail the case.
     private func backUpTheDamage(_ backup: Scenario.Backup, in lab: CaseLab, _ record: inout CaseRecord)
         async throws
     {

@@ -17,26 +17,10 @@ struct FollowSection: Phase {
 
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         let confirmed = record.confirmed ?? 0
+        // The stores that the fault does not affect must accept writes before the section begins.
         try await Self.requireWrites(to: fault?.bystanders ?? [], since: confirmed, in: lab)
-        var player = lab.player(human: plan.human, stepDeadline: plan.stepDeadline)
-        player.bindings = plan.bindings
-        player.slips = plan.slips
-        if record.withholdsOutput { player.backupOutput = lab.backupOutput }
-        // Redundant stores must accept writes while a machine is broken. Check that before the operator repairs the machine.
-        player.beforeTouchingMachines = { [fault] in
-            try await Self.requireWrites(to: fault?.survivors ?? [], since: confirmed, in: lab)
-        }
-        if let relapse = scenario.relapse {
-            guard let beginning = plan.section.ending(after: relapse.after) else {
-                throw Objection.unproven(
-                    cause,
-                    "no item of the section says \"\(relapse.after)\", after which this case injects the fault again"
-                )
-            }
-            try await player.follow(beginning, filling: &record)
-            try await Inject(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
-            try await Confirm(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
-        }
+        let player = makePlayer(confirmedAt: confirmed, in: lab, record)
+        try await followUntilRelapse(with: player, in: lab, &record)
         let outputs =
             if plan.variant?.kind == .startedOver {
                 try await StartingOver(scenario: scenario, plan: plan, player: player).follow(
@@ -45,25 +29,76 @@ struct FollowSection: Phase {
                 try await player.follow(plan.section, filling: &record)
             }
         try lab.mark(.followed(.init(steps: record.draft.steps.count)))
-        if let notice = scenario.lossNotice { checkLossNotice(notice, in: outputs, of: lab, &record) }
+        if let notice = scenario.lossNotice {
+            checkLossNotice(notice, in: outputs, isLossCertain: isLossCertain(in: lab, record), &record)
+        }
         record.section.healsItself = scenario.healsItself
         record.endSection(of: scenario, at: lab.now)
     }
 
-    /// Checks that a step of the section has printed the required message about lost writes.
+    /// Returns the player that runs the section's steps in place of the operator.
+    private func makePlayer(confirmedAt confirmed: Double, in lab: CaseLab, _ record: CaseRecord)
+        -> SectionPlayer
+    {
+        var player = lab.player(human: plan.human, stepDeadline: plan.stepDeadline)
+        player.bindings = plan.bindings
+        player.slips = plan.slips
+        if record.withholdsOutput { player.backupOutput = lab.backupOutput }
+        // Redundant stores must accept writes while a machine is broken. Check that before the operator repairs the machine.
+        player.beforeTouchingMachines = { [fault] in
+            try await Self.requireWrites(to: fault?.survivors ?? [], since: confirmed, in: lab)
+        }
+        return player
+    }
+
+    /// Follows the section up to the step after which a second fault strikes, and then injects and confirms that fault.
     ///
-    /// If the message is missing or incomplete, that is only recorded here. `Settle` fails the case for it later.
+    /// Such a fault is a relapse. Nothing is done if the case has none.
+    private func followUntilRelapse(with player: SectionPlayer, in lab: CaseLab, _ record: inout CaseRecord)
+        async throws
+    {
+        guard let relapse = scenario.relapse else { return }
+        guard let stepsBeforeRelapse = plan.section.ending(after: relapse.after) else {
+            throw Objection.unproven(
+                cause,
+                "no item of the section says \"\(relapse.after)\", after which this case injects the fault again"
+            )
+        }
+        try await player.follow(stepsBeforeRelapse, filling: &record)
+        try await Inject(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
+        try await Confirm(fault: relapse.fault, isRelapse: true).run(in: lab, &record)
+    }
+
+    /// Whether a case whose section must print a notice about lost writes has certainly lost some.
+    ///
+    /// A lab that is written in Swift requires a notice only for a loss. A manifest can require any message, so there a
+    /// loss is certain only if the case goes back to a backup.
+    private func isLossCertain(in lab: CaseLab, _ record: CaseRecord) -> Bool {
+        let isFromManifest = lab.system is any ProbedSystem
+        let hasTakenBackup = record.backedUp != nil
+        return !isFromManifest || hasTakenBackup
+    }
+
+    /// Checks that the section has printed the required message about lost writes.
+    ///
+    /// If it has not, a complaint is stored in `record.section.silence`. `Settle` fails the case for it later.
+    ///
+    /// - Parameters:
+    ///   - outputs: What each step has printed.
+    ///   - isLossCertain: Whether the complaint about a missing message may say that writes are lost.
     private func checkLossNotice(
-        _ notice: Scenario.LossNotice, in outputs: [String], of lab: CaseLab, _ record: inout CaseRecord
+        _ notice: Scenario.LossNotice, in outputs: [String], isLossCertain: Bool, _ record: inout CaseRecord
     ) {
-        let isReported = outputs.contains { $0.contains(notice.words) }
-        if !isReported {
-            let mayHaveLostNothing = record.backedUp == nil && lab.system is any ProbedSystem
-            let prefix = mayHaveLostNothing ? "" : "writes are lost, but "
+        guard outputs.contains(where: { $0.contains(notice.words) }) else {
+            let prefix = isLossCertain ? "writes are lost, but " : ""
             record.section.silence = prefix + "no step of the section printed \"\(notice.words)\""
-        } else if let time = notice.lastSurvivor?(outputs) {
+            return
+        }
+        // Some notices also require the time of the last write that was not lost.
+        guard let findLastSurvivingWrite = notice.lastSurvivor else { return }
+        if let time = findLastSurvivingWrite(outputs) {
             record.ledger.reportedLoss = record.injectedAt?.timeIntervalSince(time)
-        } else if notice.lastSurvivor != nil {
+        } else {
             record.section.silence =
                 "writes are lost, but no step of the section printed the time of the last surviving "
                 + "commit; see docs/runbooks.md"
@@ -85,6 +120,8 @@ struct FollowSection: Phase {
 
 extension CaseRecord {
     /// Notes that the section has reached its end, or that the recovery is left to a person.
+    ///
+    /// A recovery by hand gets no end time here. `Settle` sets it when the probes succeed.
     mutating func endSection(of scenario: Scenario, at moment: Double) {
         ledger.mayExceedBudget = scenario.lossNotice?.mayExceedBudget == true
         section.isFollowed = true
@@ -98,6 +135,17 @@ extension SectionPlayer {
     func follow(_ section: Section, filling record: inout CaseRecord) async throws -> [String] {
         record.section.hasBegun = true
         let (outcome, ending) = try await follow(section)
+        addSteps(of: outcome, to: &record)
+        guard let ending else { return outcome.steps.map(\.stdout) }
+        if ending.result == .failed, let lack = await lackOfSandbox(shownBy: outcome, record) {
+            // A step that failed only because the sandbox lacks something proves nothing about the runbook.
+            throw Objection.unproven(.section, ending.explanation + lack)
+        }
+        throw ending
+    }
+
+    /// Records the steps that have run, their failed commands, and the time that a person would have needed.
+    private func addSteps(of outcome: SectionOutcome, to record: inout CaseRecord) {
         record.draft.steps += outcome.steps.map(Verdict.Step.init)
         record.addSandboxRemarks(of: outcome)
         for failed in outcome.steps.flatMap(\.failedCommands) {
@@ -108,15 +156,17 @@ extension SectionPlayer {
         }
         if outcome.steps.contains(where: \.succeeded) { record.section.hasSucceededStep = true }
         record.section.humanSeconds += outcome.humanMinutes * 60
-        guard let ending else { return outcome.steps.map(\.stdout) }
-        // A step that failed only because the sandbox lacks something proves nothing about the runbook. This excuse does not
-        // apply if the section was altered on purpose (a mutation): the step that installs the thing may have been left out.
-        if ending.result == .failed, record.rules?.accountsForDamage == true, record.draft.mutation == nil,
-            let step = outcome.steps.last, let lack = await (system as? any ProbedSystem)?.lack(shownBy: step)
-        {
-            throw Objection.unproven(.section, ending.explanation + lack)
-        }
-        throw ending
+    }
+
+    /// Explains that the last step has failed because the sandbox lacks something that production has; otherwise nil.
+    ///
+    /// This excuse needs `schema: 4` or higher in the manifest. It does not apply if the section was altered on purpose,
+    /// because the step that installs the missing thing may have been left out.
+    private func lackOfSandbox(shownBy outcome: SectionOutcome, _ record: CaseRecord) async -> Explanation? {
+        let rulesAllowExcuse = record.rules?.accountsForDamage == true
+        let isSectionAltered = record.draft.mutation != nil
+        guard rulesAllowExcuse, !isSectionAltered, let lastStep = outcome.steps.last else { return nil }
+        return await (system as? any ProbedSystem)?.lack(shownBy: lastStep)
     }
 }
 

@@ -18,7 +18,7 @@ private actor JobWatch {
 
     /// Surveys the lab after a job, and returns whether it did.
     ///
-    /// The survey is put off if the change did not touch this job, and the next job also exists in the base.
+    /// A survey takes seconds. So it is put off if the change did not touch this job, and the next job is not new.
     func check(after job: EndedJob) async -> Bool {
         let isUnchanged = existsInBase(job.id) && !job.readsChangedFile
         if isUnchanged, let next = job.next, existsInBase(next) {
@@ -26,6 +26,7 @@ private actor JobWatch {
             return false
         }
         let differences = await newDifferences()
+        // A new or changed job gets the blame alone. Otherwise any job since the last survey may have done the damage.
         let otherSuspects = isUnchanged ? unsurveyed : []
         damage += differences.map { JobDamage($0, by: job.id, or: otherSuspects) }
         unsurveyed = []
@@ -52,13 +53,15 @@ private actor JobWatch {
 
 extension CaseLab {
     /// Runs the scheduled jobs, records what they destroy, and returns what they save.
+    ///
+    /// - Parameter last: A survey of the lab from before the jobs.
     func runJobs(_ jobs: any ScheduledJobs, surveyedAs last: LabSurvey, _ record: inout CaseRecord)
         async throws -> SavedData
     {
         let watch = JobWatch(of: system, record)
+        let changedFiles = record.survey?.harmlessEffects?.writtenFiles ?? [:]
         let saved = try await jobs.run(
-            in: system.sandbox, surveyedAs: last,
-            changed: record.survey?.harmlessEffects?.writtenFiles ?? [:],
+            in: system.sandbox, surveyedAs: last, changed: changedFiles,
             afterEach: { job in await watch.check(after: job) }, say: say)
         let damage = await watch.damage
         record.survey?.jobDamage = damage

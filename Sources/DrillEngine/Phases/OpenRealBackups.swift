@@ -10,7 +10,7 @@ package struct RealBackups: Sendable {
     /// Whether the operator wants to see what commands print, and the machines' logs.
     let keepsOutput: Bool
 
-    /// Describes the backups; see the properties.
+    /// Creates the list of backups; `keepsOutput` says whether the operator wants to see output that may quote them.
     package init(files: [Verdict.Backup], keepsOutput: Bool) {
         self.files = files
         self.keepsOutput = keepsOutput
@@ -22,6 +22,7 @@ struct OpenRealBackups: Phase {
     let cause = Verdict.Cause.start
     let scenario: Scenario
 
+    /// Finds the backups from production, names them in the verdict, and keeps the lab's output out of the evidence.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let open = scenario.realBackups else { return }
         guard !record.section.isByHand else {

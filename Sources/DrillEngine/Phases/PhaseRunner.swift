@@ -1,6 +1,8 @@
 import Judges
 
-/// Runs the phases of a drill's case, an applied change or a fidelity gate, and owns the record that they share.
+/// Runs phases, and owns the record that they share.
+///
+/// The phases belong to a drill's case, to an applied change, or to a test that the lab is still like production.
 actor PhaseRunner {
     nonisolated let lab: CaseLab
     private(set) var record: CaseRecord

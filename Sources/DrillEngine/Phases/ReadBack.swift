@@ -12,9 +12,9 @@ struct ReadBack: Phase {
         if occasion == .recovered { lab.say("reading every write back") }
         try await lab.clients.end()
         do { try await lab.clients.readBack() } catch {
-            // The verdict's counts must match the clients' journal, and an interrupted reading has already written to it.
-            // So the partial reading is recorded. Before a reboot this is left to `WindUp`, which reads the stores again
-            // if the record has no reading yet.
+            // A failed reading has already written to the clients' journal, and the verdict's counts must match that.
+            // `WindUp` reads the stores again only if the record has no reading. After a reboot it already has one, so
+            // the partial reading must be recorded here.
             if occasion == .booted { try? Self.recordReading(.broken, in: lab, &record) }
             throw error
         }
@@ -27,9 +27,11 @@ struct ReadBack: Phase {
     static func recordReading(_ occasion: LedgerRecord.Occasion, in lab: CaseLab, _ record: inout CaseRecord)
         throws
     {
-        record.ledger.readings.append(
-            try .init(occasion, at: lab.now, of: Data(contentsOf: lab.clients.journal)))
-        for account in LedgerCheck.all(in: record).last?.accounts ?? [] {
+        let reading = try LedgerRecord.Reading(
+            occasion, at: lab.now, of: Data(contentsOf: lab.clients.journal))
+        record.ledger.readings.append(reading)
+        let accountOfEachStore = LedgerCheck.all(in: record).last?.accounts ?? []
+        for account in accountOfEachStore {
             try lab.mark(.ledger(.init(account)))
         }
     }

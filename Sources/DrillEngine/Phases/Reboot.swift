@@ -10,6 +10,7 @@ struct Reboot: Phase {
     /// The phase that checked the recovery, whose checks are repeated after the boot; nil for an applied change.
     var settling: Settle?
 
+    /// Reboots the machines and checks the lab again, or notes in the verdict why the reboot is left out.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let rules = record.rules, rules.areEnforced, let system = lab.system as? any SurveyedSystem
         else { return }
@@ -25,21 +26,31 @@ struct Reboot: Phase {
             seen: record.shown(reason)
         )
         do {
-            try await requireSuccess(in: lab, record) {
-                do { record.rebooted = try await system.restart() } catch let error as FailedBoot {
-                    record.change?.failedAtBoot = error.names
-                    throw error
-                }
-                _ = try await settling?.expectation?()
-            }
-            try await settling?.awaitEndOfFault(in: lab, &record)
-            try await lab.run([ReadBack(occasion: .booted)], filling: &record)
-            try await requireSuccess(in: lab, record) { try await LedgerClients.write(to: system) }
-            try await Survey(settling: timeout).run(in: lab, &record)
-        } catch let error where !Task.isCancelled && (error as? Objection)?.cause != cause {
+            try await restartAndCheck(system, in: lab, &record)
+        } catch let error where !Task.isCancelled && !alreadyNamesBoot(error) {
             // The reason must say that the problem appeared only after the boot.
             throw Objection(error, cause: .health).afterBoot(in: record)
         }
+    }
+
+    /// Whether the error is an objection that already has the restart as its cause.
+    private func alreadyNamesBoot(_ error: any Error) -> Bool { (error as? Objection)?.cause == cause }
+
+    /// Restarts the machines, and repeats the checks of the lab's health, the fault, the writes and the survey.
+    private func restartAndCheck(_ system: any SurveyedSystem, in lab: CaseLab, _ record: inout CaseRecord)
+        async throws
+    {
+        try await requireSuccess(in: lab, record) {
+            do { record.rebooted = try await system.restart() } catch let error as FailedBoot {
+                record.change?.failedAtBoot = error.names
+                throw error
+            }
+            _ = try await settling?.expectation?()
+        }
+        try await settling?.awaitEndOfFault(in: lab, &record)
+        try await lab.run([ReadBack(occasion: .booted)], filling: &record)
+        try await requireSuccess(in: lab, record) { try await LedgerClients.write(to: system) }
+        try await Survey(settling: timeout).run(in: lab, &record)
     }
 
     /// Runs work that must succeed after the boot; an error in it fails the case, instead of making it unproven.
@@ -47,18 +58,22 @@ struct Reboot: Phase {
         async throws
     {
         let began = lab.now
-        do { try await body() } catch let error
-            where
-            !(Task.isCancelled || error is DrillEnding || error is BoundaryError || error is EvidenceError)
-        {
-            // For an applied change, the errors of the broken services are added below. That is not needed for a
-            // `FailedBoot` other than a timeout, because it already contains the errors of the failed units.
-            guard record.change != nil, (error as? FailedBoot)?.isTimeout != false else {
-                throw Objection.failed(
-                    .health, "\(error)", after: error.isExpiredWait ? lab.wait(since: began) : nil)
+        do { try await body() } catch let error where isBlamedOnBoot(error) {
+            // For an applied change, the reason quotes the broken services. The error of a failed unit already does that.
+            let isAppliedChange = record.change != nil
+            let hasUnitFailed = (error as? FailedBoot)?.isTimeout == false
+            if isAppliedChange, !hasUnitFailed {
+                let failure = await lab.failure(error, isOfAStep: false, since: began, in: record)
+                throw Objection.failed(.health, Explanation(failure.facts), after: failure.wait)
             }
-            let failure = await lab.failure(error, isOfAStep: false, since: began, in: record)
-            throw Objection.failed(.health, Explanation(failure.facts), after: failure.wait)
+            let expiredWait = error.isExpiredWait ? lab.wait(since: began) : nil
+            throw Objection.failed(.health, "\(error)", after: expiredWait)
         }
+    }
+
+    /// Whether an error is the booted lab's failure, and not an interruption or an error of this program.
+    private func isBlamedOnBoot(_ error: any Error) -> Bool {
+        let isOfThisProgram = error is DrillEnding || error is BoundaryError || error is EvidenceError
+        return !Task.isCancelled && !isOfThisProgram
     }
 }

@@ -9,11 +9,14 @@ import Surveys
 struct SaveAgain: Phase {
     let cause = Verdict.Cause.backup
 
+    /// Records what the scheduled jobs save after a recovery that has changed settings, and what they save without a fault.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
+        // Only a manifest with `schema: 4` or higher asks for this check.
         guard let rules = record.rules, rules.accountsForDamage, record.surveysData,
-            let survey = record.survey, let lastSurvey = survey.readings.last?.after,
-            survey.hasOtherSetUp(by: rules)
+            let survey = record.survey, let lastSurvey = survey.readings.last?.after
         else { return }
+        let hasChangedSettings = survey.hasOtherSetUp(by: rules)
+        guard hasChangedSettings else { return }
         guard let healthyLab = lab.quietRuns?.lab as? RestoredQuietLab,
             let jobs = healthyLab.fixture.environment.jobs
         else {

@@ -24,7 +24,8 @@ struct Settle: Phase {
         record.followed = record.followed ?? probesSucceededAt
         // Each store must accept a write that was sent after the probes succeeded. This wait is usually short, because the
         // clients kept writing during the checks above.
-        try await awaitWrites(since: probesSucceededAt, in: lab) { [record] in await lostData(in: lab, record)
+        try await awaitWrites(since: probesSucceededAt, in: lab) { [record] in
+            await lostData(in: lab, record)
         }
     }
 
@@ -33,9 +34,9 @@ struct Settle: Phase {
         try await awaitWrites(since: awaitHealth(of: lab).at, in: lab) { [] }
     }
 
-    /// Waits until the fault is gone.
+    /// Waits until the fault is gone, and returns how it has ended; the case fails if the fault stays.
     ///
-    /// If that cannot be checked, the record gets either a note or a reason why the case is unproven.
+    /// If the end of the fault cannot be checked, the record gets either a note or a reason why the case is unproven.
     @discardableResult
     func awaitEndOfFault(in lab: CaseLab, _ record: inout CaseRecord) async throws -> FaultEnd {
         let began = lab.now
@@ -44,19 +45,10 @@ struct Settle: Phase {
             end = try await endOfFault(record)
         } catch let error as FaultRemains {
             let wait = lab.wait(since: began)
-            // A fault on a folder is harmless if the service has moved out of that folder with all its files.
-            if let (machine, path) = error.folder, let after = await survey(of: lab, record),
-                let home = record.survey?.before.newHome(of: path, on: machine, in: after)
-            {
-                record.draft.noteOnce(
-                    "The fault stays on \(path) of \(machine). Its service has moved to \(home), with all its files."
-                )
-                (fault as? any RecheckedFault)?.forget(folder: path, on: machine)
+            if await excuseIfServiceHasMoved(error, in: lab, &record) {
                 return try await awaitEndOfFault(in: lab, &record)
             }
-            let lost = await lostData(in: lab, record)
-            let signs = Explanation(lost + [error.sign], next: lost.isEmpty ? error.next : nil)
-            throw Objection.failed(.faultRemains, "\(FaultRemains.words): \(signs)", after: wait)
+            throw await objection(to: error, after: wait, in: lab, record)
         } catch let error as WaitError {
             throw Objection.failed(.faultRemains, "\(complaint): \(error)", after: lab.wait(since: began))
         } catch let ending as DrillEnding {
@@ -67,6 +59,33 @@ struct Settle: Phase {
         }
         if case .noted(let note) = end { record.note(quoting: note) }
         return end
+    }
+
+    /// Excuses a folder that is still damaged if its service has moved out with all its files; returns whether it did.
+    ///
+    /// The verdict then gets a note, and the folder is no longer checked.
+    private func excuseIfServiceHasMoved(_ remains: FaultRemains, in lab: CaseLab, _ record: inout CaseRecord)
+        async -> Bool
+    {
+        guard let (machine, path) = remains.folder, let after = await survey(of: lab, record),
+            let home = record.survey?.before.newHome(of: path, on: machine, in: after)
+        else { return false }
+        record.draft.noteOnce(
+            "The fault stays on \(path) of \(machine). Its service has moved to \(home), with all its files."
+        )
+        (fault as? any RecheckedFault)?.forget(folder: path, on: machine)
+        return true
+    }
+
+    /// Returns the failure of a case whose fault is still there; its reason names any lost data first.
+    private func objection(
+        to remains: FaultRemains, after wait: Objection.Wait, in lab: CaseLab, _ record: CaseRecord
+    ) async -> Objection {
+        let lost = await lostData(in: lab, record)
+        // The advice is for a sign that may be misleading. Lost data shows that the fault is really there.
+        let advice = lost.isEmpty ? remains.next : nil
+        let signs = Explanation(lost + [remains.sign], next: advice)
+        return .failed(.faultRemains, "\(FaultRemains.words): \(signs)", after: wait)
     }
 
     /// Waits until the fault is gone: a `RecheckedFault` does the waiting itself, and any other fault is asked repeatedly.
@@ -86,29 +105,32 @@ struct Settle: Phase {
     /// Waits until the lab is healthy, and records the recovery time; returns the moment when the probes succeeded.
     private func awaitRecovery(in lab: CaseLab, _ record: inout CaseRecord) async throws -> Double {
         let began = lab.now
-        var (seen, probesSucceededAt) = try await awaitHealth(of: lab)
+        var health = try await awaitHealth(of: lab)
         // If the comparison with the baseline had to wait, the lab may have broken again meanwhile, especially while a
         // person works on it. So its health is checked again.
-        while try await hadToWaitForBaseline(lab) {
-            (seen, probesSucceededAt) = try await awaitHealth(of: lab)
-        }
+        while try await hadToWaitForBaseline(lab) { health = try await awaitHealth(of: lab) }
         // The section had to print that writes were lost, and did not. This fails the case only now, because an unhealthy
         // lab would be the more important reason.
         if let missingLossNotice = record.section.silence {
             throw Objection.failed(
                 .section, Explanation([missingLossNotice]), withoutOutput: Explanation([missingLossNotice]))
         }
-        seen = seen.mapValues(record.shown)
+        let seen = health.seen.mapValues(record.shown)
         let healthy = try lab.mark(.whole(.init(seen: seen, seconds: lab.now - began)))
         lab.say(
             "healthy again" + (fault is any RecheckedFault ? "; checking that the fault is gone" : ""),
             seen: seen.inOneLine)
+        recordRecoveryTime(healthyAt: healthy, in: &record)
+        await lab.probing.stop(in: lab, &record)
+        return health.at
+    }
+
+    /// Records the time since the fault, without the drill's own delays, and with the time for the manual steps.
+    private func recordRecoveryTime(healthyAt healthy: Double, in record: inout CaseRecord) {
         record.healthy = healthy
         let sinceFault = healthy - (record.injected ?? 0)
         let delayedByDrill = record.draft.waitedSeconds ?? 0
         record.draft.recoverySeconds = sinceFault - delayedByDrill + record.section.humanSeconds
-        await lab.probing.stop(in: lab, &record)
-        return probesSucceededAt
     }
 
     /// Waits until the lab is healthy and the case's own check succeeds.
@@ -126,14 +148,22 @@ struct Settle: Phase {
             let expected = try await expectation?() ?? [:]
             return (seen.merging(expected) { _, new in new }, probesSucceededAt)
         } catch let error where error is WaitError || error is Unhealthy {
-            let withoutOutput: Explanation? = (error as? Unhealthy).map { unhealthy in
-                "\(complaint): \(unhealthy.names.joined(separator: ", "))"
-            }
-            let waitBegan = (error as? WaitError).map { lab.now - $0.waited.seconds } ?? began
-            throw Objection.failed(
-                cause, "\(complaint): \(error)", withoutOutput: withoutOutput,
-                after: lab.wait(since: waitBegan))
+            throw objection(toUnhealthyLab: error, checkedSince: began, in: lab)
         }
+    }
+
+    /// Returns the failure of a case whose lab has not become healthy.
+    private func objection(toUnhealthyLab error: any Error, checkedSince began: Double, in lab: CaseLab)
+        -> Objection
+    {
+        // This shorter reason is used if the lab's output must stay out of the verdict.
+        let namesOnly: Explanation? = (error as? Unhealthy).map { unhealthy in
+            "\(complaint): \(unhealthy.names.joined(separator: ", "))"
+        }
+        // A `WaitError` knows how long its own wait has lasted.
+        let waitBegan = (error as? WaitError).map { lab.now - $0.waited.seconds } ?? began
+        return .failed(
+            cause, "\(complaint): \(error)", withoutOutput: namesOnly, after: lab.wait(since: waitBegan))
     }
 
     /// Waits until every store acknowledges a write that was sent after `moment`.
@@ -171,26 +201,33 @@ struct Settle: Phase {
             throw Objection.unproven(
                 cause, "the lab's state was not recorded before the fault, so it cannot be compared")
         }
-        // The wait lasts 30 s, or the whole settling time if a person repairs the lab. On a busy host, a single comparison
-        // may take longer than that, and a slow host must not look like a loss. So at least three comparisons are tried, and
-        // none is interrupted. A comparison cannot hang, since each of its commands has its own deadline.
-        let until = ContinuousClock.now + (plan.isByHand ? plan.settling : .seconds(30))
+        let deadline = ContinuousClock.now + (plan.isByHand ? plan.settling : .seconds(30))
         var comparisons = 0
-        func mayCheckAgain() -> Bool { comparisons < 3 || .now < until }
+        // On a busy host, one comparison may last until the deadline, and that must not look like a loss. So at least three
+        // are tried, and none is interrupted. None can hang, since each of its commands has its own timeout.
+        func mayCheckAgain() -> Bool { comparisons < 3 || .now < deadline }
         while true {
             comparisons += 1
-            let difference: String?
-            do {
-                difference = try await baseline.change(in: lab.system.sandbox)
-            } catch let error where error is DrillError || error is NotYet {
-                difference = "\(error)"
-            } catch let error where (error is ControlError || error is MachineError) && mayCheckAgain() {
-                // A machine answers late, or the person who recovers the lab has just switched it off.
-                difference = "\(error)"
-            }
+            let difference = try await difference(from: baseline, in: lab, mayCheckAgain: mayCheckAgain)
             guard let difference else { return comparisons > 1 }
             guard mayCheckAgain() else { throw Objection.failed(cause, "\(complaint): \(difference)") }
             try await Task.sleep(for: .seconds(1))
+        }
+    }
+
+    /// Describes how the lab differs from its baseline, or why it could not be compared; nil if it matches.
+    ///
+    /// A machine may answer late, or a person may just have switched it off. So the error of a machine is thrown only if
+    /// `mayCheckAgain` returns false.
+    private func difference(from baseline: any Baseline, in lab: CaseLab, mayCheckAgain: () -> Bool)
+        async throws -> String?
+    {
+        do {
+            return try await baseline.change(in: lab.system.sandbox)
+        } catch let error where error is DrillError || error is NotYet {
+            return "\(error)"
+        } catch let error where (error is ControlError || error is MachineError) && mayCheckAgain() {
+            return "\(error)"
         }
     }
 }

@@ -8,26 +8,39 @@ struct WatchCrashes: Phase {
     /// True for an applied change: services that it has started are watched too, and older crash loops are ignored.
     var watchesNew = false
 
+    /// Watches the services for a while, and records which of them keep crashing or stay down.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         guard let system = lab.system as? any ProbedSystem, let injected = record.injected else { return }
+        let outcome = try await makeWatch(of: system, since: injected, in: lab, record).run()
         let loopingBefore = record.crashes.restless
-        let isWithheld = record.withholdsOutput
-        let watch = CrashWatch(
-            services: {
-                let services = try await system.services(
-                    since: injected, in: lab.evidence.journal, onlyDeaths: !watchesNew)
-                guard watchesNew else { return services }
-                return services.filter { service in !loopingBefore.contains(service.name) }
-            },
-            isNew: { service in watchesNew && (service.uptime ?? .infinity) < lab.now - injected },
-            say: { line in lab.say(isWithheld ? "watching what was restarted" : line) })
-        let outcome = try await watch.run()
-        record.crashes.dying = outcome.dying.filter { !loopingBefore.contains($0.name) }.map(\.withLastDeath)
-        record.crashes.stillDying = outcome.dying.filter { loopingBefore.contains($0.name) }.map(
-            \.withLastDeath)
+        let newLoops = outcome.dying.filter { !loopingBefore.contains($0.name) }
+        let oldLoops = outcome.dying.filter { loopingBefore.contains($0.name) }
+        record.crashes.dying = newLoops.map(\.withLastDeath)
+        record.crashes.stillDying = oldLoops.map(\.withLastDeath)
         record.crashes.down = outcome.down.map(\.withLastDeath)
         record.crashes.didWait = outcome.didWait
         record.crashes.mustBeginCalm = system.mustBeginCalm
+    }
+
+    /// Returns a watch for the services that have crashed since `injected`, the moment of the fault or the change.
+    ///
+    /// After a change, it also watches newly started services, and ignores those that kept crashing before.
+    private func makeWatch(
+        of system: any ProbedSystem, since injected: Double, in lab: CaseLab, _ record: CaseRecord
+    ) -> CrashWatch {
+        let isWithheld = record.withholdsOutput
+        let ignored = watchesNew ? record.crashes.restless : []
+        return CrashWatch(
+            services: {
+                let services = try await system.services(
+                    since: injected, in: lab.evidence.journal, onlyDeaths: !watchesNew)
+                return services.filter { service in !ignored.contains(service.name) }
+            },
+            isNew: { service in
+                guard watchesNew, let uptime = service.uptime else { return false }
+                return uptime < lab.now - injected
+            },
+            say: { line in lab.say(isWithheld ? "watching what was restarted" : line) })
     }
 }
 
@@ -40,8 +53,17 @@ struct StayHealthy: Phase {
         // The probes and the crash watch run at the same time, which saves time in a stable lab.
         async let probesSucceed = system.isStillHealthy()
         try await lab.run([WatchCrashes()], filling: &record)
+        let hasProbeFailed = await !probesSucceed
         // The probes must run again if they have failed, or if time has passed while services were watched.
-        guard await !probesSucceed || record.crashes.didWait else { return }
+        guard hasProbeFailed || record.crashes.didWait else { return }
+        try await requireHealth(of: lab)
+        if hasProbeFailed {
+            record.draft.note("A probe failed once more after the recovery, and then succeeded again.")
+        }
+    }
+
+    /// Fails the case unless the probes succeed within a short time.
+    private func requireHealth(of lab: CaseLab) async throws {
         let began = lab.now
         let complaint = "the lab did not stay healthy"
         do {
@@ -51,9 +73,6 @@ struct StayHealthy: Phase {
             throw Objection.failed(
                 cause, "\(complaint): \(error)", withoutOutput: Explanation([complaint]),
                 after: lab.wait(since: began))
-        }
-        if await !probesSucceed {
-            record.draft.note("A probe failed once more after the recovery, and then succeeded again.")
         }
     }
 }

@@ -8,23 +8,28 @@ struct WindUp: Phase {
     /// The error that the body of the drill threw, if any.
     let error: (any Error)?
 
+    /// Records how the case has ended, stops the probes and the clients, and notes how the host has disturbed the case.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async throws {
         record.ending = ending(of: record, isRefused: lab.draft.refusal != nil)
         await lab.probing.stop(in: lab, &record)
         await addLikelyCauses(in: lab, &record)
-        let mayHaveLostWrites =
-            record.isDrill ? record.confirmed != nil && error != nil : record.injected != nil
-        // If the case ended early, the writes have not been read back. Try that now, because it may still show a loss.
-        if mayHaveLostWrites, lab.system is any ProbedSystem, record.ledger.readings.isEmpty,
-            await lab.clients.readBackBrokenLab()
-        {
-            try? ReadBack.recordReading(.broken, in: lab, &record)
-        }
+        await readBackIfEndedEarly(in: lab, &record)
         await lab.clients.abandon()
         if record.mayQuoteBackup { try lab.clients.withholdOutput() }
         await lab.host.complete(&record.host)
         for shortage in lab.system.sandbox.memoryShortages { record.draft.note("\(shortage).") }
         lab.learnSecrets()
+    }
+
+    /// Tries to read the writes back if the case has ended before it did that, because this may still show a loss.
+    private func readBackIfEndedEarly(in lab: CaseLab, _ record: inout CaseRecord) async {
+        let hasFailedAfterFault = record.confirmed != nil && error != nil
+        let hasBegunChange = record.injected != nil
+        let mayHaveLostWrites = record.isDrill ? hasFailedAfterFault : hasBegunChange
+        guard mayHaveLostWrites, lab.system is any ProbedSystem, record.ledger.readings.isEmpty else {
+            return
+        }
+        if await lab.clients.readBackBrokenLab() { try? ReadBack.recordReading(.broken, in: lab, &record) }
     }
 
     /// Adds the likely causes of a failure to the verdict as advice.
@@ -37,20 +42,22 @@ struct WindUp: Phase {
         }
     }
 
-    /// Chooses the objection that ended the case.
+    /// Returns the objection to store as the case's ending; nil if there is none, or if `Ruling` finds it by itself.
     ///
-    /// A phase's error counts even if the body of the drill caught it, or threw another error.
+    /// A phase's error is already in `record.ending`. It counts even if the drill's body caught it, or threw another error.
+    ///
+    /// - Parameter isRefused: Whether the case was not allowed to begin, for example because its sandbox is not isolated.
     private func ending(of record: CaseRecord, isRefused: Bool) -> Objection? {
         guard let error else { return record.ending }
         // All sandboxes are closed when the run is interrupted. An error during that time says nothing about the runbook.
         let reportedError: any Error = OpenSandboxes.areClosing ? CancellationError() : error
         let thrown = Objection(reportedError, cause: isRefused ? .start : cause)
-        // An interruption of the run takes priority over all other endings.
-        guard thrown.cause != .cutOff else { return record.cutOff ?? thrown }
+        let isInterrupted = thrown.cause == .cutOff
+        if isInterrupted { return record.cutOff ?? thrown }
         // Some objections, such as lost writes, follow from the facts in the record. `Ruling` derives them again for the
         // verdict, so they are not also stored as the ending.
-        let finalObjection = Ruling.finalObjection(to: record)
-        guard let ending = record.ending else { return finalObjection == nil ? thrown : nil }
-        return ending == finalObjection ? nil : ending
+        let derived = Ruling.finalObjection(to: record)
+        if let errorOfPhase = record.ending { return errorOfPhase == derived ? nil : errorOfPhase }
+        return derived == nil ? thrown : nil
     }
 }

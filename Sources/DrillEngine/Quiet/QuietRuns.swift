@@ -60,8 +60,8 @@ struct QuietRuns: Sendable {
     /// Returns the plain quiet runs, which every case gets before it begins.
     ///
     /// A plain run is short, and is the same for all cases: the clients write, and the machines may be restarted.
-    /// The cache may also hold longer runs that other cases have needed. But only the plain runs decide what is done in
-    /// the case's sandbox, such as a restart. So a case does the same, whatever the cache holds.
+    /// Longer runs that other cases have left in the cache are not returned. The result decides what a case does next,
+    /// such as a restart, and that must not depend on which cases ran before.
     func plain(in place: Place, say: @Sendable (String) -> Void) async throws -> [QuietRun] {
         try await shared.runs(of: plainPlan) {
             if let runs = await cachedPlainRuns() { return runs }
@@ -82,23 +82,24 @@ struct QuietRuns: Sendable {
     func explain(_ record: inout CaseRecord, in place: Place, say: (String) -> Void) async throws {
         var currentNeed = QuietRunNeed(of: record)
         while let need = currentNeed {
-            func add(_ run: QuietRun) {
-                record.survey?.readings[need.reading].quietRuns.append(run)
-                currentNeed = QuietRunNeed(of: record)
-            }
             if let nextPlan = need.next, let run = await cached(nextPlan) {
-                add(run)
+                currentNeed = add(run, for: need, to: &record)
                 continue
             }
-            say(
-                "quiet run of \(need.goal.words), to see what changes without a fault"
-            )
+            say("quiet run of \(need.goal.words), to see what changes without a fault")
             try await make(need.goal, in: place) { run in
-                add(run)
-                // The sandbox runs its next stage only if the same survey still needs the same plan.
-                return currentNeed?.reading == need.reading && currentNeed?.goal == need.goal
+                currentNeed = add(run, for: need, to: &record)
+                let stillNeedsThisPlan =
+                    currentNeed?.reading == need.reading && currentNeed?.goal == need.goal
+                return stillNeedsThisPlan
             }
         }
+    }
+
+    /// Adds a quiet run to the survey that needs it, and returns what the case needs next; nil if it needs no more runs.
+    private func add(_ run: QuietRun, for need: QuietRunNeed, to record: inout CaseRecord) -> QuietRunNeed? {
+        record.survey?.readings[need.reading].quietRuns.append(run)
+        return QuietRunNeed(of: record)
     }
 
     /// Returns the quiet run of each stage of ``plainPlan`` from the cache; nil if any of them is missing.
@@ -115,10 +116,12 @@ struct QuietRuns: Sendable {
     func keep(_ made: QuietRun) async throws -> QuietRun {
         let key = try lab.key(of: made.plan)
         var run = made
-        run.id = try String((key.digest.utf8 + JSONEncoder().encode(made)).sha256.prefix(16))
+        let inputsAndResult = try key.digest.utf8 + JSONEncoder().encode(made)
+        run.id = String(inputsAndResult.sha256.prefix(16))
         if run.doubt == nil {
             try? await cache.store(JSONEncoder().encode(run), kind: Self.kind, key: key)
         }
+        // This is set after caching, so that a run that is later read from the cache is not fresh.
         run.isFresh = true
         return run
     }
@@ -131,7 +134,7 @@ struct QuietRuns: Sendable {
 
     /// Runs the stages of a plan in a new sandbox, and passes the quiet run of each stage to `goesOn`.
     ///
-    /// It stops when `goesOn` returns false, or after a stage that had an error. Such a stage is not cached.
+    /// It stops when `goesOn` returns false, or after a stage that had an error. Each stage without an error is cached.
     private func make(_ plan: QuietRun.Plan, in place: Place, goesOn: (QuietRun) -> Bool) async throws {
         var remainingStages = plan.stages[...]
         do {

@@ -20,6 +20,7 @@ struct QuietSandbox {
     private var system: any SurveyedSystem { lab.system }
     private var slowdown: Int { system.sandbox.provider.slowdown }
 
+    /// Takes the first survey of a newly restored lab, and looks up the case's backup if the plan takes one.
     init(_ lab: ScratchLab, of source: RestoredQuietLab, plan: QuietRun.Plan) async throws {
         self.lab = lab
         self.source = source
@@ -34,25 +35,38 @@ struct QuietSandbox {
     mutating func complete(_ stage: QuietRun.Plan) async throws -> QuietRun {
         Reporter.shared.quote("quiet run: \(stage.words)", of: source.title)
         // The machines are restarted only once. The later stages just let the lab run longer after that boot.
-        if stage.restarts, stage.seconds == 0 {
+        let isStageOfBoot = stage.restarts && stage.seconds == 0
+        if isStageOfBoot {
             _ = try await system.restart()
             lastBoot = .now
         }
         try await LedgerClients.write(to: system, turn: completedStages) {
-            // The probes run here as in a case, because a probe can change data, for example by logging in.
-            _ = try await system.becomesHealthy(within: .seconds(120) * slowdown)
-            // A case takes its backup before the fault and again after the recovery. So the first two stages take it.
-            if completedStages < 2 { try await backup?.take() }
-            if completedStages == 0, plan.repeatsRequests { hasFailedRequest = try await !repeatRequests() }
+            try await useLabLikeACase()
             try await Task.sleep(until: lastBoot + .seconds(stage.seconds))
         }
-        // Only a change that is applied has `jobs`. They run in place of a case's backup.
-        if completedStages == 0, plan.takesBackup {
-            _ = try await source.jobs?.run(
-                in: system.sandbox, surveyedAs: first, changed: [:], afterEach: nil
-            ) { _ in }
-        }
+        if completedStages == 0, plan.takesBackup { try await runScheduledJobs() }
         completedStages += 1
+        return try await result(of: stage)
+    }
+
+    /// Does what a case also does to its lab: it runs the probes, takes the backup, and sends the section's requests.
+    private mutating func useLabLikeACase() async throws {
+        // A probe can change data, for example by logging in.
+        _ = try await system.becomesHealthy(within: .seconds(120) * slowdown)
+        // A case takes its backup before the fault and again after the recovery. So the first two stages take it.
+        if completedStages < 2 { try await backup?.take() }
+        if completedStages == 0, plan.repeatsRequests { hasFailedRequest = try await !repeatRequests() }
+    }
+
+    /// Runs the lab's scheduled jobs if this quiet run is for an applied change, which has no backup of its own.
+    private func runScheduledJobs() async throws {
+        _ = try await source.jobs?.run(
+            in: system.sandbox, surveyedAs: first, changed: [:], afterEach: nil
+        ) { _ in }
+    }
+
+    /// Surveys the lab at the end of a stage, and returns what has changed by itself since the first survey.
+    private mutating func result(of stage: QuietRun.Plan) async throws -> QuietRun {
         var run: QuietRun
         if stage.restarts {
             run = try await surveyAfterBoot(stage)
@@ -61,6 +75,7 @@ struct QuietSandbox {
             run = QuietRun(stage, churn: Churn(from: first, to: running))
         }
         run.lacksRequest = hasFailedRequest
+        // The surveys themselves are kept only if the case is recorded for this project's own tests.
         run.surveys = source.isRecorded ? [first, running] + (run.surveys ?? []) : nil
         return run
     }
@@ -68,30 +83,33 @@ struct QuietSandbox {
     /// Sends the HTTP requests of the case's section, and returns whether all of them have succeeded.
     private func repeatRequests() async throws -> Bool {
         var failures = 0
-        for request in source.requests
-        where try await lab.follow(request, stepDeadline: .seconds(20) * slowdown) != nil {
-            failures += 1
+        for request in source.requests {
+            let failure = try await lab.follow(request, stepDeadline: .seconds(20) * slowdown)
+            if failure != nil { failures += 1 }
         }
         return failures == 0
     }
 
     /// Surveys the lab after a boot, and returns what differs from the surveys before the boot.
     ///
-    /// There are two tries. The first waits for every service that ran before, and shows which of them a boot does not
-    /// start at all. The second waits only for the other services. If one stays missing, the run gets a doubt.
+    /// The first try waits for every service that ran before, and shows which of them are not set up to start at boot. If
+    /// other services are still missing, a second try waits for those. If one stays missing, the run gets a doubt.
     private func surveyAfterBoot(_ stage: QuietRun.Plan) async throws -> QuietRun {
+        // The churn is what changes by itself. The second try does not wait for the churn that the first has found.
         var churn = Churn()
-        // In a later stage, the services have already had 10 s or more to start.
+        // A stage that does not follow the boot directly needs no first wait: the services have already had 10 s or more.
         let firstTimeout = stage.seconds == 0 ? 30 : 0
         for timeout in [firstTimeout, 90] {
             let (afterBoot, _) = try await system.survey(
                 untilLike: first, within: .seconds(timeout) * slowdown, readsTwice: false
             ) { current in SurveyComparison(from: first, to: current, churn: churn) }
             churn = Churn(from: first, running: running, booted: afterBoot)
-            guard churn.boot.late.isEmpty else { continue }
-            var run = QuietRun(stage, churn: churn)
-            run.surveys = [afterBoot]
-            return run
+            let haveAllStarted = churn.boot.late.isEmpty
+            if haveAllStarted {
+                var run = QuietRun(stage, churn: churn)
+                run.surveys = [afterBoot]
+                return run
+            }
         }
         let late = churn.boot.late.joined(separator: ", ")
         return QuietRun(

@@ -33,19 +33,26 @@ extension RestoredQuietLab {
         let savedData = try await jobs.run(
             in: scratch.system.sandbox, surveyedAs: scratch.survey(), changed: [:], afterEach: nil
         ) { _ in }
-        // A change is not blamed for a job that also fails in the healthy lab. So a result with a failed job is not
-        // cached: a failure by chance would hide that a later change breaks the job. The exception is a job that the
-        // scheduler never starts, because that is the same each time.
-        let isRepeatable = savedData.jobs.allSatisfy { $0.failure == nil || $0.neverRuns == true }
-        // Reading a cron schedule needs python3-croniter on the host. The user may still install that package, so a
-        // result with an unread schedule is not cached either.
-        if isRepeatable, savedData.jobs.allSatisfy({ $0.unreadSchedule == nil }) {
+        if isWorthCaching(savedData) {
             try? await fixture.environment.cache.store(
                 JSONEncoder().encode(savedData), kind: Self.kindOfSavedData, key: key(of: jobs))
         }
         return savedData
     }
 
+    /// Whether another run of the jobs would give the same result.
+    private func isWorthCaching(_ savedData: SavedData) -> Bool {
+        savedData.jobs.allSatisfy { job in
+            // A change is not blamed for a job that also fails in the healthy lab. So a cached failure by chance would hide
+            // that a later change breaks the job. But a job that the scheduler never starts fails each time.
+            let mayHaveFailedByChance = job.failure != nil && job.neverRuns != true
+            // Reading a cron schedule needs python3-croniter on the host, which the user may still install.
+            let hasUnreadSchedule = job.unreadSchedule != nil
+            return !mayHaveFailedByChance && !hasUnreadSchedule
+        }
+    }
+
+    /// Returns the cache key for what the jobs save: the inputs of a short quiet run, and the program that runs the jobs.
     private func key(of jobs: any ScheduledJobs) throws -> CacheKey {
         var key = try key(of: .plain(restarts: false))
         key.add("jobs", string: jobs.program)

@@ -23,6 +23,7 @@ struct RestoredQuietLab: QuietLab {
     /// This is false when a change is applied, because the quiet runs of a change can be too long for a recording.
     var isRecorded: Bool { fixture.subject.settings.recordings != nil && jobs == nil }
 
+    /// Returns the cache key of a quiet run, which has every input that can affect the run's result.
     func key(of plan: QuietRun.Plan) throws -> CacheKey {
         var key = CacheKey()
         try key.add("checkpoint", file: fixture.checkpoint.entry.manifest)
@@ -48,6 +49,7 @@ struct RestoredQuietLab: QuietLab {
         }
     }
 
+    /// Restores a new sandbox from the case's checkpoint; `place` says how it gets room on the host.
     func restore(in place: QuietRuns.Place) async throws -> Sandbox {
         let builder = fixture.builder
         let checkpoint = fixture.checkpoint
@@ -67,12 +69,13 @@ extension DrillFixture {
         guard let profile = environment.profile as? any SurveyedProfile else { return nil }
         let name = plan.declaredName
         let drillCase = profile.drills.flatMap(\.cases).first { $0.drill == plan.drill && $0.name == name }
-        return QuietRuns(
-            lab: RestoredQuietLab(
-                fixture: self, profile: profile, title: plan.title, drillCase: drillCase,
-                requests: plan.section.requests.compactMap(\.alone)),
-            cache: environment.cache,
-            shared: plainQuietRuns, mayReboot: profile.judgesBySurvey && drillCase?.skipRestart == nil)
+        // Only a plain GET has `alone`, a section with which a quiet run can repeat it.
+        let repeatableRequests = plan.section.requests.compactMap(\.alone)
+        let lab = RestoredQuietLab(
+            fixture: self, profile: profile, title: plan.title, drillCase: drillCase,
+            requests: repeatableRequests)
+        let mayReboot = profile.judgesBySurvey && drillCase?.skipRestart == nil
+        return QuietRuns(lab: lab, cache: environment.cache, shared: plainQuietRuns, mayReboot: mayReboot)
     }
 
     /// Waits until the short quiet runs that all cases share have been made or read from the cache.

@@ -29,10 +29,10 @@ struct Specification: Codable, Sendable {
         try await confirm(in: system)
     }
 
-    /// Drops the answers to those questions whose answers have varied in `other`.
+    /// Drops the answers to the questions that did not always get the same answer when `other` was made.
     ///
-    /// `other` comes from the same lab with different data. It was also asked after a boot, so it knows which answers a
-    /// boot changes.
+    /// `other` is the specification of the same lab with different data. Its questions were repeated after a boot, so it
+    /// also shows which answers a boot changes.
     mutating func leaveOutWhatVaries(in other: Specification) { answers.leaveOut(other.answers.varying) }
 
     /// Asks all questions again, and drops each answer that differs from the earlier one.
@@ -54,9 +54,10 @@ extension QuietRuns {
         let asked = try await ScratchLab.with(lab.restore(in: place), of: lab.profile, ask)
         var specification = asked.specification
         // The questions are not blamed for a difference that also appears in a quiet run without a restart.
-        let churn = try await plain(in: place, say: say).filter { !$0.plan.restarts }.churn
-        specification.leavesNoTrace = !SurveyComparison(from: asked.before, to: asked.after, churn: churn)
-            .hasFindings
+        let runsWithoutRestart = try await plain(in: place, say: say).filter { !$0.plan.restarts }
+        let effectsOfAsking = SurveyComparison(
+            from: asked.before, to: asked.after, churn: runsWithoutRestart.churn)
+        specification.leavesNoTrace = !effectsOfAsking.hasFindings
         await keep(specification)
         return specification
     }
@@ -73,6 +74,7 @@ extension QuietRuns {
             JSONEncoder().encode(specification), kind: Self.kindOfAnswers, key: keyOfAnswers())
     }
 
+    /// Returns the cache key for the answers: the inputs of a short quiet run, and the code that asks the questions.
     private func keyOfAnswers() throws -> CacheKey {
         var key = try lab.key(of: plainPlan)
         for (name, source) in QuestionRequest.modules { key.add("question \(name)", string: source) }

@@ -17,26 +17,32 @@ struct BreakSearch {
 
     /// Takes a finished attempt, and returns the attempt that gives the case its verdict; nil if another one is needed.
     ///
-    /// The search ends at the first attempt with a single break that does not pass, or when every step has been tried.
+    /// A break is a point at which the operator starts over. If the first attempt fails with many breaks, each further
+    /// attempt tries a single one. The search ends when such an attempt does not pass, or when every step has been tried.
     mutating func conclusion(after attempt: Attempt) throws -> Attempt? {
         guard let first else {
             let hasBegunSearch = try beginIfNeeded(with: attempt)
             return hasBegunSearch ? nil : attempt
         }
         untried.removeFirst()
-        let result = attempt.verdict.result
-        if result == .passed, !untried.isEmpty { return nil }
-
+        let goesOn = attempt.verdict.result == .passed && !untried.isEmpty
+        if goesOn { return nil }
         defer { self.first = nil }
+        return try decidingAttempt(first: first, last: attempt)
+    }
+
+    /// Chooses whether the first or the last attempt of a finished search gives the case its verdict.
+    private func decidingAttempt(first: Attempt, last: Attempt) throws -> Attempt? {
+        let hasFoundFailingBreak = last.verdict.result == .failed
         // The first attempt may have lost data only because of the timing of a write. That loss is still real. So the
         // first attempt gives the verdict, even though no later attempt has failed.
-        if result != .failed, first.hasLostSomething {
+        if !hasFoundFailingBreak, first.hasLostSomething {
             var failure = try giveUp()
             failure?.verdict.note("No single break was seen to repeat this loss.")
             return failure
         }
         try first.evidence.discardSetAside()
-        return result == .failed ? attempt : Self.addingWarning(about: first, to: attempt)
+        return hasFoundFailingBreak ? last : Self.addingWarning(about: first, to: last)
     }
 
     /// Ends the search early: restores the evidence of the first attempt, and returns that attempt if there is one.

@@ -17,31 +17,42 @@ struct StartingOver {
 
     /// Runs the section with all its interruptions and then once to its end; returns the output of each step that ran.
     func follow(in lab: CaseLab, _ record: inout CaseRecord) async throws -> [String] {
+        let began = lab.now
+        let interrupted = try await followWithBreaks(in: lab, &record)
+        if onlyBreak == nil { noteStepsWithoutBreak(in: &record) }
+        // Only the last, uninterrupted run of the section counts as recovery time. So the time until now is taken out.
+        record.draft.addWait(lab.now - began)
+        record.section.humanSeconds = 0
+        return try await interrupted.outputs + player.follow(interrupted.sectionToRepeat, filling: &record)
+    }
+
+    /// Runs the passes through the section after which the operator starts over: step 1, then steps 1 and 2, and so on.
+    ///
+    /// - Returns: The output of each step that ran, and the section without the steps that must not run again.
+    private func followWithBreaks(in lab: CaseLab, _ record: inout CaseRecord) async throws -> (
+        outputs: [String], sectionToRepeat: Section
+    ) {
         let stepCount = plan.section.steps.count
         let lastBreak = onlyBreak ?? stepCount
-        let began = lab.now
         var outputs: [String] = []
         var finishedSteps = 0
         var section = plan.section
         while finishedSteps < lastBreak {
-            // `section` no longer has the finished steps that the operator skips because they are marked `once`.
+            // `section` lacks the finished steps that may run only once. If 3 are finished and 1 is skipped, 2 are repeated.
             let skippedSteps = stepCount - section.steps.count
             let repeatedSteps = finishedSteps - skippedSteps
             let passPlayer = playerForPass(repeating: repeatedSteps, in: lab)
             let passOutputs = try await passPlayer.follow(section, filling: &record)
             outputs += passOutputs
-            finishedSteps += passOutputs.count - repeatedSteps
+            let newSteps = passOutputs.count - repeatedSteps
+            finishedSteps += newSteps
             if finishedSteps == stepCount { try await waitUntilRecovered(lab) }
 
             record.section.breaks.append(finishedSteps)
             lab.say("the operator starts over after step \(finishedSteps), in a new shell")
             section = sectionToRepeat(after: finishedSteps, notingIn: &record.draft)
         }
-        if onlyBreak == nil { noteStepsWithoutBreak(in: &record) }
-        // Only the last, uninterrupted run of the section counts as recovery time. So the time until now is taken out.
-        record.draft.addWait(lab.now - began)
-        record.section.humanSeconds = 0
-        return try await outputs + player.follow(section, filling: &record)
+        return (outputs, section)
     }
 
     /// Returns a player that runs the section from its first step until the operator is interrupted again.
@@ -51,15 +62,17 @@ struct StartingOver {
     private func playerForPass(repeating repeatedSteps: Int, in lab: CaseLab) -> SectionPlayer {
         let passBegan = lab.now
         var passPlayer = player
-        passPlayer.goesOn = { [onlyBreak] stepsInPass in
-            if let onlyBreak { return stepsInPass < onlyBreak }
-            if stepsInPass < repeatedSteps { return true }
-            // All finished steps have been repeated, and the first new step comes next. That step always runs.
-            if stepsInPass == repeatedSteps {
+        passPlayer.goesOn = { [onlyBreak] stepsDone in
+            if let onlyBreak { return stepsDone < onlyBreak }
+            let isStillRepeating = stepsDone < repeatedSteps
+            if isStillRepeating { return true }
+            let isBeforeFirstNewStep = stepsDone == repeatedSteps
+            if isBeforeFirstNewStep {
                 let secondsOfRepeating = (lab.now - passBegan) / Double(lab.slowdown)
-                await lab.stepWatch.begin(ifWorth: secondsOfRepeating)
+                await lab.stepWatch.surveyIfSlow(secondsOfRepeating: secondsOfRepeating)
                 return true
             }
+            // If repeating was fast, no survey was taken. The answer is then false, and the operator starts over.
             return await lab.stepWatch.seesNoChange()
         }
         return passPlayer
@@ -124,6 +137,7 @@ struct LearnUsualChanges: Phase {
     let cause = Verdict.Cause.start
     let plan: DrillPlan
 
+    /// Surveys the healthy lab again while the clients write, so that the step watch learns which changes they cause.
     func run(in lab: CaseLab, _ record: inout CaseRecord) async {
         guard mayLeaveOutBreaks, record.surveysData,
             let system = lab.system as? any SurveyedSystem, let first = record.survey?.before

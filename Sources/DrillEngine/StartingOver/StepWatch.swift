@@ -7,7 +7,7 @@ import Surveys
 actor StepWatch {
     /// In a section with fewer steps than this, the operator starts over after every step, even if that is slow.
     static let fewestSteps = 5
-    /// The seconds that repeating the finished steps may take before it is worth taking surveys to avoid a repetition.
+    /// If repeating the finished steps takes more seconds than this, surveys are taken to avoid needless repetitions.
     private static let slowPass = 20.0
 
     /// Takes a survey of the lab.
@@ -23,6 +23,10 @@ actor StepWatch {
     private var previousSurvey: LabSurvey?
 
     /// Learns which changes the ledger's clients cause, by comparing a new survey of the healthy lab with `first`.
+    ///
+    /// - Parameters:
+    ///   - first: The survey from before the clients began to write.
+    ///   - read: Takes a new survey, or returns nil if that fails. It is kept for the surveys between the steps.
     func learn(since first: LabSurvey, read: @escaping @Sendable () async -> LabSurvey?) async {
         let second = await read() ?? first
         // The clients may later change an item that they have just added, so such a change is expected too.
@@ -35,16 +39,14 @@ actor StepWatch {
     /// Surveys the lab before a step, so that ``seesNoChange()`` can tell afterwards whether the step changed it.
     ///
     /// If repeating the finished steps is fast, no survey is taken, because it would not save time.
-    ///
-    /// - Parameter seconds: The time that it takes to repeat the finished steps.
-    func begin(ifWorth seconds: Double) async {
-        previousSurvey = seconds > Self.slowPass ? await read() : nil
+    func surveyIfSlow(secondsOfRepeating: Double) async {
+        previousSurvey = secondsOfRepeating > Self.slowPass ? await read() : nil
     }
 
     /// Surveys the lab again, and returns whether only the ledger's clients have changed it since the previous survey.
     ///
-    /// The answer is false if either survey is missing. It is also false if the parts of the lab that either survey
-    /// could not read differ from those that the case's first survey could not read.
+    /// When in doubt, the answer is false. That is so if a survey is missing, or if it has other gaps than the case's first
+    /// survey had. A gap is a part of the lab that could not be read.
     func seesNoChange() async -> Bool {
         guard let before = previousSurvey.take(), before.unread == unread, let after = await read() else {
             return false
