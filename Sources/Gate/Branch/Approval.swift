@@ -7,30 +7,38 @@ struct Approval {
     let files: [String]
     /// The digest of the files' contents, which the person passes to `--approve` or `--decided`.
     let digest: String
-    /// The digest that a key signs; it covers the files' contents and modes, and the base's commits that edit the files.
+    /// The digest that a key signs to approve the files.
     ///
-    /// Merging the change adds such a commit to the base, so the approval cannot be used twice. Commits that change
-    /// other files leave the approval valid.
+    /// It covers the files' contents and modes, and the list of the base's commits that edit these files. Merging the change
+    /// makes that list longer, so the approval cannot be used twice. Commits that edit other files leave it valid.
     let subject: String
 
     /// Computes the approval for some changed files; nil if `files` is empty.
     ///
-    /// - Parameter outcome: The results of `Apply` that are approved with the files, such as "`X` may be lost or changed".
+    /// - Parameters:
+    ///   - outcome: The results of `Apply` that are approved with the files, such as "`X` may be lost or changed".
+    ///   - clone: Nil if the change is in the project itself. Otherwise each path begins with this clone's folder.
     static func describing(
         _ files: [String], with outcome: [String], in changed: LabRepositories.Member, clone: ChangedClone?
     ) throws -> Approval? {
         guard !files.isEmpty else { return nil }
-        let repository = changed.repository
         let paths = Set(files).sorted()
         let gitPaths = paths.map { clone?.pathInClone(of: $0) ?? $0 }
-        let contentDigest = try repository.digest(of: gitPaths, at: changed.head)
-        let digest = outcome.isEmpty ? contentDigest : digestOfLines([contentDigest] + outcome)
-        let modes = try repository.output(["ls-tree", "--full-tree", changed.head, "--"] + gitPaths)
-        let history = try repository.outputLines(
-            ["--literal-pathspecs", "rev-list", "--full-history", "--no-merges", changed.base, "--"]
-                + gitPaths)
-        let subject = digestOfLines(paths + [digest, modes] + history.sorted())
-        return Approval(files: paths, digest: digest, subject: subject)
+        let contentDigest = try changed.repository.digest(of: gitPaths, at: changed.head)
+        let digestForUser = outcome.isEmpty ? contentDigest : digestOfLines([contentDigest] + outcome)
+        let gitState = try modesAndHistory(of: gitPaths, in: changed)
+        let digestToSign = digestOfLines(paths + [digestForUser] + gitState)
+        return Approval(files: paths, digest: digestForUser, subject: digestToSign)
+    }
+
+    /// Returns git's listing of some files with their modes, followed by the ids of the base's commits that edit them.
+    private static func modesAndHistory(of paths: [String], in changed: LabRepositories.Member) throws
+        -> [String]
+    {
+        let listing = try changed.repository.output(["ls-tree", "--full-tree", changed.head, "--"] + paths)
+        let commits = try changed.repository.outputLines(
+            ["--literal-pathspecs", "rev-list", "--full-history", "--no-merges", changed.base, "--"] + paths)
+        return [listing] + commits.sorted()
     }
 
     private static func digestOfLines(_ lines: [String]) -> String {

@@ -4,12 +4,11 @@ import Foundation
 
 /// Adds commits to the local branch; the user's index and working tree stay as they are.
 extension EvidenceBranch {
-    /// Commits an evidence folder to the branch, unless the branch already has that evidence.
+    /// Commits an evidence folder to the branch; returns false if the folder has no records or is already committed.
     ///
-    /// A chain is the folder's hash-linked list of its records. Only the files that a chain lists are committed.
+    /// The folder's records form hash-linked lists, called chains. Only the files that a chain lists are committed.
     ///
     /// - Parameter screen: Receives the files that are new to the branch, and throws if they must not be committed.
-    /// - Returns: Whether a commit was made.
     /// - Throws: ``GateError`` if the evidence does not verify, or if a drill is writing to the folder. It also throws
     ///   if the evidence may contain data from a backup of production.
     func publish(
@@ -17,28 +16,48 @@ extension EvidenceBranch {
         screen: ([URL]) throws -> Void
     ) throws -> Bool {
         if let problem = store.backupOutputProblem { throw GateError(problem) }
-        let possibleChains: [Chain] = [(store, ""), (store.mutations, "mutations/")]
-        let chains = possibleChains.filter(\.store.hasChain)
-        let entriesBefore = chains.map(\.store.entryHashes)
+        let chains = Self.chains(in: store)
+        let recordsAtStart = chains.map(\.store.entryHashes)
         let (paths, heads) = try Self.verify(chains, of: store)
 
-        // `trail` identifies the evidence folder, so these are the earlier commits of this same folder.
-        let earlierSeals = seals(by: keys).filter { $0.heads.first?.trail == heads.first?.trail }
-        let isPublished = earlierSeals.contains { $0.heads == heads }
-        guard !heads.isEmpty, !isPublished else { return false }
-        let newPaths = try pathsNotCommitted(paths, by: earlierSeals.first)
+        let earlierCommits = seals(ofFolderWith: heads, by: keys)
+        let isCommitted = earlierCommits.contains { $0.heads == heads }
+        guard !heads.isEmpty, !isCommitted else { return false }
+        let newPaths = try pathsNotCommitted(paths, by: earlierCommits.first)
         try screen(newPaths.map { store.root.appending(path: $0) })
 
         let tree = try writeTree(of: paths, in: store.root)
-        // A running drill may have added to a chain since it was verified. The chain would then list files that the tree
-        // lacks. Such a commit would never verify, and nobody could remove it from the branch.
-        guard chains.map(\.store.entryHashes) == entriesBefore else {
-            throw GateError(
-                "a drill is writing to \(store.root.path), so it is not committed; run this again")
-        }
+        try Self.requireUnchanged(chains, of: store, since: recordsAtStart)
         let entryCount = heads.map(\.count).reduce(0, +)
         try commit("Evidence: \(entryCount) entries", tree: tree, heads: heads, approval: nil, signedBy: key)
         return true
+    }
+
+    /// Returns the chains (lists of records) that exist in an evidence folder: one for verdicts, and one for controls.
+    private static func chains(in store: EvidenceStore) -> [Chain] {
+        let possibleChains: [Chain] = [(store, ""), (store.mutations, "mutations/")]
+        return possibleChains.filter(\.store.hasChain)
+    }
+
+    /// Returns the signed descriptions (seals) of the earlier commits of one evidence folder, the newest first.
+    ///
+    /// - Parameter heads: The newest state of each of the folder's chains. The first one's `trail` identifies the folder.
+    private func seals(ofFolderWith heads: [ChainHead], by keys: Set<PublicKey>) -> [EvidenceSeal] {
+        let folderID = heads.first?.trail
+        return seals(by: keys).filter { $0.heads.first?.trail == folderID }
+    }
+
+    /// Throws if a running drill has added records to an evidence folder since these hashes were read.
+    ///
+    /// The new records would list files that the commit lacks. Such a commit would never verify, and nobody could remove
+    /// it from the branch.
+    private static func requireUnchanged(
+        _ chains: [Chain], of store: EvidenceStore, since earlierHashes: [Set<String>]
+    ) throws {
+        guard chains.map(\.store.entryHashes) == earlierHashes else {
+            throw GateError(
+                "a drill is writing to \(store.root.path), so it is not committed; run this again")
+        }
     }
 
     /// Adds a commit that records an approval.
@@ -57,8 +76,9 @@ extension EvidenceBranch {
 
     /// Fast-forwards the local branch to the remote branch, so that git does not reject the next push.
     func catchUp() throws {
-        // With two tips, the branches have diverged, and no fast-forward is possible.
-        if tips.count == 1 { try move(to: tips[0]) }
+        // `tips` has two commits if the local and the remote branch have diverged, and none if neither branch exists.
+        let canFastForward = tips.count == 1
+        if canFastForward { try move(to: tips[0]) }
     }
 
     /// One chain (list of records) of an evidence folder; `folder` is empty for verdicts, and `mutations/` for controls.
@@ -88,21 +108,33 @@ extension EvidenceBranch {
         return paths.filter { !committed.contains($0) }
     }
 
-    /// Stores files as a git tree and returns its id, using a temporary index.
+    /// Stores some files of a folder as a git tree, and returns the tree's id.
     private func writeTree(of paths: [String], in folder: URL) throws -> String {
-        let fullPaths = paths.map { "\(folder.path)/\($0)\n" }.joined()
-        let ids = try repository.output(
-            "hash-object", "-w", "--no-filters", "--stdin-paths", input: fullPaths)
+        let blobIDs = try writeBlobs(of: paths, in: folder)
+        // Git builds a tree from an index. A temporary one leaves the user's index as it is.
         let index = FileManager.default.temporaryDirectory.appending(path: "drill-index-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(at: index) }
         let variables = ["GIT_INDEX_FILE": index.path]
-        let entries = zip(ids.split(separator: "\n"), paths).map { id, path in "100644 \(id)\t\(path)\n" }
+        let regularFileMode = "100644"
+        let entries = zip(blobIDs, paths).map { id, path in "\(regularFileMode) \(id)\t\(path)\n" }
         _ = try repository.output(
             "update-index", "--index-info", input: entries.joined(), variables: variables)
         return try repository.output("write-tree", variables: variables)
     }
 
+    /// Stores the contents of some files of a folder in git, and returns their ids in the same order.
+    private func writeBlobs(of paths: [String], in folder: URL) throws -> [Substring] {
+        let fullPaths = paths.map { "\(folder.path)/\($0)\n" }.joined()
+        let ids = try repository.output(
+            "hash-object", "-w", "--no-filters", "--stdin-paths", input: fullPaths)
+        return ids.split(separator: "\n")
+    }
+
     /// Adds a commit to the local branch, with a signature (the seal) as the last line of its message.
+    ///
+    /// - Parameters:
+    ///   - heads: The newest state of each list of records in the tree.
+    ///   - approval: The digest that the commit approves; nil for a commit that adds evidence.
     private func commit(
         _ subject: String, tree: String, heads: [ChainHead], approval: String?, signedBy key: SigningKey
     ) throws {

@@ -21,12 +21,15 @@ struct EvidenceBranch {
     /// The valid commit signatures (seals) in the branch's history, the newest first.
     private let signedSeals: [SignedSeal]
 
-    /// Reads the local and the remote branch.
+    /// Reads the local and the remote evidence branch, with the signatures (seals) of their commits.
     ///
     /// - Throws: ``GateError`` if the repository is a shallow clone that lacks some of their commits.
     static func read(from repository: Repository) throws -> EvidenceBranch {
         let branches = try Branches(in: repository.path)
-        var tips = [branches.commits[reference], branches.fetched(name)].compactMap(\.self)
+        let localTip = branches.commits[reference]
+        let remoteTip = branches.fetched(name)
+        var tips = [localTip, remoteTip].compactMap(\.self)
+        // If one branch contains the other, `--independent` keeps only the newer tip.
         if tips.count > 1 { tips = try repository.outputLines(["merge-base", "--independent"] + tips) }
         var seals: [SignedSeal] = []
         if !tips.isEmpty {
@@ -41,12 +44,15 @@ struct EvidenceBranch {
         for root in try repository.outputLines(["rev-list", "--max-parents=0"] + tips + ["--"]) {
             // Where the history is cut off, git lists a commit as a root although its header names a parent.
             let header = try repository.outputLines(["cat-file", "commit", root])
-            let hasParent = header.dropFirst().first?.hasPrefix("parent ") == true
+            let lineAfterTree = header.dropFirst().first ?? ""
+            let hasParent = lineAfterTree.hasPrefix("parent ")
             if hasParent { throw shallowCloneError(repository) }
         }
     }
 
+    /// Reads the valid signatures (seals) of all commits in the history of these commits, the newest first.
     private static func readSeals(from tips: [String], in repository: Repository) throws -> [SignedSeal] {
+        // For each commit, git prints its tree and parents, then its message, and then a zero byte.
         let log = try repository.output(
             ["rev-list", "--topo-order", "--format=%T %P%n%B%x00"] + tips + ["--"])
         return log.utf8.split(separator: 0).compactMap { record in
@@ -59,7 +65,9 @@ struct EvidenceBranch {
     /// - Parameter record: A line `commit ID`, a line `TREE PARENT...`, and then the commit message.
     private static func signedSeal(inLogRecord record: String) -> SignedSeal? {
         let lines = record.split(separator: "\n")
-        guard lines.count > 2, let (seal, signer) = EvidenceSeal.read(String(lines[lines.count - 1])) else {
+        let messageLines = lines.dropFirst(2)
+        guard let lastLine = messageLines.last, let (seal, signer) = EvidenceSeal.read(String(lastLine))
+        else {
             return nil
         }
         let treeAndParents = lines[1].split(separator: " ").map(String.init)
@@ -92,6 +100,7 @@ struct EvidenceBranch {
     private func isFetched(from remote: String) -> Bool {
         let refspecs = (try? repository.outputLines(["config", "--get-all", "remote.\(remote).fetch"])) ?? []
         guard !refspecs.isEmpty else { return true }
+        // A refspec is `SOURCE:DESTINATION`, perhaps after a `+`. Each of these sources includes the evidence branch.
         let sources = ["refs/*:", "refs/heads/*:", "\(Self.reference):"]
         return refspecs.contains { refspec in
             sources.contains { source in refspec.trimmingPrefix("+").hasPrefix(source) }

@@ -9,7 +9,7 @@ struct ChangedClone: Sendable {
     let pathPrefix: String
     /// The profiles that copy this repository into their labs.
     let profiles: Set<String>
-    /// Two outlines for each of the ``profiles``: with this repository's files before the change, and after it.
+    /// What the gate knows about each of the ``profiles``, read once before the change and once after it.
     let outlines: [ProfileOutline]
 
     /// Finds the changed repository among the repositories that the project's profiles copy into their labs.
@@ -20,10 +20,8 @@ struct ChangedClone: Sendable {
     {
         let changed = lab.changed
         let project = lab.project
-        let namesByProfile = clones.compactMapValues { clonesOfProfile in
-            clonesOfProfile.first { _, clone in clone.repository.path == changed.repository.path }?.key
-        }
-        // Profiles may give the repository different names. Taking the smallest makes the choice repeatable.
+        let namesByProfile = names(of: changed.repository, among: clones)
+        // Profiles may give the repository different names. Sorting them and taking the first is repeatable.
         guard let name = namesByProfile.values.min() else {
             throw GateError(
                 "no profile in \(project.baseName) of \(project.repository.path) seeds \(changed.repository.path); "
@@ -32,11 +30,20 @@ struct ChangedClone: Sendable {
         let pathPrefix = SeededClone.place(of: name) + "/"
         var outlines: [ProfileOutline] = []
         for profile in namesByProfile.keys {
-            for commit in [changed.base, changed.head] {
-                outlines.append(try outline(of: profile, in: lab, cloneAt: commit, below: pathPrefix))
-            }
+            let before = try outline(of: profile, in: lab, cloneAt: changed.base, below: pathPrefix)
+            let after = try outline(of: profile, in: lab, cloneAt: changed.head, below: pathPrefix)
+            outlines += [before, after]
         }
         return ChangedClone(pathPrefix: pathPrefix, profiles: Set(namesByProfile.keys), outlines: outlines)
+    }
+
+    /// Returns the name that each profile gives to a repository, by profile; profiles that do not use it are left out.
+    private static func names(of repository: Repository, among clones: LabRepositories.ClonesByProfile)
+        -> [String: String]
+    {
+        clones.compactMapValues { clonesByName in
+            clonesByName.first { _, clone in clone.repository.path == repository.path }?.key
+        }
     }
 
     /// Reads a profile as if it contained the changed repository in a subfolder, such as `clones/webapp/`.
@@ -48,11 +55,14 @@ struct ChangedClone: Sendable {
         let project = lab.project
         let clone = lab.changed.repository
         let projectPaths = try project.repository.regularFiles(at: project.base).map(\.path)
-        let folder = project.repository.profile(profile, at: project.base).path(pathPrefix)
-        let clonePaths = try clone.regularFiles(at: commit).map { folder + $0.path }
+        let cloneFolder = project.repository.profile(profile, at: project.base).path(pathPrefix)
+        let clonePaths = try clone.regularFiles(at: commit).map { cloneFolder + $0.path }
         return ProfileOutline(profile: profile, among: projectPaths + clonePaths) { path in
-            guard path.hasPrefix(folder) else { return try? project.repository.text(path, at: project.base) }
-            return try? clone.text(String(path.dropFirst(folder.count)), at: commit)
+            if path.hasPrefix(cloneFolder) {
+                let pathInClone = String(path.dropFirst(cloneFolder.count))
+                return try? clone.text(pathInClone, at: commit)
+            }
+            return try? project.repository.text(path, at: project.base)
         }
     }
 

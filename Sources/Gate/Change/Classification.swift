@@ -21,6 +21,9 @@ struct Classification: Sendable, Equatable {
     /// The names of the profiles that each changed file belongs to, by path; empty for a file that all profiles share.
     private var owners: [String: Set<String>] = [:]
 
+    /// Matches each changed file against the rules.
+    ///
+    /// The map is skipped if only the columns that `drillctl map update` writes have changed.
     init(of change: ChangeDiff, by configuration: GateConfiguration) {
         // The expressions are compiled here, so that they are not compiled again for each file.
         let rules = configuration.rules.rules.map { (rule: $0, expression: $0.expression) }
@@ -57,13 +60,7 @@ struct Classification: Sendable, Equatable {
         }
         let rulesForPath = rules.filter { $0.rule.matches(path: path) }
         let matchingRules = Self.rules(rulesForPath, matchingContentOf: file)
-        for rule in matchingRules { addTouches(of: rule.classes, path: path, why: rule.why) }
-        if Self.declareHarmless(matchingRules), configuration.bindsVerdicts(to: path) {
-            // A rule calls the file harmless, but drills may read it. The gate cannot tell whether a playbook
-            // (`ansible`) or the runbook (`recovery`) reads the file, so the file gets both classes.
-            addTouches(
-                of: [.ansible, .recovery], path: path, why: "verdicts are bound to it, so it is not harmless")
-        }
+        addClasses(of: path, from: matchingRules, under: configuration)
 
         let needsApproval =
             matchingRules.contains(where: \.needsApproval) || configuration.judgesChanges(path)
@@ -74,12 +71,30 @@ struct Classification: Sendable, Equatable {
         } else if matchingRules.isEmpty {
             problems.append("no rule of \(GateConfiguration.rulesFile) matches \(path)")
         }
-        // A rule cannot search a binary or LFS file for its `content`, so the class of such a file is unknown.
-        let hasContentRule = rulesForPath.contains { $0.rule.content != nil }
-        if hasContentRule, file.isContentHidden, !file.isDeleted {
-            problems.append("the diff does not show the contents of \(path), so it may be of any class")
-            addTouches(of: ChangeClass.allCases, path: path, why: "cannot be seen")
+        refuseIfUnsearchable(file, by: rulesForPath)
+    }
+
+    /// Records the change classes that the matching rules give to a file.
+    private mutating func addClasses(
+        of path: String, from matchingRules: [Rules.Rule], under configuration: GateConfiguration
+    ) {
+        for rule in matchingRules { addTouches(of: rule.classes, path: path, why: rule.why) }
+        if Self.declareHarmless(matchingRules), configuration.bindsVerdicts(to: path) {
+            // A rule calls the file harmless, but drills may read it. The gate cannot tell whether a playbook
+            // (`ansible`) or the runbook (`recovery`) reads the file, so the file gets both classes.
+            addTouches(
+                of: [.ansible, .recovery], path: path, why: "verdicts are bound to it, so it is not harmless")
         }
+    }
+
+    /// Refuses a file if a rule must search its content, but the file is binary or in Git LFS.
+    ///
+    /// The class of such a file is unknown, so it gets all classes. A deleted file is not refused.
+    private mutating func refuseIfUnsearchable(_ file: ChangedFile, by rulesForPath: [CompiledRule]) {
+        let hasContentRule = rulesForPath.contains { $0.rule.content != nil }
+        guard hasContentRule, file.isContentHidden, !file.isDeleted else { return }
+        problems.append("the diff does not show the contents of \(file.path), so it may be of any class")
+        addTouches(of: ChangeClass.allCases, path: file.path, why: "cannot be seen")
     }
 
     /// Returns the rules that have no `content` expression, or whose expression matches a line of the file.
@@ -90,13 +105,12 @@ struct Classification: Sendable, Equatable {
         return matching.map(\.rule)
     }
 
-    /// Whether the rules that match a file declare it harmless.
+    /// Whether the rules that match a file say that it is harmless.
     ///
-    /// Rules with a `content` expression are ignored here. At least one other rule must match, and each of those other
-    /// rules must say `harmless: true`.
+    /// Only rules that match by the path alone are asked. There must be at least one, and all must agree.
     private static func declareHarmless(_ rules: [Rules.Rule]) -> Bool {
         let pathRules = rules.filter { $0.content == nil }
-        return !pathRules.isEmpty && pathRules.allSatisfy(\.classes.isEmpty)
+        return !pathRules.isEmpty && pathRules.allSatisfy(\.isHarmless)
     }
 
     private mutating func addTouches(of classes: [ChangeClass], path: String, why: String) {
@@ -120,10 +134,11 @@ extension RecoveryMap {
     /// Whether the file is `RECOVERY_MAP.md`, and has changed only in the columns that `drillctl map update` writes.
     func isWrittenByDrills(_ file: ChangedFile) -> Bool {
         guard file.path == GateConfiguration.mapFile else { return false }
-        let isEditedInPlace = !file.isNew && !file.isDeleted && file.oldMode == file.newMode
-        guard isEditedInPlace, !file.isContentHidden, !file.added.isEmpty else { return false }
-        // Each row must be edited in place. Otherwise a change could remove a row unnoticed, by moving it out of the table.
-        guard file.removedAt == file.addedAt else { return false }
+        let keepsFileAndMode = !file.isNew && !file.isDeleted && file.oldMode == file.newMode
+        let showsNewLines = !file.isContentHidden && !file.added.isEmpty
+        // No line may move. Otherwise a change could remove a row unnoticed, by moving it out of the table.
+        let keepsLineNumbers = file.removedAt == file.addedAt
+        guard keepsFileAndMode, showsNewLines, keepsLineNumbers else { return false }
         return zip(file.removed, file.added).allSatisfy(differOnlyInWrittenColumns)
     }
 }

@@ -34,12 +34,14 @@ struct DiffReader {
         var file = ChangedFile(path: "")
         let (oldPath, newPath) = try readHeader(into: &file)
         file.path = try QuotedPath.parseRepeated(bothPaths)
-        guard [oldPath, newPath].allSatisfy({ $0 == nil || $0 == file.path }) else {
+        let pathsInHeader = [oldPath, newPath].compactMap(\.self)
+        guard pathsInHeader.allSatisfy({ $0 == file.path }) else {
             throw notUnderstood("two names for one file")
         }
         while let ranges = take("@@ -") { try readHunk(ranges, into: &file) }
         // For a file in Git LFS, the diff shows only a pointer to the content.
-        if [file.added.first, file.unchanged.first].contains("version https://git-lfs.github.com/spec/v1") {
+        let firstLineOfPointer = "version https://git-lfs.github.com/spec/v1"
+        if file.added.first == firstLineOfPointer || file.unchanged.first == firstLineOfPointer {
             file.isContentHidden = true
         }
         return file
@@ -111,33 +113,42 @@ struct DiffReader {
     /// Reads one hunk; `ranges` is its header after `@@ -`, such as `12,3 +12,4 @@`.
     private mutating func readHunk(_ ranges: Substring, into file: inout ChangedFile) throws(GateError) {
         let words = ranges.split(separator: " ")
-        guard words.count >= 3, words[2] == "@@", words[1].hasPrefix("+"),
-            var old = HunkCursor(words[0]), var new = HunkCursor(words[1].dropFirst())
-        else { throw notUnderstood("a hunk without its lengths") }
+        let hasFormOfHeader = words.count >= 3 && words[1].hasPrefix("+") && words[2] == "@@"
+        guard hasFormOfHeader, var old = HunkCursor(words[0]), var new = HunkCursor(words[1].dropFirst())
+        else {
+            throw notUnderstood("a hunk without its lengths")
+        }
         while old.hasLines || new.hasLines {
-            guard let line else { throw notUnderstood("it ends in the middle of a hunk") }
-            // The leading `+`, `-` or space is dropped as one byte. If a combining accent follows, Swift treats both as
-            // one Character, and dropping that Character would lose the accent.
-            let text = String(Substring(line.utf8.dropFirst()))
-            switch line.utf8.first.map(Unicode.Scalar.init) {
-            case "-" where old.hasLines:
-                file.removed.append(text)
-                file.removedAt.append(old.advance())
-            case "+" where new.hasLines:
-                file.added.append(text)
-                file.addedAt.append(new.advance())
-            // Git can print an unchanged empty line without the leading space. That is the case `nil`.
-            case " " where old.hasLines && new.hasLines, nil where old.hasLines && new.hasLines:
-                file.unchanged.append(text)
-                old.advance()
-                new.advance()
-            case "\\": break  // This is git's note "\ No newline at end of file".
-            default: throw notUnderstood("a line that does not belong to its hunk")
-            }
-            next += 1
+            try readHunkLine(into: &file, old: &old, new: &new)
         }
         // The note "\ No newline at end of file" can also follow the last line of the hunk.
         while line?.hasPrefix("\\") == true { next += 1 }
+    }
+
+    /// Reads one line of a hunk, and advances the position in the old file, in the new file, or in both.
+    private mutating func readHunkLine(
+        into file: inout ChangedFile, old: inout HunkCursor, new: inout HunkCursor
+    ) throws(GateError) {
+        guard let line else { throw notUnderstood("it ends in the middle of a hunk") }
+        // Git can print an unchanged empty line without its leading space.
+        let marker = line.utf8.first.map(Unicode.Scalar.init) ?? " "
+        // The marker is dropped as one byte. Dropping one Character would also drop a combining accent after it.
+        let text = String(Substring(line.utf8.dropFirst()))
+        switch marker {
+        case "-" where old.hasLines:
+            file.removed.append(text)
+            file.removedAt.append(old.advance())
+        case "+" where new.hasLines:
+            file.added.append(text)
+            file.addedAt.append(new.advance())
+        case " " where old.hasLines && new.hasLines:
+            file.unchanged.append(text)
+            old.advance()
+            new.advance()
+        case "\\": break  // This is git's note "\ No newline at end of file".
+        default: throw notUnderstood("a line that does not belong to its hunk")
+        }
+        next += 1
     }
 
     /// The position within a hunk, in either the old or the new file.
@@ -147,7 +158,7 @@ struct DiffReader {
 
         var hasLines: Bool { remainingLines > 0 }
 
-        /// Parses a first line and a length, such as `12,3`; the length is 1 if it is left out.
+        /// Parses a hunk's range: `12,3` means three lines from line 12, and `12` means only line 12.
         init?(_ text: Substring) {
             let parts = text.split(separator: ",")
             guard 1...2 ~= parts.count, let first = UInt32(parts[0]) else { return nil }

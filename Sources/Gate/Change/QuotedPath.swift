@@ -12,21 +12,32 @@ enum QuotedPath {
 
     /// Reads the path from `a/PATH b/PATH`, which names the same file twice.
     static func parseRepeated(_ text: Substring) throws(GateError) -> String {
-        let problem = GateError("the diff is not understood: \(text.prefix(120)) names two files")
-        if text.first == "\"" {
-            let (first, rest) = try quoted(text)
-            guard rest.first == " ", first.hasPrefix("a/") else { throw problem }
-            let second = try parse(rest.dropFirst())
-            guard second.hasPrefix("b/"), first.dropFirst(2) == second.dropFirst(2) else { throw problem }
-            return String(first.dropFirst(2))
+        let isQuoted = text.first == "\""
+        guard let path = isQuoted ? try repeatedQuotedPath(in: text) : repeatedPlainPath(in: text) else {
+            throw GateError("the diff is not understood: \(text.prefix(120)) names two files")
         }
-        // No character marks the end of the first path, but both paths have the same length.
+        return path
+    }
+
+    /// Reads the path from `"a/PATH" "b/PATH"`; nil if the text does not name the same path twice.
+    private static func repeatedQuotedPath(in text: Substring) throws(GateError) -> String? {
+        let (first, rest) = try quoted(text)
+        guard rest.first == " ", first.hasPrefix("a/") else { return nil }
+        let path = first.dropFirst("a/".count)
+        let second = try parse(rest.dropFirst())
+        guard second.hasPrefix("b/"), second.dropFirst("b/".count) == path else { return nil }
+        return String(path)
+    }
+
+    /// Reads the path from `a/PATH b/PATH` without quotes; nil if the text does not name the same path twice.
+    private static func repeatedPlainPath(in text: Substring) -> String? {
+        // A path may contain spaces, so no character marks its end. But both paths have the same length.
         let bytes = Array(text.utf8)
         let length = (bytes.count - "a/ b/".utf8.count) / 2
-        guard length > 0 else { throw problem }
+        guard length > 0 else { return nil }
         let path = Array(bytes.dropFirst("a/".utf8.count).prefix(length))
         let expected = Array("a/".utf8) + path + Array(" b/".utf8) + path
-        guard bytes == expected else { throw problem }
+        guard bytes == expected else { return nil }
         return String(decoding: path, as: UTF8.self)
     }
 
@@ -39,33 +50,37 @@ enum QuotedPath {
 
     /// Reads the quoted path at the beginning of a text; returns it with the rest of the text.
     private static func quoted(_ text: Substring) throws(GateError) -> (path: String, rest: Substring) {
-        var path: [UInt8] = []
+        let notAPath = GateError("the diff is not understood: \(text.prefix(60)) is not a path")
         let bytes = Array(text.utf8)
-        var index = 1
-        while index < bytes.count, bytes[index] != UInt8(ascii: "\"") {
-            guard bytes[index] == UInt8(ascii: "\\"), index + 1 < bytes.count else {
+        var path: [UInt8] = []
+        var index = 1  // The opening quote is skipped.
+        while index < bytes.count {
+            switch bytes[index] {
+            case UInt8(ascii: "\""):
+                let rest = String(decoding: bytes[(index + 1)...], as: UTF8.self)
+                return (String(decoding: path, as: UTF8.self), rest[...])
+            case UInt8(ascii: "\\"):
+                guard let escape = escape(at: index, in: bytes) else { throw notAPath }
+                path.append(escape.byte)
+                index += escape.length
+            default:
                 path.append(bytes[index])
                 index += 1
-                continue
             }
-            // After an invalid escape, the index is not at a closing quote, so the guard below throws.
-            guard let escape = escape(at: index, in: bytes) else { break }
-            path.append(escape.byte)
-            index += escape.length
         }
-        guard index < bytes.count, bytes[index] == UInt8(ascii: "\"") else {
-            throw GateError("the diff is not understood: \(text.prefix(60)) is not a path")
-        }
-        let rest = String(decoding: bytes[(index + 1)...], as: UTF8.self)
-        return (String(decoding: path, as: UTF8.self), rest[...])
+        throw notAPath  // The closing quote is missing.
     }
 
     /// Decodes the escape whose backslash is at an index, such as `\n` or the octal `\303`; nil if it is invalid.
+    ///
+    /// - Returns: The byte that the escape stands for, and the escape's length including its backslash.
     private static func escape(at index: Int, in bytes: [UInt8]) -> (byte: UInt8, length: Int)? {
-        if let byte = escapes[bytes[index + 1]] { return (byte, 2) }
-        guard index + 3 < bytes.count else { return nil }
-        let digits = String(decoding: bytes[(index + 1)...(index + 3)], as: UTF8.self)
-        guard let byte = UInt8(digits, radix: 8) else { return nil }
-        return (byte, 4)
+        let afterBackslash = bytes[(index + 1)...]
+        if let letter = afterBackslash.first, let byte = escapes[letter] { return (byte: byte, length: 2) }
+        let digits = afterBackslash.prefix(3)
+        guard digits.count == 3, let byte = UInt8(String(decoding: digits, as: UTF8.self), radix: 8) else {
+            return nil
+        }
+        return (byte: byte, length: 4)
     }
 }

@@ -21,6 +21,9 @@ struct GateBuilder {
     }
 
     /// Finds the evidence, which the caller must close after use.
+    ///
+    /// If signatures are required, the gate prefers the evidence branch, as CI does. But `--run` and `--approve` also need
+    /// the local evidence, which may not be on that branch yet.
     func openEvidence() throws -> EvidenceSource {
         try EvidenceSource.open(
             named: request.evidence, in: project.path, branch: change.branch,
@@ -30,15 +33,12 @@ struct GateBuilder {
 
     /// Verifies the evidence, and returns a gate that is ready to decide.
     func makeGate(reading source: EvidenceSource) throws -> PromotionGate {
-        let trustedHead = try request.trustedHead.map { try ChainHead(contentsOf: URL(filePath: $0)) }
-        let trails = try Trails(in: source, trusting: applicable.keys, against: trustedHead)
+        let trails = try verify(source)
         let profileMaterials = try materialsByProfile()
-        let rows = try RowMaterials(in: project, at: head, profileMaterials: profileMaterials)
-        var reader = VerdictReader(
-            in: lab, sectionDigestsByCRLFDigest: rows.sectionDigestsByCRLFDigest(of: configuration.map.rows))
+        let rowMaterials = try RowMaterials(in: project, at: head, profileMaterials: profileMaterials)
         var gate = PromotionGate(
             configuration: configuration,
-            verdicts: trails.cases.map { reader.read($0) },
+            verdicts: readVerdicts(from: trails, rowMaterials: rowMaterials),
             evidenceProblems: trails.problems,
             undrilledSections: try undrilledSections(),
             requiresSignature: requiresSignature,
@@ -46,7 +46,7 @@ struct GateBuilder {
             areFilesApproved: applicable.areFilesApproved,
             asked: request.asked,
             now: change.now,
-            materials: rows.materials(of:),
+            materials: rowMaterials.materials(of:),
             profiles: try digestsForChecks(from: profileMaterials))
         gate.changedFiles = makeChangedFilesLookup()
         gate.controls = try makeControlJudge(reading: trails)
@@ -54,13 +54,26 @@ struct GateBuilder {
         return gate
     }
 
+    /// Verifies the evidence with the trusted keys, and against the file that `--trusted-head` names, if there is one.
+    private func verify(_ source: EvidenceSource) throws -> Trails {
+        let trustedHead = try request.trustedHead.map { try ChainHead(contentsOf: URL(filePath: $0)) }
+        return try Trails(in: source, trusting: applicable.keys, against: trustedHead)
+    }
+
+    /// Converts all recorded cases of the verified evidence into verdicts, the oldest first.
+    private func readVerdicts(from trails: Trails, rowMaterials: RowMaterials) -> [ProvenVerdict] {
+        let sectionDigests = rowMaterials.sectionDigestsByCRLFDigest(of: configuration.map.rows)
+        var reader = VerdictReader(in: lab, sectionDigestsByCRLFDigest: sectionDigests)
+        return trails.cases.map { reader.read($0) }
+    }
+
     /// Computes, for each profile, the digests of the inputs of its drills (``Material``) as they are after the change.
     private func materialsByProfile() throws -> [String: [Material: String]] {
         var byProfile: [String: [Material: String]] = [:]
         for profile in try project.profiles(at: head) {
-            var materials = try project.materials(at: head, profile: profile)
-            let subjects = try project.subjects(at: head, profile: profile)
-            materials.merge(subjects) { _, subject in subject }
+            let fromObjectIDs = try project.materials(at: head, profile: profile)
+            let fromContents = try project.subjects(at: head, profile: profile)
+            var materials = fromObjectIDs.merging(fromContents) { _, digestOfContent in digestOfContent }
             let treeIDs = try applicable.clones[profile, default: [:]].mapValues { clone in
                 try clone.repository.treeID(at: clone.head)
             }
@@ -70,7 +83,7 @@ struct GateBuilder {
         return byProfile
     }
 
-    /// Computes the digests that verdicts of `Apply` and of fidelity gates must match, for each profile under `checks`.
+    /// Computes the digests that verdicts of `Apply` and of fidelity gates must match, for each profile with such checks.
     private func digestsForChecks(from materials: [String: [Material: String]]) throws
         -> [String: ProfileDigests]
     {
@@ -87,6 +100,7 @@ struct GateBuilder {
         change.configurationOfHead.profiles.compactMapValues(\.checks)
     }
 
+    /// Returns the judge of the controls (runs with an empty runbook section); nil if the policy requires no controls.
     private func makeControlJudge(reading trails: Trails) throws -> ControlJudge? {
         guard configuration.policy.emptySectionMustFail else { return nil }
         let (controls, problems) = try trails.controls()
@@ -102,15 +116,17 @@ struct GateBuilder {
 
     /// Returns a message for each part of a changed runbook that no drill runs.
     ///
-    /// No evidence can show that such a part works. It is either a step above the first heading, or a section for which
-    /// the map has neither a drill nor a waiver (a stated exception).
+    /// Such a part is a step above the first heading, or a section for which the map has neither a drill nor a waiver
+    /// (a stated exception).
     private func undrilledSections() throws -> [String] {
+        // Runbooks are in the project, so a change in another repository cannot edit them.
         guard lab.isProjectChanged else { return [] }
         let runbooks = try changedRunbooks()
         let sortedRunbooks = runbooks.sorted { $0.key < $1.key }.map(\.value)
         let stepsAboveHeadings = sortedRunbooks.flatMap(\.problemsBeforeSections)
-        let check = MapCheck(map: configuration.map, runbooks: runbooks, drills: [:], today: Day(Date()))
-        return (stepsAboveHeadings + check.uncovered()).map(\.description)
+        let mapCheck = MapCheck(map: configuration.map, runbooks: runbooks, drills: [:], today: Day(Date()))
+        let sectionsWithoutDrill = mapCheck.uncovered()
+        return (stepsAboveHeadings + sectionsWithoutDrill).map(\.description)
     }
 
     /// Reads the runbook of each profile whose runbook or manifest has changed.
@@ -121,8 +137,9 @@ struct GateBuilder {
         var runbooks: [String: Runbook] = [:]
         for profile in try project.profiles(at: head) {
             let files = project.profile(profile, at: head)
-            let root = files.path("")
-            guard changedPaths.contains(where: { $0.hasPrefix(root) }) else { continue }
+            let rootFolder = files.path("")
+            let hasChangedFile = changedPaths.contains { $0.hasPrefix(rootFolder) }
+            guard hasChangedFile else { continue }
             let runbookPath = files.path(try project.runbookSettings(of: profile, at: head).path)
             let manifestPath = "\(files.folder)/\(ProfileMaterials.manifest)"
             guard changedPaths.contains(runbookPath) || changedPaths.contains(manifestPath) else { continue }
@@ -131,23 +148,35 @@ struct GateBuilder {
         return runbooks
     }
 
-    /// Returns a function that takes a verdict, and lists the files that were edited after that verdict's run.
+    /// Returns a function that lists the files that a verdict depends on, and that were edited after the verdict's run.
     ///
     /// The list is incomplete if git no longer has the commit that was drilled.
     private func makeChangedFilesLookup() -> @Sendable (ProvenVerdict) -> [String] {
         let profiles = change.configurationOfHead.profiles
         let projectHistory = History(of: lab.project)
-        let cloneHistories = applicable.clones.mapValues { $0.mapValues(History.init) }
+        let cloneHistoriesByProfile = applicable.clones.mapValues { clones in clones.mapValues(History.init) }
         return { verdict in
             let profile = profiles[verdict.profile]
-            let projectPaths = projectHistory.pathsChanged(since: verdict.commit)
-            var paths = projectPaths.filter { path in profile?.isBound(to: path) == true }
-            for (name, treeID) in verdict.clones {
-                let clonePaths = cloneHistories[verdict.profile]?[name]?.pathsChanged(since: treeID) ?? []
-                paths += clonePaths.map { path in "\(SeededClone.place(of: name))/\(path)" }
-            }
-            return paths.sorted()
+            let editedInProject = projectHistory.pathsChanged(since: verdict.commit)
+            let relevantInProject = editedInProject.filter { path in profile?.isBound(to: path) == true }
+            let cloneHistories = cloneHistoriesByProfile[verdict.profile] ?? [:]
+            let editedInClones = Self.pathsChanged(inClones: cloneHistories, since: verdict)
+            return (relevantInProject + editedInClones).sorted()
         }
+    }
+
+    /// Lists the files of a lab's other repositories that were edited after a verdict's run, as `clones/NAME/PATH`.
+    ///
+    /// - Parameter histories: The history of each of those repositories, by its name.
+    private static func pathsChanged(inClones histories: [String: History], since verdict: ProvenVerdict)
+        -> [String]
+    {
+        var paths: [String] = []
+        for (name, drilledTree) in verdict.clones {
+            guard let history = histories[name] else { continue }
+            paths += history.pathsChanged(since: drilledTree).map { "\(SeededClone.place(of: name))/\($0)" }
+        }
+        return paths
     }
 }
 

@@ -30,16 +30,7 @@ extension GateCommand {
     /// Commits a signed approval of the changed files that have this digest, and returns their paths.
     package func approve(_ digest: String, signedBy key: SigningKey?) throws -> [String] {
         let promotion = try promotion(isForRun: true)
-        let approvals = [promotion.fileApproval, promotion.outcomeApproval].compactMap(\.self)
-        // If no approval has this digest, the first one is taken, so that the next error can name its files.
-        guard let approval = approvals.first(where: { $0.digest == digest }) ?? approvals.first else {
-            throw GateError("no file of this change needs a person's approval")
-        }
-        guard approval.digest == digest else {
-            throw GateError(
-                "\(digest) is not the digest of \(approval.files.joined(separator: ", ")); review "
-                    + "their current contents, and copy the digest from `drillctl gate`")
-        }
+        let approval = try Self.approval(withDigest: digest, in: promotion)
         guard let key, promotion.keysOfBase.contains(key.publicKey) else {
             throw GateError(
                 "\(SigningKey.standardPath()) is not a key of \(GateConfiguration.keysFolder) in the base, and only such a key "
@@ -50,18 +41,44 @@ extension GateCommand {
         return approval.files
     }
 
+    /// Finds the approval with this digest among those that a change needs, and throws if there is none.
+    private static func approval(withDigest digest: String, in promotion: Promotion) throws -> Approval {
+        let needed = [promotion.fileApproval, promotion.outcomeApproval].compactMap(\.self)
+        if let match = needed.first(where: { $0.digest == digest }) { return match }
+        guard let files = needed.first?.files else {
+            throw GateError("no file of this change needs a person's approval")
+        }
+        throw GateError(
+            "\(digest) is not the digest of \(files.joined(separator: ", ")); review "
+                + "their current contents, and copy the digest from `drillctl gate`")
+    }
+
     /// Sets up git's pre-push hook, so that the next `git push` also sends the evidence branch.
+    ///
+    /// - Parameter isAccepted: Whether the gate has accepted the change; the setup script is told this.
     package func preparePush(isAccepted: Bool) throws {
         let repository = try Repository(around: repository)
         let decision = isAccepted ? "accepted" : "refused"
         try EvidenceBranch.read(from: repository).catchUp()
-        // On a Mac, drillctl runs in a VM that has only a copy of the repository. The hook belongs in the original. So
-        // the VM writes a file that asks the Mac to set up the hook.
-        guard Settings.current.variables["DRILL_VM_PROJECT", default: ""].isEmpty else {
-            let folder = URL(filePath: "\(repository.path)/.git/mac")
-            try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-            return try Data("\(decision)\n".utf8).write(to: folder.appending(path: "deliver"))
+        let isInVMOfMac = !Settings.current.variables["DRILL_VM_PROJECT", default: ""].isEmpty
+        if isInVMOfMac {
+            try Self.askMacToSetUpHook(in: repository, decision: decision)
+        } else {
+            try Self.setUpHook(in: repository, decision: decision)
         }
+    }
+
+    /// Writes a file that asks the Mac to set up git's pre-push hook.
+    ///
+    /// On a Mac, drillctl runs in a VM that has only a copy of the repository. The hook belongs in the original.
+    private static func askMacToSetUpHook(in repository: Repository, decision: String) throws {
+        let folder = URL(filePath: "\(repository.path)/.git/mac")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        try Data("\(decision)\n".utf8).write(to: folder.appending(path: "deliver"))
+    }
+
+    /// Runs the script that sets up git's pre-push hook; `decision` is `accepted` or `refused`.
+    private static func setUpHook(in repository: Repository, decision: String) throws {
         do throws(Git.Failure) {
             try Git(in: repository.path).runOnTerminal(
                 script: "\(Installation.folder)/Scripts/git/prepare-push.sh", [decision])

@@ -83,7 +83,9 @@ package struct GateCommand: ParsableCommand {
         return try Promotion.decide(request)
     }
 
-    /// Decides, and prints the decision as text unless `--json` is given; an error becomes the answer "cannot tell".
+    /// Judges the change, and returns the report; if there is an error, the report's answer is "cannot tell".
+    ///
+    /// It also prints the decision as text, unless `--json` is given.
     private func decideAndPrintText() -> DecisionJSON {
         do {
             let promotion = try promotion(isForRun: false)

@@ -9,13 +9,14 @@ package enum ProgramOutput {
     private static let minimumColumns = 40
     private static let bufferSize = 1 << 20
 
-    /// Gives the help text at least 40 columns, and buffers standard output unless it is a terminal.
-    ///
-    /// ArgumentParser 1.x crashes when it has fewer than 27 columns.
-    ///
-    /// `print` ignores write errors, such as a full disk. So the buffer is large enough for all output. The real write
-    /// then happens in ``flush()``, which reports the error.
+    /// Prepares the program's output for a narrow terminal, and for detecting write errors.
     package static func prepare() {
+        ensureMinimumColumns()
+        bufferOutputUnlessTerminal()
+    }
+
+    /// Sets `COLUMNS` if the help text would be too narrow; ArgumentParser 1.x crashes with fewer than 27 columns.
+    private static func ensureMinimumColumns() {
         var size = winsize()
         let hasWidth = ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0
         let terminalColumns = hasWidth ? Int(size.ws_col) : nil
@@ -23,7 +24,15 @@ package enum ProgramOutput {
         if let columns = requestedColumns ?? terminalColumns, columns < minimumColumns {
             setenv("COLUMNS", "\(minimumColumns)", 1)
         }
-        guard isatty(STDOUT_FILENO) == 0 else { return }
+    }
+
+    /// Gives standard output a buffer that is large enough for all output, unless it is a terminal.
+    ///
+    /// `print` ignores write errors, such as a full disk. With the buffer, the real write happens in ``flush()``, which
+    /// reports the error.
+    private static func bufferOutputUnlessTerminal() {
+        let isTerminal = isatty(STDOUT_FILENO) != 0
+        if isTerminal { return }
         setvbuf(stdout, UnsafeMutablePointer<CChar>.allocate(capacity: bufferSize), _IOFBF, bufferSize)
     }
 

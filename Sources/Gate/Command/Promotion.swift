@@ -56,20 +56,27 @@ struct Promotion {
         let builder = GateBuilder(request: request, change: change, applicable: applicable)
         let source = try builder.openEvidence()
         defer { source.close() }
-        var gate = try builder.makeGate(reading: source)
-
-        // Only a decision shows which results of `Apply` need an approval. If a person has already approved exactly
-        // those results, the gate decides a second time, with that approval.
-        var decision = try gate.decide(change.diff)
-        let outcomeApproval = try change.approvalOfOutcome(in: decision)
-        if change.isApproved(outcomeApproval) {
-            gate.isOutcomeApproved = true
-            decision = try gate.decide(change.diff)
-        }
+        let gate = try builder.makeGate(reading: source)
+        let (decision, outcomeApproval) = try decide(change, with: gate)
         return Promotion(
             lab: change.lab, applicable: applicable, keysOfBase: change.keysOfBase, folders: source.folders,
             verdicts: gate.verdicts, fileApproval: fileApproval, outcomeApproval: outcomeApproval,
             decision: decision)
+    }
+
+    /// Decides on a change, and also returns the approval that the results of `Apply` need; nil if they need none.
+    ///
+    /// Only a first decision shows which results need an approval, such as lost data. If a person has already approved
+    /// exactly those results, the gate decides a second time, with that approval.
+    private static func decide(_ change: ProposedChange, with gate: PromotionGate) throws -> (
+        decision: Decision, outcomeApproval: Approval?
+    ) {
+        let firstDecision = try gate.decide(change.diff)
+        let outcomeApproval = try change.approvalOfOutcome(in: firstDecision)
+        guard change.isApproved(outcomeApproval) else { return (firstDecision, outcomeApproval) }
+        var approvedGate = gate
+        approvedGate.isOutcomeApproved = true
+        return (try approvedGate.decide(change.diff), outcomeApproval)
     }
 
     /// Lists the actions that the user must take for the change to pass, one on each line.

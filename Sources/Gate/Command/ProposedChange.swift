@@ -18,25 +18,33 @@ struct ProposedChange {
     /// The time against which the age of verdicts and approvals is measured.
     let now: Date
 
-    /// Reads the change from git.
+    /// Reads the change from git, together with the evidence branch and the gate's configuration before and after it.
     static func read(for request: Promotion.Request) throws -> ProposedChange {
         let lab = try LabRepositories.find(around: request.repository, base: request.base)
         let now = Date()
-        let changed = lab.changed
-        let branch = try EvidenceBranch.read(from: changed.repository)
+        let branch = try EvidenceBranch.read(from: lab.changed.repository)
         if request.isForRun { try branch.requireCompleteClone() }
-        let configurations = try readConfigurations(of: lab)
-        let pathPrefix = configurations.head.clone?.pathPrefix ?? ""
-        let gitDiff = try changed.repository.change(from: changed.base, to: changed.head)
-        let diff = gitDiff.prefixingPaths(with: pathPrefix)
-        let pathsToApprove = [configurations.base, configurations.head].flatMap { configuration in
-            Classification(of: diff, by: configuration).pathsToApprove
-        }
+        let (base, head) = try readConfigurations(of: lab)
+        let diff = try readDiff(of: lab.changed, clone: head.clone)
+        let pathsToApprove =
+            Classification(of: diff, by: base).pathsToApprove
+            + Classification(of: diff, by: head).pathsToApprove
+        let keysOfBase = try lab.project.repository.trustedKeys(at: lab.project.base)
+        let decidedDigests = request.decided?.split(separator: ",").map(String.init) ?? []
         return ProposedChange(
-            lab: lab, branch: branch, diff: diff, configurationOfBase: configurations.base,
-            configurationOfHead: configurations.head, pathsToApprove: pathsToApprove,
-            keysOfBase: try lab.project.repository.trustedKeys(at: lab.project.base),
-            decidedDigests: request.decided?.split(separator: ",").map(String.init) ?? [], now: now)
+            lab: lab, branch: branch, diff: diff, configurationOfBase: base, configurationOfHead: head,
+            pathsToApprove: pathsToApprove, keysOfBase: keysOfBase, decidedDigests: decidedDigests, now: now)
+    }
+
+    /// Reads the diff of the changed repository, with the paths that the rules expect.
+    ///
+    /// - Parameter clone: Nil if the change is in the project itself. Otherwise each path gets the clone's folder before
+    ///   it, such as `clones/webapp/`.
+    private static func readDiff(of changed: LabRepositories.Member, clone: ChangedClone?) throws
+        -> ChangeDiff
+    {
+        let diff = try changed.repository.change(from: changed.base, to: changed.head)
+        return diff.prefixingPaths(with: clone?.pathPrefix ?? "")
     }
 
     /// Reads the gate configuration before and after the change.
@@ -49,13 +57,13 @@ struct ProposedChange {
         let project = lab.project
         var head = try project.repository.gateConfiguration(at: project.head)
         if !lab.isProjectChanged {
-            head.clone = try ChangedClone.find(in: lab, among: lab.clones(of: head, at: project.head))
+            // The change is in another repository that the lab uses, such as an app's.
+            let clones = try lab.clones(of: head, at: project.head)
+            head.clone = try ChangedClone.find(in: lab, among: clones)
         }
-        // If the change is in another repository, the project has only one commit, and so only one configuration.
-        var base = head
-        if project.base != project.head {
-            base = try project.repository.gateConfiguration(at: project.base)
-        }
+        let isSameCommit = project.base == project.head
+        var base = isSameCommit ? head : try project.repository.gateConfiguration(at: project.base)
+        // A new or deleted file exists in only one revision, so each configuration also needs the other's profiles.
         base.profilesOfOtherRevision = Array(head.profiles.values)
         head.profilesOfOtherRevision = Array(base.profiles.values)
         return (base, head)

@@ -15,7 +15,7 @@ package struct Shortfall {
         package let name: String
         /// The name of the case; empty for a fidelity gate, and for `Apply` without `--after` and without a bad night.
         package let `case`: String
-        /// For `Apply`, the drill that `--after` names and the bad-night variant, if there are any.
+        /// For `Apply`, the way in which it runs: after a drill (`--after`), as a bad-night variant, both or neither.
         package let changeCase: ChangeCase
         /// The duration of the last run that passed or failed, in seconds.
         package let lastSeconds: Double?
@@ -70,25 +70,37 @@ package struct Shortfall {
         for drillCase: RequiredDrill.Case, of drill: RequiredDrill, in promotion: Promotion
     ) -> [Item] {
         let kind = kind(of: drill)
-        let caseName = kind == .drill || drillCase.changeCase != .plain ? drillCase.name : ""
-        let earlierRuns = promotion.verdicts.filter { verdict in
-            let isSameDrill = verdict.profile == drill.profile && verdict.drill == drill.drill
-            let isSameCase = kind != .drill || verdict.case == caseName
-            return isSameDrill && isSameCase
-                && verdict.changeCase.afterDrill == drillCase.changeCase.afterDrill
-        }
-        let lastWithResult = earlierRuns.last { $0.result != .unproven }
         var missingKinds: [Item.Kind] = []
         if drillCase.needs(anyOf: [.control, .signedControl]) { missingKinds.append(.control) }
         if drillCase.needs(anyOf: [.drill, .signedDrill]) { missingKinds.append(kind) }
+
+        let isPlainCheck = kind != .drill && drillCase.changeCase == .plain
+        let caseName = isPlainCheck ? "" : drillCase.name
+        let earlierRuns = runs(of: drillCase, in: drill, among: promotion.verdicts)
+        let lastPassOrFailure = earlierRuns.last { $0.result != .unproven }
         return missingKinds.map { missingKind in
             Item(
                 kind: missingKind, profile: drill.profile, name: drill.drill, case: caseName,
-                changeCase: drillCase.changeCase, lastSeconds: lastWithResult?.seconds,
+                changeCase: drillCase.changeCase, lastSeconds: lastPassOrFailure?.seconds,
                 needsLimits: earlierRuns.last?.cause == .memoryLimit)
         }
     }
 
+    /// Returns the earlier runs of a case, whichever files they used.
+    ///
+    /// The cases of a drill are told apart by their names, and those of `Apply` only by their option `--after`.
+    private static func runs(
+        of drillCase: RequiredDrill.Case, in drill: RequiredDrill, among verdicts: [ProvenVerdict]
+    ) -> [ProvenVerdict] {
+        let runs = verdicts.filter { verdict in
+            verdict.profile == drill.profile && verdict.drill == drill.drill
+                && verdict.changeCase.afterDrill == drillCase.changeCase.afterDrill
+        }
+        guard kind(of: drill) == .drill else { return runs }
+        return runs.filter { $0.case == drillCase.name }
+    }
+
+    /// Tells a drill, `Apply` and a fidelity gate apart; only a drill has a runbook section.
     private static func kind(of drill: RequiredDrill) -> Item.Kind {
         if drill.section != nil { return .drill }
         return drill.isApply ? .apply : .fidelityGate
@@ -96,23 +108,31 @@ package struct Shortfall {
 
     /// Lists the reasons for the refusal that new verdicts would not remove.
     private static func decisionObstacles(in promotion: Promotion) -> [String] {
-        let decision = promotion.decision
-        let caseObstacles = decision.drills.flatMap(\.cases).flatMap(\.obstacles)
-        let damagedControls = caseObstacles.filter { $0.remedy == .restoreControls }.map(\.message)
-        var standInProblems = decision.drills.flatMap { drill in
-            promotion.applicable.configuration.missingGrants(in: drill.profile, for: drill.classes)
-        }
-        if standInProblems.isEmpty {
-            // Even with a grant in the policy, a stand-in may be unable to represent some kinds of fault. Only a verdict
-            // names the kind of its fault, so this problem is taken from the judged cases.
-            standInProblems = caseObstacles.filter { $0.remedy == .realComponentOrGrant }.map(\.message)
-        }
-        var obstacles = decision.reasons
-        for message in damagedControls + standInProblems where !obstacles.contains(message) {
+        var obstacles = promotion.decision.reasons
+        let damagedControls = messages(in: promotion.decision, withRemedy: .restoreControls)
+        for message in damagedControls + standInProblems(in: promotion) where !obstacles.contains(message) {
             obstacles.append(message)
         }
         if let digest = promotion.missingApproval?.digest { obstacles.append(NextSteps.approve(digest)) }
         return obstacles
+    }
+
+    /// Lists the reasons why the labs' stand-ins keep verdicts from counting.
+    ///
+    /// Missing grants are found in the policy, before any drill has run. If none is missing, the judged cases may show
+    /// other problems, such as a stand-in that cannot represent the case's fault.
+    private static func standInProblems(in promotion: Promotion) -> [String] {
+        let missingGrants = promotion.decision.drills.flatMap { drill in
+            promotion.applicable.configuration.missingGrants(in: drill.profile, for: drill.classes)
+        }
+        if !missingGrants.isEmpty { return missingGrants }
+        return messages(in: promotion.decision, withRemedy: .realComponentOrGrant)
+    }
+
+    /// Returns the messages of all obstacles, in all cases, that this action would remove.
+    private static func messages(in decision: Decision, withRemedy remedy: Obstacle.Remedy) -> [String] {
+        let obstacles = decision.drills.flatMap(\.cases).flatMap(\.obstacles)
+        return obstacles.filter { $0.remedy == remedy }.map(\.message)
     }
 
     /// Lists the reasons why new evidence could not be signed and committed for CI.
@@ -122,12 +142,14 @@ package struct Shortfall {
         guard !trustedKeys.isEmpty else { return [] }
         var obstacles: [String] = []
         let isKeyTrusted = key.map { trustedKeys.contains($0.publicKey) } ?? false
-        if !isKeyTrusted, !promotion.decision.drills.isEmpty {
+        let needsEvidence = !promotion.decision.drills.isEmpty
+        if needsEvidence, !isKeyTrusted {
             let problem = key == nil ? "missing" : "not a key of \(GateConfiguration.keysFolder)"
             obstacles.append(
                 "\(SigningKey.standardPath()) is \(problem), so CI "
                     + "would not accept the evidence: put a trusted key there, or name one in DRILL_KEY")
         }
+        // Evidence that may contain data from a backup of production must not be committed.
         return obstacles + promotion.folders.compactMap(\.backupOutputProblem)
     }
 
@@ -137,25 +159,35 @@ package struct Shortfall {
     private static func workingTreeObstacles(in promotion: Promotion) throws -> [String] {
         let changed = promotion.lab.changed
         var obstacles: [String] = []
-        if !changed.repository.isAncestor(changed.base, of: "HEAD") {
+        let containsBase = changed.repository.isAncestor(changed.base, of: "HEAD")
+        if !containsBase {
             obstacles.append(
                 "\(changed.baseName) has commits that the change lacks: git merge \(changed.baseName)")
         }
         for member in repositoriesToDrill(in: promotion) {
-            let path = member.repository.path
-            guard let treeID = WorkingTree.committedContent(of: path) else {
-                let files = uncommittedFiles(in: path).inBrackets
-                obstacles.append("\(path) has files that are not committed\(files): commit or stash them")
-                continue
-            }
-            // The gate judges every other repository at its base, so that base must be checked out there.
-            if path != changed.repository.path, try treeID != member.repository.treeID(at: member.head) {
-                obstacles.append(
-                    "\(path) differs from \(member.baseName): git -C \(path) switch --detach \(member.baseName)"
-                )
+            // The gate judges every repository without the change at its base, so that base must be checked out there.
+            let containsChange = member.repository.path == changed.repository.path
+            if let problem = try checkoutProblem(of: member, mustBeAtBase: !containsChange) {
+                obstacles.append(problem)
             }
         }
         return obstacles
+    }
+
+    /// Returns a message if a repository has uncommitted files, or if it must have its base checked out and does not.
+    private static func checkoutProblem(of member: LabRepositories.Member, mustBeAtBase: Bool) throws
+        -> String?
+    {
+        let path = member.repository.path
+        guard let checkedOutTree = WorkingTree.committedContent(of: path) else {
+            let files = uncommittedFiles(in: path).inBrackets
+            return "\(path) has files that are not committed\(files): commit or stash them"
+        }
+        guard mustBeAtBase else { return nil }
+        // In a repository without the change, `head` is the base.
+        let baseTree = try member.repository.treeID(at: member.head)
+        if checkedOutTree == baseTree { return nil }
+        return "\(path) differs from \(member.baseName): git -C \(path) switch --detach \(member.baseName)"
     }
 
     /// Returns the repositories that the required drills use, without duplicates and sorted by path.
@@ -182,7 +214,8 @@ extension GateConfiguration {
     /// `parity.yml` says for which classes a stand-in matters. For each of them, the policy needs an unexpired grant.
     fileprivate func missingGrants(in profile: String, for classes: [ChangeClass]) -> [String] {
         var messages: [String] = []
-        for part in components(of: profile) where part.kind != .same {
+        let replacedComponents = components(of: profile).filter { $0.kind != .same }
+        for part in replacedComponents {
             for changeClass in classes where part.changeClasses.contains(changeClass) {
                 let grants = policy.grants(for: part.standIn, replacing: part.component, in: changeClass)
                 if grants.contains(where: { $0.isValid(at: Date()) }) { continue }

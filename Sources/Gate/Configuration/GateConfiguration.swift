@@ -27,7 +27,7 @@ package struct GateConfiguration: Sendable {
     let standIns: [String: ParityManifest]
     /// The profiles that the map or the policy names.
     let profiles: [String: ProfileOutline]
-    /// The profiles on the other side of the change: after it in the base's configuration, before it in the head's.
+    /// The profiles as they are in the other revision: the head if this is the base's configuration, and otherwise the base.
     ///
     /// The gate asks whether a profile depends on a changed file. A new file exists only after the change, and a deleted
     /// file only before it. So the gate must ask the profiles of both revisions.
@@ -59,40 +59,51 @@ package struct GateConfiguration: Sendable {
         map = try GateConfiguration.parseMap(read(GateConfiguration.mapFile))
         var standIns: [String: ParityManifest] = [:]
         var profiles: [String: ProfileOutline] = [:]
-        // The map names only profiles that have a drill. A profile that `drillctl init` has just drafted may have none
-        // yet, so profiles are also taken from the policy.
-        let policyProfiles = policy.checks.keys.filter { name in
-            let manifest = try? read("drills/\(name)/\(ProfileMaterials.manifest)")
-            return manifest != nil
-        }
-        for name in Set(map.rows.map(\.profile) + policyProfiles) {
+        for name in GateConfiguration.profileNames(in: map, and: policy, reading: read) {
             let profile = ProfileOutline(profile: name, among: paths, links: links) { try? read($0) }
             profiles[name] = profile
             standIns[name] = try GateConfiguration.decode(
                 "\(profile.materials.folder)/parity.yml", read, as: ParityManifest.init(forGate:))
         }
-        for name in policy.checks.keys.sorted() where profiles[name] == nil {
-            throw GateError(
-                "\(GateConfiguration.policyFile) has checks for profile \(name), which \(GateConfiguration.mapFile) does not list"
-            )
-        }
         self.standIns = standIns
         self.profiles = profiles
+        try requireKnownProfilesInPolicy()
+    }
+
+    /// Returns the names of the profiles in the map, and of the profiles in the policy that have a manifest in `drills/`.
+    ///
+    /// The map names only profiles that have a drill. A profile that `drillctl init` has just drafted may have none yet.
+    private static func profileNames(
+        in map: RecoveryMap, and policy: Policy, reading read: (String) throws(GateError) -> String
+    ) -> Set<String> {
+        let policyProfiles = policy.checks.keys.filter { name in
+            let manifest = try? read("drills/\(name)/\(ProfileMaterials.manifest)")
+            return manifest != nil
+        }
+        return Set(map.rows.map(\.profile) + policyProfiles)
+    }
+
+    /// Throws if the policy has checks for a profile that is unknown.
+    private func requireKnownProfilesInPolicy() throws(GateError) {
+        for name in policy.checks.keys.sorted() where profiles[name] == nil {
+            throw GateError(
+                "\(Self.policyFile) has checks for profile \(name), which \(Self.mapFile) does not list")
+        }
     }
 
     /// Returns the components of production that a profile's `parity.yml` lists.
     func components(of profile: String) -> [ParityManifest.Component] { standIns[profile]?.components ?? [] }
 
-    /// Returns a hint for each profile for which the policy does not require `Apply` for one of these classes.
+    /// Returns hints that advise adding `Apply` to the policy, for those of these classes that lack it.
     ///
-    /// The built-in profiles get no hint.
+    /// There is at most one hint for each of the user's own profiles. The built-in profiles get none.
     func unappliedClasses(among classes: Set<ChangeClass>) -> [String] {
         usersProfiles.keys.sorted().compactMap { profile in
             let missing = classes.sorted().filter { changeClass in lacksApply(changeClass, in: profile) }
-            guard let first = missing.first else { return nil }
+            guard let example = missing.first else { return nil }
             let names = missing.map(\.rawValue).joined(separator: ", ")
             return "the gate does not apply changes of class \(names), so it can miss lost data; "
-                + "add `Apply` for each in \(Self.policyFile), as in `checks: {\(profile): {\(first): [Apply]}}`"
+                + "add `Apply` for each in \(Self.policyFile), as in `checks: {\(profile): {\(example): [Apply]}}`"
         }
     }
 
@@ -106,30 +117,40 @@ package struct GateConfiguration: Sendable {
     /// Whether editing a file can make a verdict outdated; a rule cannot declare such a file harmless.
     func bindsVerdicts(to path: String) -> Bool {
         // A verdict depends on all files of the lab's other repositories, so any edit there makes it outdated.
-        if clone != nil { return true }
+        let isChangeInOtherRepository = clone != nil
+        if isChangeInOtherRepository { return true }
         return (profiles.values + profilesOfOtherRevision).contains { $0.isBound(to: path) }
     }
 
     /// Whether a file affects how changes are judged; editing such a file always needs a person's approval.
     func judgesChanges(_ path: String) -> Bool {
-        if let clone {
-            return clone.pathInClone(of: path).lies(in: Self.gateAndCIPaths) || clone.isNamedByChecks(path)
-        }
-        return path.lies(in: Self.gateAndCIPaths) || profiles.values.contains { $0.isJudged(by: path) }
+        let pathInRepository = clone?.pathInClone(of: path) ?? path
+        if pathInRepository.lies(in: Self.gateAndCIPaths) { return true }
+        // A file also affects the judgement if it defines what a drill tests, as the script of a probe does.
+        if let clone { return clone.isNamedByChecks(path) }
+        return profiles.values.contains { $0.isJudged(by: path) }
     }
 
     /// Returns the profiles that a file belongs to; empty for a file that all profiles share, such as drillctl's sources.
     func owners(of path: String) -> Set<String> {
+        // A file of another repository belongs to the profiles that copy that repository into their labs.
         if let clone { return clone.profiles }
-        if !usersProfiles.isEmpty {
-            let owners = usersProfiles.filter { _, profile in path.hasPrefix(profile.path("")) }
-            return Set(owners.keys)
+        let isDrillctlRepository = usersProfiles.isEmpty
+        if isDrillctlRepository { return builtInOwners(of: path) }
+        let owners = usersProfiles.filter { _, profile in
+            let rootFolder = profile.path("")
+            return path.hasPrefix(rootFolder)
         }
-        // In the repository of drillctl itself, a profile's files are in `Fixtures/NAME/`.
-        let folders = path.split(separator: "/").map(String.init)
-        if folders.count > 2, folders[0] == "Fixtures" { return [folders[1]] }
-        // Every profile with a manifest uses the shared folder `Ansible/`.
-        return folders.first == ProfileMaterials.sharedFolder ? manifestProfiles : []
+        return Set(owners.keys)
+    }
+
+    /// Returns the built-in profiles that a file in the repository of drillctl itself belongs to.
+    ///
+    /// A file in `Fixtures/NAME/` belongs to the profile NAME. A file in `Ansible/` belongs to all profiles with a manifest.
+    private func builtInOwners(of path: String) -> Set<String> {
+        let parts = path.split(separator: "/").map(String.init)
+        if parts.count > 2, parts[0] == "Fixtures" { return [parts[1]] }
+        return parts.first == ProfileMaterials.sharedFolder ? manifestProfiles : []
     }
 
     private static func parseMap(_ text: String) throws(GateError) -> RecoveryMap {

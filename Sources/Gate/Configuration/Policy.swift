@@ -22,6 +22,7 @@ struct Policy: Sendable {
         /// The last day on which the grant is valid.
         let expires: Day
 
+        /// Parses one entry of the policy's list `grants`.
         init(_ node: YAMLNode) throws(YAMLError) {
             let fields = try node.mapping(keys: [
                 "component", "standIn", "hosts", "classes", "reason", "owner", "expires",
@@ -29,8 +30,8 @@ struct Policy: Sendable {
             component = try fields.require("component").string()
             standIn = try fields["standIn"]?.string()
             hosts = try fields["hosts"]?.strings() ?? []
-            if let node = fields["hosts"], component != Self.downloads {
-                throw node.error("`hosts` belongs to a grant with `component: \(Self.downloads)`")
+            if let hostsNode = fields["hosts"], component != Self.downloads {
+                throw hostsNode.error("`hosts` belongs to a grant with `component: \(Self.downloads)`")
             }
             classes = try fields.require("classes").changeClasses()
             // The gate does not use `reason` and `owner`, but every grant must say why it exists and who is responsible.
@@ -39,12 +40,15 @@ struct Policy: Sendable {
                     throw node.error("the grant for \(component) has no `\(key)`; every grant needs one")
                 }
             }
-            let day = try fields.require("expires")
-            let written = try day.string()
-            guard let expires = Day(written) else {
-                throw day.error("expected a day such as 2027-01-31, found `\(written)`")
+            expires = try Self.parseDay(fields.require("expires"))
+        }
+
+        private static func parseDay(_ node: YAMLNode) throws(YAMLError) -> Day {
+            let written = try node.string()
+            guard let day = Day(written) else {
+                throw node.error("expected a day such as 2027-01-31, found `\(written)`")
             }
-            self.expires = expires
+            return day
         }
 
         /// Whether the grant has not yet expired at a given time.
@@ -107,18 +111,26 @@ struct Policy: Sendable {
         return (names.contains("drills"), names.contains(Verdict.applySuite))
     }
 
+    /// Parses the key `checks`, such as `{prod: {vault: [Apply]}}`: the required checks by profile and change class.
     private static func parseChecks(_ node: YAMLNode?) throws(YAMLError) -> [String: [ChangeClass: [String]]]
     {
-        var checks: [String: [ChangeClass: [String]]] = [:]
+        var checksByProfile: [String: [ChangeClass: [String]]] = [:]
         for profile in try node?.entries() ?? [] {
-            checks[profile.key] = [:]
-            for entry in try profile.value.entries() {
-                let changeClass = try entry.keyNode.choice("change class", of: ChangeClass.self)
-                checks[profile.key]?[changeClass] = try entry.value.list().map { name throws(YAMLError) in
-                    try name.choice("check", among: [Verdict.applySuite] + Verdict.gateSuites)
-                }
+            checksByProfile[profile.key] = try parseChecksOfProfile(profile.value)
+        }
+        return checksByProfile
+    }
+
+    /// Parses one profile's required checks by change class, such as `{vault: [Apply]}`.
+    private static func parseChecksOfProfile(_ node: YAMLNode) throws(YAMLError) -> [ChangeClass: [String]] {
+        let knownChecks = [Verdict.applySuite] + Verdict.gateSuites
+        var checksByClass: [ChangeClass: [String]] = [:]
+        for entry in try node.entries() {
+            let changeClass = try entry.keyNode.choice("change class", of: ChangeClass.self)
+            checksByClass[changeClass] = try entry.value.list().map { name throws(YAMLError) in
+                try name.choice("check", among: knownChecks)
             }
         }
-        return checks
+        return checksByClass
     }
 }

@@ -14,12 +14,12 @@ struct ProfileOutline: Sendable {
     let version: ProfileManifest.Version?
     /// The path of the runbook, and the paths of the scripts and folders that the runbook's steps may use.
     private let runbookPaths: [String]
-    /// The files that the profile's verdicts depend on as a whole: after any edit of one, the drills must run again.
+    /// The files that all verdicts of the profile depend on; after any edit of one, all its drills must run again.
     private let boundPaths: Set<String>
     /// The files and folders that define what the profile's drills and checks test.
     private let judgingPaths: [String]
 
-    /// Reads a profile in one revision.
+    /// Reads a profile's manifest in one revision, and derives from it which files matter to the gate.
     ///
     /// - Parameters:
     ///   - paths: The regular files of that revision.
@@ -31,15 +31,27 @@ struct ProfileOutline: Sendable {
     ) {
         let materials = ProfileMaterials(profile: name, reading: read)
         let files = LabFiles(of: materials, inProject: paths, links: links, reading: read)
-        let runbookNode = try? files.manifest?.anyMapping()["runbook"]
-        let settings = runbookNode.flatMap { try? RunbookSettings($0) } ?? RunbookSettings()
         self.materials = materials
         checks = files.checks()
-        let schema = try? files.manifest?.anyMapping()["schema"]?.int(in: 1...Int.max)
-        version = schema.flatMap(ProfileManifest.Version.init)
-        runbookPaths = ([settings.path] + settings.filesFromManifest).map(materials.plainPath)
+        version = Self.schemaVersion(of: files.manifest)
+        runbookPaths = Self.runbookFiles(namedIn: files.manifest).map(materials.plainPath)
         boundPaths = Set(files.binding().map(materials.path))
         judgingPaths = files.needingApproval(with: checks).map(materials.plainPath)
+    }
+
+    /// Returns the version under a manifest's key `schema`; nil if there is no manifest, or no valid version.
+    private static func schemaVersion(of manifest: YAMLNode?) -> ProfileManifest.Version? {
+        let schema = try? manifest?.anyMapping()["schema"]?.int(in: 1...Int.max)
+        return schema.flatMap(ProfileManifest.Version.init)
+    }
+
+    /// Returns the paths of the runbook and of the files that its steps may use, relative to the manifest's folder.
+    ///
+    /// If the manifest has no valid `runbook` settings, the defaults are used.
+    private static func runbookFiles(namedIn manifest: YAMLNode?) -> [String] {
+        let node = try? manifest?.anyMapping()["runbook"]
+        let settings = node.flatMap { try? RunbookSettings($0) } ?? RunbookSettings()
+        return [settings.path] + settings.filesFromManifest
     }
 
     /// Whether editing a file can make one of the profile's verdicts outdated.

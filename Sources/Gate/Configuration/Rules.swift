@@ -20,6 +20,10 @@ struct Rules: Sendable {
         /// A short explanation, which the gate prints beside each matching file.
         let why: String
 
+        /// Whether the rule says `harmless: true`; every other rule has at least one class.
+        var isHarmless: Bool { classes.isEmpty }
+
+        /// Parses and validates one rule of `.gate/rules.yml`.
         init(_ node: YAMLNode) throws(YAMLError) {
             let fields = try node.mapping(keys: [
                 "classes", "harmless", "decided", "paths", "content", "wholeFile", "why",
@@ -30,9 +34,10 @@ struct Rules: Sendable {
             paths = try fields.require("paths").strings()
             content = try fields["content"]?.string()
             readsWholeFile = try fields["wholeFile"]?.bool() ?? false
-            // A rule must have the key `why`, but its value may be empty. `require` reports the missing key.
-            let hasWhy = try node.entries().contains { $0.key == "why" }
-            why = try (hasWhy ? fields["why"] : fields.require("why"))?.string() ?? ""
+            // The key `why` must be there, but may have no value. So `require` is used only to report a missing key.
+            let hasWhyKey = try node.entries().contains { $0.key == "why" }
+            let whyNode = hasWhyKey ? fields["why"] : try fields.require("why")
+            why = try whyNode?.string() ?? ""
             try validate(node, contentNode: fields["content"], harmless: harmless)
         }
 

@@ -13,17 +13,23 @@ struct BadNightJudge: Sendable {
     init(of rows: [RecoveryMap.Row], checks: [String: ManifestChecks]) throws {
         var variants: [(row: RecoveryMap.Row, name: String)] = []
         for row in rows {
-            for name in row.cases {
-                guard let entries = checks[row.profile]?.entries(drill: row.drill, case: name) else {
-                    continue
-                }
-                let terms = try NightTerms(drill: entries.drill, case: entries.case)
-                for variant in terms.variants(of: name) where variant.obstacle == nil {
-                    variants.append((row, variant.name))
-                }
+            guard let manifest = checks[row.profile] else { continue }
+            for caseName in row.cases {
+                let names = try Self.runnableVariants(
+                    ofCase: caseName, inDrill: row.drill, definedBy: manifest)
+                variants += names.map { (row: row, name: $0) }
             }
         }
         self.variants = variants
+    }
+
+    /// Returns the names of a case's bad-night variants that can run; empty if the manifest does not define the case.
+    private static func runnableVariants(
+        ofCase name: String, inDrill drill: String, definedBy manifest: ManifestChecks
+    ) throws -> [String] {
+        guard let entries = manifest.entries(drill: drill, case: name) else { return [] }
+        let allVariants = try NightTerms(drill: entries.drill, case: entries.case).variants(of: name)
+        return allVariants.filter { $0.obstacle == nil }.map(\.name)
     }
 
     /// Returns the names of the bad-night variants of all cases in a row of the map.

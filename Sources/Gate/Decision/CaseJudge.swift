@@ -8,6 +8,13 @@ struct ProfileDigests: Sendable {
     var head: [Material: String] = [:]
     /// The digest of the lab's files before the change; a run of `Apply` counts only if it started from these files.
     var base: String?
+
+    /// Whether a verdict's run started from ``base``; always true for a fidelity gate, which does not use the base.
+    fileprivate func fitsBase(_ verdict: ProvenVerdict) -> Bool {
+        guard verdict.kind == .apply else { return true }
+        guard let labBeforeRun = verdict.appliedTo else { return false }
+        return labBeforeRun == base
+    }
 }
 
 /// Finds the verdict that counts for a case, or explains why no verdict counts.
@@ -37,24 +44,14 @@ struct CaseJudge {
         return state(named: name, from: caseVerdicts, against: requirement)
     }
 
-    /// Judges one case of `Apply`, or a fidelity gate.
-    ///
-    /// A verdict of `Apply` counts only if the change was applied to a lab with the files of the base.
+    /// Judges one case of a check, which is `Apply` or a fidelity gate.
     func state(
         ofCheck check: String, as changeCase: ChangeCase, in profile: String, with digests: ProfileDigests,
         for classes: Set<ChangeClass>
     ) -> RequiredDrill.Case {
-        let plainName =
-            check == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate"
-        let name = changeCase == .plain ? plainName : changeCase.name
-        let onAnyBase = verdicts.filter { verdict in
-            !verdict.isOfDrill && verdict.profile == profile && verdict.drill == check
-                && verdict.changeCase == changeCase
-        }
-        let onThisBase = onAnyBase.filter { verdict in
-            // A fidelity gate does not start from the base, so only a verdict of `Apply` must match it.
-            verdict.kind != .apply || (verdict.appliedTo != nil && verdict.appliedTo == digests.base)
-        }
+        let name = Self.displayName(of: changeCase, inCheck: check)
+        let onAnyBase = verdicts(ofCheck: check, as: changeCase, in: profile)
+        let onThisBase = onAnyBase.filter(digests.fitsBase)
         var result = RequiredDrill.Case(name: name, obstacles: [])
         if !onThisBase.isEmpty {
             let requirement = Requirement(profile: profile, materials: digests.head, classes: classes)
@@ -66,13 +63,36 @@ struct CaseJudge {
         }
         result.changeCase = changeCase
         result.isVariant = changeCase.variant != nil
-        result.applied = onThisBase.last { verdict in
-            // The fidelity gate `Plan` also reports what a change does.
-            let describesChange = verdict.kind == .apply || verdict.change != nil
-            return describesChange && verdict.materials == digests.head
+        result.applied = newestReportOfChange(among: onThisBase, withInputs: digests.head)
+        return result
+    }
+
+    /// Returns the name under which the gate prints one case of a check.
+    private static func displayName(of changeCase: ChangeCase, inCheck check: String) -> String {
+        guard changeCase == .plain else { return changeCase.name }
+        return check == Verdict.applySuite ? "the change, applied to the base's lab" : "the fidelity gate"
+    }
+
+    /// Returns all verdicts of one case of a check, the oldest first.
+    private func verdicts(ofCheck check: String, as changeCase: ChangeCase, in profile: String)
+        -> [ProvenVerdict]
+    {
+        verdicts.filter { verdict in
+            let isOfThisCheck = !verdict.isOfDrill && verdict.profile == profile && verdict.drill == check
+            return isOfThisCheck && verdict.changeCase == changeCase
+        }
+    }
+
+    /// Returns the newest reliable verdict that used these inputs and reports what a change does; nil if there is none.
+    private func newestReportOfChange(
+        among oldestFirst: [ProvenVerdict], withInputs inputs: [Material: String]
+    ) -> ProvenVerdict? {
+        oldestFirst.last { verdict in
+            // Besides `Apply`, the fidelity gate `Plan` reports what a change does.
+            let reportsChange = verdict.kind == .apply || verdict.change != nil
+            return reportsChange && verdict.materials == inputs
                 && verdict.isReliable(requiringSignature: requiresSignature)
         }
-        return result
     }
 
     /// What a verdict must fit in order to count: the profile, the digests of the drill's inputs, and the change classes.
@@ -82,43 +102,41 @@ struct CaseJudge {
         let classes: Set<ChangeClass>
     }
 
-    /// Judges the verdicts of one case, which are given with the oldest first.
-    ///
-    /// A pass counts even if earlier runs with the same files have failed, because an overloaded host can make a good
-    /// runbook fail. But an unreliable runbook also passes if it is drilled often enough. So the result has a warning
-    /// about the earlier failures.
+    /// Judges one case by its verdicts; the result has the obstacles, or else the warnings of the verdict that counts.
     private func state(
-        named name: String, from caseVerdicts: [ProvenVerdict], against requirement: Requirement
-    )
-        -> RequiredDrill.Case
-    {
-        let obstacles = obstacles(among: caseVerdicts.reversed(), against: requirement)
+        named name: String, from oldestFirst: [ProvenVerdict], against requirement: Requirement
+    ) -> RequiredDrill.Case {
+        let obstacles = obstacles(among: oldestFirst.reversed(), against: requirement)
         var result = RequiredDrill.Case(name: name, obstacles: obstacles)
         guard obstacles.isEmpty else { return result }
 
-        let conclusive = caseVerdicts.filter {
-            $0.materials == requirement.materials && $0.result != .unproven
-        }
-        let acceptedVerdict = conclusive.last { $0.isReliable(requiringSignature: requiresSignature) }
+        let withSameInputs = oldestFirst.filter { $0.materials == requirement.materials }
+        let passedOrFailed = withSameInputs.filter { $0.result != .unproven }
+        let acceptedVerdict = passedOrFailed.last { $0.isReliable(requiringSignature: requiresSignature) }
         result.declared = acceptedVerdict?.declared
         result.warnings = acceptedVerdict?.warnings ?? []
-        let failures = conclusive.filter { $0.result == .failed }
-        if let last = failures.last {
-            result.earlierFailures =
-                "it failed \(failures.count) of \(conclusive.count) times with the same files, last in run \(last.run): "
-                + last.reason
-        }
+        result.earlierFailures = Self.warningAboutFailures(among: passedOrFailed)
         return result
+    }
+
+    /// Returns a warning that says how many of these runs of one case have failed; nil if none has.
+    ///
+    /// Earlier failures do not cancel a pass, because an overloaded host can make a good runbook fail. But the user
+    /// should know about them, because an unreliable runbook also passes if it is drilled often enough.
+    private static func warningAboutFailures(among runs: [ProvenVerdict]) -> String? {
+        let failures = runs.filter { $0.result == .failed }
+        guard let last = failures.last else { return nil }
+        return
+            "it failed \(failures.count) of \(runs.count) times with the same files, last in run \(last.run): "
+            + last.reason
     }
 
     /// Explains why no verdict of a case counts; empty if a verdict counts.
     ///
-    /// The gate picks the newest verdict that meets three conditions. It is signed, if that is required. Its run had no
-    /// uncommitted edits. Its run used the same inputs (``Material``) as the change has. The picked verdict must be a
-    /// pass, so a later failure overrides an earlier pass.
+    /// The verdicts are narrowed down in steps. If a step leaves none, the obstacle names that step's condition.
+    /// Otherwise the newest verdict that is left decides.
     private func obstacles(among newestFirst: [ProvenVerdict], against requirement: Requirement) -> [Obstacle]
     {
-        // Each guard narrows the verdicts down. If none is left, it reports the condition that was not met.
         let signed = requiresSignature ? newestFirst.filter(\.isTrusted) : newestFirst
         guard let newestSigned = signed.first else { return [missingSignature(of: newestFirst.first)] }
 
@@ -126,28 +144,42 @@ struct CaseJudge {
         guard let newestClean = clean.first else {
             return [.drill("run \(newestSigned.run) used a dirty tree, so it is unknown what was drilled")]
         }
-        guard let newestWithDigests = clean.first(where: { $0.materials != nil }) else {
-            let commit = newestClean.commit.prefix(12)
-            return [
-                .drill(
-                    "run \(newestClean.run) was at commit \(commit), which is not in this change's history")
-            ]
+
+        let withKnownInputs = clean.filter { $0.materials != nil }
+        guard let newestKnown = withKnownInputs.first else { return [unknownCommit(of: newestClean)] }
+
+        let withSameInputs = withKnownInputs.filter { $0.materials == requirement.materials }
+        guard let deciding = withSameInputs.first else {
+            return [changedMaterials(since: newestKnown, against: requirement)]
         }
-        guard let candidate = clean.first(where: { $0.materials == requirement.materials }) else {
-            return [changedMaterials(since: newestWithDigests, against: requirement)]
-        }
-        // `notApplied` means that no changed file could take effect in the lab. Another run would not help. So such a
-        // verdict is treated like a pass here, and `addingApprovals` asks for a person's approval.
-        guard candidate.result == .passed || candidate.cause == .notApplied else {
-            let result = candidate.result == .failed ? "failed" : "is unproven"
-            return [.drill("run \(candidate.run) \(result): \(candidate.reason)")]
-        }
-        if let failure = laterFailure(than: candidate, among: newestFirst) { return [failure] }
-        if let obstacle = laterUnknownRun(than: candidate, among: clean) { return [obstacle] }
+
+        if let obstacle = badResult(of: deciding) { return [obstacle] }
+        if let obstacle = laterFailure(than: deciding, among: newestFirst) { return [obstacle] }
+        if let obstacle = laterUnknownRun(than: deciding, among: clean) { return [obstacle] }
         let passJudge = PassJudge(configuration: configuration, now: now)
-        return passJudge.obstacles(to: candidate, in: requirement.profile, for: requirement.classes)
+        return passJudge.obstacles(to: deciding, in: requirement.profile, for: requirement.classes)
     }
 
+    /// Returns the obstacle for a verdict whose commit is not in the change's history.
+    private func unknownCommit(of verdict: ProvenVerdict) -> Obstacle {
+        let commit = verdict.commit.prefix(12)
+        return .drill("run \(verdict.run) was at commit \(commit), which is not in this change's history")
+    }
+
+    /// Returns an obstacle if a verdict has not passed.
+    ///
+    /// There is one exception: a run of `Apply` in which no changed file could take effect in the lab. Another run would
+    /// end in the same way, so the gate asks for a person's approval instead.
+    private func badResult(of verdict: ProvenVerdict) -> Obstacle? {
+        let noFileTookEffect = verdict.cause == .notApplied
+        if verdict.result == .passed || noFileTookEffect { return nil }
+        let result = verdict.result == .failed ? "failed" : "is unproven"
+        return .drill("run \(verdict.run) \(result): \(verdict.reason)")
+    }
+
+    /// Returns the obstacle for a case that has no verdict with a trusted signature.
+    ///
+    /// - Parameter verdict: The case's newest verdict. The message says who signed it.
     private func missingSignature(of verdict: ProvenVerdict?) -> Obstacle {
         let signer = verdict?.signer.map { "key \($0.prefix(16)), which is not trusted" } ?? "nobody"
         return Obstacle(
@@ -158,7 +190,9 @@ struct CaseJudge {
     /// Returns an obstacle that names what has changed since a verdict's run: the kinds of input, and some of the files.
     private func changedMaterials(since verdict: ProvenVerdict, against requirement: Requirement) -> Obstacle
     {
-        let changed = Material.allCases.filter { requirement.materials[$0] != verdict.materials?[$0] }
+        let changed = Material.allCases.filter { material in
+            verdict.materials?[material] != requirement.materials[material]
+        }
         let hasManifest = configuration.manifestProfiles.contains(requirement.profile)
         let isUsersProfile = configuration.usersProfiles[requirement.profile] != nil
         let names = changed.map { $0.displayName(hasManifest: hasManifest, isUsersProfile: isUsersProfile) }
@@ -182,7 +216,10 @@ struct CaseJudge {
     /// The later run overrides the pass, because it may have used the same files.
     private func laterUnknownRun(than pass: ProvenVerdict, among newestFirst: [ProvenVerdict]) -> Obstacle? {
         let later = newestFirst.prefix { $0 != pass }
-        let unknown = later.first { $0.materials == nil && $0.result != .passed }
+        let unknown = later.first { verdict in
+            let hasUnknownInputs = verdict.materials == nil
+            return hasUnknownInputs && verdict.result != .passed
+        }
         guard let unknown else { return nil }
         return .drill(
             "run \(unknown.run) did not pass, at commit \(unknown.commit.prefix(12)), which is not "

@@ -14,12 +14,11 @@ struct ControlJudge: Sendable {
     let checks: [String: ManifestChecks]
     let requiresSignature: Bool
 
-    /// Explains why no control counts for a case; nil if a control counts, or if the case needs none.
+    /// Explains why a case has no valid control (a failed run with an empty section); nil if it has one or needs none.
     func obstacle(forCase name: String, in row: RecoveryMap.Row) -> Obstacle? {
-        // A drill without a runbook section has no section that a control could leave empty.
-        guard row.section != Runbook.noSection, let checks = checks[row.profile] else { return nil }
-        // A case with `healsItself` says that the lab recovers without the runbook, so its control could not fail.
-        guard !checks.healsItself(drill: row.drill, case: name) else { return nil }
+        guard let manifest = checks[row.profile], Self.needsControl(name, in: row, definedBy: manifest) else {
+            return nil
+        }
         if let error = problems.first {
             return Obstacle(
                 message: "the evidence of its control does not verify: \(error)", remedy: .restoreControls)
@@ -27,25 +26,45 @@ struct ControlJudge: Sendable {
         let caseControls = controls.filter { control in
             control.profile == row.profile && control.drill == row.drill && control.case == name
         }
-        guard let last = caseControls.last else {
+        guard let newest = caseControls.last else {
             return .control("it has not yet failed with an empty section")
         }
-        let caseDigest = checks.digest(drill: row.drill, case: name)
-        let upToDate = caseControls.filter { caseDigest != nil && $0.caseDigest == caseDigest }
-        guard let newest = upToDate.last else {
+        let currentDigest = manifest.digest(drill: row.drill, case: name)
+        let upToDate = caseControls.filter { currentDigest != nil && $0.caseDigest == currentDigest }
+        guard let deciding = decidingControl(among: upToDate) else {
             return .control(
-                "the case, the probes or the stores changed since run \(last.run) drilled it with an empty section"
+                "the case, the probes or the stores changed since run \(newest.run) drilled it with an empty section"
             )
         }
-        // A control must fail, so the newest failure without a flaw counts. But a later pass overrides that failure,
-        // even if the pass is unsigned. It shows that the lab may now recover without the runbook.
-        let deciding = upToDate.last { $0.result == .passed || flaw(of: $0) == nil } ?? newest
         guard let flaw = flaw(of: deciding) else { return nil }
         let message = "with an empty section, run \(deciding.run) \(flaw)"
         return Obstacle(message: message, remedy: isUnsigned(deciding) ? .signedControl : .control)
     }
 
+    /// Whether a case must be shown to fail with an empty runbook section.
+    ///
+    /// That cannot be shown if the drill has no section, or if the manifest says that the lab recovers by itself.
+    private static func needsControl(
+        _ caseName: String, in row: RecoveryMap.Row, definedBy manifest: ManifestChecks
+    ) -> Bool {
+        row.section != Runbook.noSection && !manifest.healsItself(drill: row.drill, case: caseName)
+    }
+
+    /// Picks the run by which a case's control is judged; nil if the list is empty.
+    ///
+    /// This is the newest run that has failed as it should, or that has passed. A pass decides even if it is unsigned,
+    /// because it shows that the lab may recover without the runbook. Without such a run, the newest run is picked.
+    private func decidingControl(among oldestFirst: [ProvenVerdict]) -> ProvenVerdict? {
+        let conclusive = oldestFirst.last { control in
+            let isValidFailure = flaw(of: control) == nil
+            return isValidFailure || control.result == .passed
+        }
+        return conclusive ?? oldestFirst.last
+    }
+
     /// Explains why a control does not count; nil if it counts.
+    ///
+    /// A control is a run with an empty runbook section, so it must fail. The text continues a message after "run X".
     private func flaw(of control: ProvenVerdict) -> String? {
         switch control.result {
         case .passed:

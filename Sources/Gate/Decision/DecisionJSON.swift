@@ -43,6 +43,7 @@ struct DecisionJSON: Encodable {
     var supply: [String] = []
     var notes: [String]?
 
+    /// Converts a decision to the form that `--json` prints; `base` and `head` are the ids of the compared commits.
     init(_ decision: Decision, base: String, head: String, nextSteps: [String]) {
         self.decision = decision.isAccepted ? "accept" : "refuse"
         self.base = base
@@ -68,6 +69,7 @@ struct DecisionJSON: Encodable {
         reasons = [reason]
     }
 
+    /// Converts a judged case to the form that `--json` prints.
     private static func encodable(_ drillCase: RequiredDrill.Case) -> Drill.Case {
         Drill.Case(
             name: drillCase.name, missing: drillCase.obstacles.map(\.message),

@@ -3,24 +3,34 @@ import Runbooks
 
 /// Formats a decision as text for people.
 enum DecisionText {
+    /// Returns the whole report that `drillctl gate` prints, with an empty line between its paragraphs.
     static func text(of decision: Decision, nextSteps: [String]) -> String {
         var lines = [headline(of: decision)]
         if !decision.touches.isEmpty { lines.append("") }
-        for touch in decision.touches { lines.append("  \(touch.changeClass): \(touch.path) (\(touch.why))") }
-        for asked in decision.asked { lines.append("  \(asked): asked for with --class") }
-        if !decision.reasons.isEmpty { lines += ["", "running drills cannot fix this:"] }
-        lines += decision.reasons.map { "  \($0)" }
-        for drill in decision.drills {
-            lines += ["", heading(of: drill)]
-            for drillCase in drill.cases {
-                let status = drillCase.obstacles.isEmpty ? "passed " : "missing"
-                lines.append("  \(status) \(drillCase.name)")
-                lines += details(of: drillCase).map { "            \($0)" }
-            }
-        }
+        lines += decision.touches.map { touch in "  \(touch.changeClass): \(touch.path) (\(touch.why))" }
+        lines += decision.asked.map { "  \($0): asked for with --class" }
+        lines += paragraph(titled: "running drills cannot fix this:", listing: decision.reasons)
+        lines += decision.drills.flatMap(paragraph(about:))
         if !decision.notes.isEmpty { lines += [""] + decision.notes.map { "note: \($0)" } }
-        if !nextSteps.isEmpty { lines += ["", "what to do next:"] + nextSteps.map { "  \($0)" } }
+        lines += paragraph(titled: "what to do next:", listing: nextSteps)
         return lines.map(\.withoutControls).joined(separator: "\n") + "\n"
+    }
+
+    /// Returns an empty line, a title and the indented items; nothing if there are no items.
+    private static func paragraph(titled title: String, listing items: [String]) -> [String] {
+        guard !items.isEmpty else { return [] }
+        return ["", title] + items.map { "  \($0)" }
+    }
+
+    /// Returns an empty line, a drill's heading, and the status and the details of each of its cases.
+    private static func paragraph(about drill: RequiredDrill) -> [String] {
+        var lines = ["", heading(of: drill)]
+        for drillCase in drill.cases {
+            let status = drillCase.obstacles.isEmpty ? "passed " : "missing"
+            lines.append("  \(status) \(drillCase.name)")
+            lines += details(of: drillCase).map { "            \($0)" }
+        }
+        return lines
     }
 
     /// Returns the first line, such as "accepted: 2 files of class vault".

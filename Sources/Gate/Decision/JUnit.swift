@@ -2,24 +2,32 @@ import Evidence
 
 /// Formats a decision as a JUnit file, with a test for each case of each drill, and one for the change itself.
 enum JUnit {
-    static func text(of decision: DecisionJSON) -> String {
+    /// Returns the XML, with one test for the change itself and one for each case of each drill.
+    static func text(of report: DecisionJSON) -> String {
         var suite = JUnitSuite("gate")
-        if decision.decision == "cannot tell" {
-            suite.add("the change", of: "gate", .error, reasons: decision.reasons)
-        } else {
-            suite.add(
-                "the change", of: "gate", decision.reasons.isEmpty ? nil : .failure, reasons: decision.reasons
-            )
-        }
-        for drill in decision.drills {
+        suite.add("the change", of: "gate", outcomeOfChange(in: report), reasons: report.reasons)
+        for drill in report.drills {
             for drillCase in drill.cases {
-                let warnings = [drillCase.warning].compactMap(\.self) + (drillCase.warnings ?? [])
-                let output = warnings.isEmpty ? nil : warnings.joined(separator: "\n")
+                let hasPassed = drillCase.missing.isEmpty
                 suite.add(
-                    drillCase.name, of: "gate.\(drill.profile).\(drill.drill)",
-                    drillCase.missing.isEmpty ? nil : .failure, reasons: drillCase.missing, output: output)
+                    drillCase.name, of: "gate.\(drill.profile).\(drill.drill)", hasPassed ? nil : .failure,
+                    reasons: drillCase.missing, output: warningText(of: drillCase))
             }
         }
         return suite.text
+    }
+
+    /// Returns the outcome of the test that stands for the change itself; nil if that test has passed.
+    private static func outcomeOfChange(in report: DecisionJSON) -> JUnitSuite.Outcome? {
+        if report.decision == "cannot tell" { return .error }
+        return report.reasons.isEmpty ? nil : .failure
+    }
+
+    /// Returns all warnings of a case, one on each line; nil if there are none.
+    private static func warningText(of drillCase: DecisionJSON.Drill.Case) -> String? {
+        var lines: [String] = []
+        if let earlierFailures = drillCase.warning { lines.append(earlierFailures) }
+        lines += drillCase.warnings ?? []
+        return lines.isEmpty ? nil : lines.joined(separator: "\n")
     }
 }

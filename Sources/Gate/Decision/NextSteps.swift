@@ -8,6 +8,7 @@ enum NextSteps {
     /// - Parameters:
     ///   - digest: The digest of the files that wait for a person's approval; nil if there are none.
     ///   - outcomeDigest: The digest for approving the results of `Apply`; nil if they need no approval.
+    ///   - base: The revision that the suggested commands pass to `--base`.
     static func lines(
         for decision: Decision, under configuration: GateConfiguration, digest: String?,
         outcomeDigest: String? = nil, base: String = "BASE"
@@ -61,59 +62,66 @@ enum NextSteps {
         -> [String]
     {
         let changeCases = checks.flatMap { $0.cases(needing: [.drill, .signedDrill]) }.map(\.changeCase)
-        return changeCases.map(\.afterDrill).distinct.map { afterDrill in
+        let afterOptions: [String?] = changeCases.map(\.afterDrill).distinct
+        return afterOptions.map { afterDrill in
             var line = "commit everything, then: drillctl apply --base \(base) --profile \(profile)"
             if let afterDrill { line += " --after \(afterDrill)" }
-            let needsBadNight = changeCases.contains { changeCase in
-                changeCase.afterDrill == afterDrill && changeCase.variant != nil
-            }
+            let casesOfCommand = changeCases.filter { $0.afterDrill == afterDrill }
+            let needsBadNight = casesOfCommand.contains { $0.variant != nil }
             if needsBadNight { line += " --bad-night" }
             return line
         }
     }
 
-    /// Returns the command that runs a profile's missing drills and fidelity gates.
-    ///
-    /// That command may skip cases, such as those that need VMs. If it can, a second line says how to run them.
+    /// Returns the lines that tell the user how to run a profile's missing drills and fidelity gates.
     private static func drillCommands(
         for drills: [RequiredDrill], in profile: String, under configuration: GateConfiguration
     ) -> [String] {
         guard !drills.isEmpty else { return [] }
-        let names = drills.map(\.drill)
-        let needsBadNight = drills.flatMap(\.missing).contains(where: \.isVariant)
-        var command: String
-        if configuration.usersProfiles[profile] != nil {
-            command = "drillctl run \(names.joined(separator: " ")) --profile \(profile)"
-            if needsBadNight { command += " --bad-night" }
-        } else {
-            command = "make drill FILTER='\(names.joined(separator: "|"))'"
-            // `lab` is the default profile, but `drillctl use` can choose another. So `PROFILE` is left out only if
-            // `lab` is the only profile.
-            if Set(configuration.standIns.keys) != ["lab"] { command += " PROFILE=\(profile)" }
-            if needsBadNight { command += " BAD_NIGHT=1" }
-        }
+        var command = runCommand(for: drills, in: profile, under: configuration)
         let needsKey = drills.flatMap(\.cases).contains { $0.needs(anyOf: [.signedDrill]) }
         if needsKey { command += keyHint }
         var lines = ["commit everything, then: \(command)"]
-        if configuration.manifestProfiles.contains(profile), drills.contains(where: { $0.section != nil }) {
+        // With a manifest, the command may skip some cases of a drill, such as those that need VMs.
+        let hasRunbookDrill = drills.contains { $0.section != nil }
+        if configuration.manifestProfiles.contains(profile), hasRunbookDrill {
             lines.append("if that lists a case as not run, also run the command that it names for the case")
         }
         return lines
     }
 
-    /// Returns the command that runs a drill's missing controls.
+    /// Returns the command that runs some drills: `drillctl run` for a user's profile, `make drill` for a built-in one.
+    private static func runCommand(
+        for drills: [RequiredDrill], in profile: String, under configuration: GateConfiguration
+    ) -> String {
+        let names = drills.map(\.drill)
+        let needsBadNight = drills.flatMap(\.missing).contains(where: \.isVariant)
+        let isUsersProfile = configuration.usersProfiles[profile] != nil
+        if isUsersProfile {
+            let command = "drillctl run \(names.joined(separator: " ")) --profile \(profile)"
+            return needsBadNight ? command + " --bad-night" : command
+        }
+        var command = "make drill FILTER='\(names.joined(separator: "|"))'"
+        // Even the default profile `lab` is named if there are others, because `drillctl use` can change the default.
+        let isLabTheOnlyProfile = Set(configuration.standIns.keys) == ["lab"]
+        if !isLabTheOnlyProfile { command += " PROFILE=\(profile)" }
+        if needsBadNight { command += " BAD_NIGHT=1" }
+        return command
+    }
+
+    /// Returns the command that runs a drill's missing controls, which are runs with an empty runbook section.
     ///
     /// The command has `--new`, because it could otherwise reuse an earlier control that does not count.
     private static func controlCommand(for drill: RequiredDrill) -> String {
         var line =
             "commit everything, then: drillctl mutate \(drill.drill) --only empty --new --profile \(drill.profile)"
+        let casesThatCanHaveControl = drill.cases.filter { !$0.isVariant }
         let casesWithoutControl = drill.cases(needing: [.control, .signedControl])
-        let plainCaseCount = drill.cases.count { !$0.isVariant }
-        // Without `--case`, the command runs the controls of all cases. Bad-night variants have no controls.
-        if casesWithoutControl.count != plainCaseCount {
-            line += casesWithoutControl.map(caseOption).joined()
-        }
-        if !drill.cases(needing: [.signedControl]).isEmpty { line += keyHint }
+        let areAllMissing = casesWithoutControl.count == casesThatCanHaveControl.count
+        // Without `--case`, the command runs the controls of all cases.
+        if !areAllMissing { line += casesWithoutControl.map(caseOption).joined() }
+        let needsKey = !drill.cases(needing: [.signedControl]).isEmpty
+        if needsKey { line += keyHint }
         return line
     }
 

@@ -30,15 +30,21 @@ struct PassJudge {
         if !verdict.drift.isEmpty {
             messages.append("\(run): not as declared: \(verdict.drift.joined(separator: ", "))")
         }
-        // A passed verdict without an end time counts as infinitely old.
+        if let problem = problemWithAge(of: verdict) { messages.append("\(run) \(problem)") }
+        return messages.map(Obstacle.drill)
+    }
+
+    /// Explains why a verdict is too old, or is dated in the future; nil if its age is acceptable.
+    private func problemWithAge(of verdict: ProvenVerdict) -> String? {
+        // A verdict without an end time counts as infinitely old.
         let ageInDays = now.timeIntervalSince(verdict.finished ?? .distantPast) / 86_400
         let maxAgeDays = configuration.policy.maxAgeDays
         if ageInDays > Double(maxAgeDays) {
-            messages.append("\(run) is older than the \(maxAgeDays) days that the policy allows")
+            return "is older than the \(maxAgeDays) days that the policy allows"
         }
-        // A run may end up to an hour in the future, because the clocks of two machines may differ.
-        if ageInDays < -1.0 / 24 { messages.append("\(run) ended in the future") }
-        return messages.map(Obstacle.drill)
+        // The clocks of two machines may differ, so a run may end up to an hour in the future.
+        let oneHourInDays = 1.0 / 24
+        return ageInDays < -oneHourInDays ? "ended in the future" : nil
     }
 
     /// Returns an obstacle for each stand-in that the verdict should name, but does not.
@@ -51,7 +57,9 @@ struct PassJudge {
     {
         let reported = Set(verdict.substitutions.map(\.component))
         let relevant = configuration.components(of: profile).filter { part in
-            part.kind != .same && !classes.isDisjoint(with: part.changeClasses)
+            let differsFromProduction = part.kind != .same
+            let mattersForClasses = part.changeClasses.contains(where: classes.contains)
+            return differsFromProduction && mattersForClasses
         }
         let unreported = relevant.map(\.component).filter { !reported.contains($0) }
         return unreported.map { .drill("run \(verdict.run) does not say what stood in for \($0)") }
@@ -65,9 +73,7 @@ struct PassJudge {
     {
         var messages: [String] = []
         for substitution in verdict.substitutions {
-            let declared = configuration.standIns[profile]?.component(substitution.component)
-            guard let part = declared ?? ParityManifest.Component.builtIn(named: substitution.component)
-            else {
+            guard let part = parityEntry(for: substitution.component, in: profile) else {
                 messages.append("\(substitution.summary), which parity.yml does not declare")
                 continue
             }
@@ -79,16 +85,25 @@ struct PassJudge {
         return messages.map { Obstacle(message: $0, remedy: .realComponentOrGrant) }
     }
 
+    /// Returns a component's entry in the profile's `parity.yml`, or else its built-in entry; nil if it has neither.
+    private func parityEntry(for component: String, in profile: String) -> ParityManifest.Component? {
+        configuration.standIns[profile]?.component(component)
+            ?? ParityManifest.Component.builtIn(named: component)
+    }
+
     /// Explains why a verdict with this stand-in does not count for a change class; nil if it counts.
     ///
     /// It counts if the stand-in can represent the verdict's fault, and an unexpired grant in the policy allows the
     /// stand-in.
+    ///
+    /// - Parameter part: The entry in `parity.yml` for the component that the stand-in replaces.
     private func problem(
         with substitution: Substitution, as part: ParityManifest.Component, of verdict: ProvenVerdict,
         for changeClass: ChangeClass
     ) -> String? {
         let fault = verdict.faultKind ?? "?"
-        if part.cannotRepresent.contains(where: { Glob.matches($0, fault) }) {
+        let cannotRepresentFault = part.cannotRepresent.contains { pattern in Glob.matches(pattern, fault) }
+        if cannotRepresentFault {
             return "\(substitution.summary), and cannot represent \"\(fault)\" for class \(changeClass)"
         }
         let grants = configuration.policy.grants(
@@ -103,12 +118,7 @@ struct PassJudge {
     ///
     /// Even a harmless host needs a grant. It may share a CDN with production, and the lab could then reach production too.
     private func ungrantedHosts(of verdict: ProvenVerdict, for classes: Set<ChangeClass>) -> [Obstacle] {
-        let validGrants = configuration.policy.grants.filter { $0.isValid(at: now) }
-        let ungranted = verdict.reachableHosts.filter { host in
-            let grantedClasses = validGrants.filter { grant in grant.hosts.contains(host) }.flatMap(\.classes)
-            // The grants must cover every class. A host without any grant is reported even if `classes` is empty.
-            return grantedClasses.isEmpty || !classes.isSubset(of: grantedClasses)
-        }
+        let ungranted = verdict.reachableHosts.filter { host in !isGranted(host, for: classes) }
         guard !ungranted.isEmpty else { return [] }
         // The user copies this list into YAML, where a `*` needs quotes.
         let hosts = ungranted.map { $0.contains("*") ? "\"\($0)\"" : $0 }.joined(separator: ", ")
@@ -116,6 +126,13 @@ struct PassJudge {
             "run \(verdict.run) could reach hosts outside, which counts only by a grant in \(GateConfiguration.policyFile) with "
             + "`component: \(Policy.Grant.downloads)` and `hosts: [\(hosts)]`"
         return [Obstacle(message: message, remedy: .realComponentOrGrant)]
+    }
+
+    /// Whether the policy's unexpired grants allow an outside host for all these classes; false if they allow it for none.
+    private func isGranted(_ host: String, for classes: Set<ChangeClass>) -> Bool {
+        let grants = configuration.policy.grants.filter { $0.hosts.contains(host) && $0.isValid(at: now) }
+        let grantedClasses = grants.flatMap(\.classes)
+        return !grantedClasses.isEmpty && classes.isSubset(of: grantedClasses)
     }
 }
 

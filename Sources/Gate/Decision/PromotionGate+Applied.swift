@@ -3,9 +3,11 @@ import DrillManifest
 import Evidence
 import Runbooks
 
-/// The requirements that follow from the verdict of `Apply`, in addition to the requirements of the rules.
+/// Finds the further runs and approvals that a change needs because of what it did when it was applied to a lab.
 extension PromotionGate {
     /// Judges each required case of `Apply`; the first is the plain case, which has no `--after` and no bad night.
+    ///
+    /// Another case is required if the policy asks for it, or if an earlier run of that case failed or lost data.
     func casesOfApply(in profile: String, judgedBy judgeCase: (ChangeCase) -> RequiredDrill.Case)
         -> [RequiredDrill.Case]
     {
@@ -14,18 +16,23 @@ extension PromotionGate {
         let otherCases = casesRequiredByPolicy(after: plain) + harmfulRuns.map(\.changeCase)
         var cases = [plain]
         for changeCase in otherCases.distinct {
-            var drillCase = judgeCase(changeCase)
-            // An earlier run of this case failed or lost data, and the current files have not run it yet.
-            // The user may not expect this case, so an extra message says why it is required.
-            if drillCase.applied == nil, let harm = harmfulRuns.last(where: { $0.changeCase == changeCase }) {
-                let result =
-                    harm.result == .failed
-                    ? "failed on this base: \(harm.reason)" : "declared a loss on this base"
-                drillCase.obstacles.append(.drill("it is required, since run \(harm.run) \(result)"))
+            var judged = judgeCase(changeCase)
+            let hasRunWithCurrentFiles = judged.applied != nil
+            let lastHarmfulRun = harmfulRuns.last { $0.changeCase == changeCase }
+            if !hasRunWithCurrentFiles, let lastHarmfulRun {
+                judged.obstacles.append(Self.reasonToRepeat(lastHarmfulRun))
             }
-            cases.append(drillCase)
+            cases.append(judged)
         }
         return cases
+    }
+
+    /// Returns an obstacle which tells the user that a case is required because this earlier run failed or lost data.
+    private static func reasonToRepeat(_ harmful: ProvenVerdict) -> Obstacle {
+        let result =
+            harmful.result == .failed
+            ? "failed on this base: \(harmful.reason)" : "declared a loss on this base"
+        return .drill("it is required, since run \(harmful.run) \(result)")
     }
 
     /// Lists the extra cases of `Apply` that the policy requires: bad-night variants, and runs on data from real backups.
@@ -35,7 +42,8 @@ extension PromotionGate {
     private func casesRequiredByPolicy(after plain: RequiredDrill.Case) -> [ChangeCase] {
         var required: [ChangeCase] = []
         // If no changed file could take effect in the lab, a bad night has nothing to test.
-        if configuration.policy.badNightOfApplyMustPass, plain.applied?.cause != .notApplied {
+        let noFileTookEffect = plain.applied?.cause == .notApplied
+        if configuration.policy.badNightOfApplyMustPass, !noFileTookEffect {
             required += Verdict.ChangeVariant.allCases.map { ChangeCase(variant: $0) }
         }
         if configuration.policy.realBackupsMustPass {
@@ -45,47 +53,35 @@ extension PromotionGate {
         return required
     }
 
-    /// Returns the runs of `apply --after` on this base that failed, or that allowed a loss with `--may-differ`.
+    /// Returns the runs on this base that applied a change to restored data (`apply --after`), and failed or lost data.
     ///
-    /// `--after` applies a change to data that a drill has restored. Runs of any change are included, also of an earlier
-    /// version of this change. The gate cannot know whether a later edit has fixed the problem. So the current files
-    /// must pass the same case.
+    /// It does not matter which change a run applied. It may be an earlier version of this change, and the gate cannot
+    /// know whether a later edit has fixed the problem.
     private func harmfulRunsOnRestoredData(in profile: String) -> [ProvenVerdict] {
         guard let base = profiles[profile]?.base else { return [] }
-        return verdicts.filter { verdict in
+        var runs = verdicts.filter { verdict in
             let isOnThisBase = verdict.profile == profile && verdict.appliedTo == base
             let usedRestoredData = verdict.changeCase.afterDrill != nil
-            let isPlainOrRequiredVariant =
-                verdict.changeCase.variant == nil || configuration.policy.badNightOfApplyMustPass
-            let isHarmful = verdict.result == .failed || verdict.change?.mayDiffer.isEmpty == false
-            return isOnThisBase && usedRestoredData && isPlainOrRequiredVariant && isHarmful
+            return isOnThisBase && usedRestoredData
+        }
+        // Runs of a bad night matter only if the policy requires them.
+        if !configuration.policy.badNightOfApplyMustPass { runs.removeAll { $0.changeCase.variant != nil } }
+        return runs.filter { verdict in
+            let allowedLosses = verdict.change?.mayDiffer ?? []
+            return verdict.result == .failed || !allowedLosses.isEmpty
         }
     }
 
-    /// Adds to a case the results of `Apply` that a person must approve.
-    ///
-    /// These are losses that `--may-differ` allowed, and changed files that had no effect in the lab. They also include
-    /// scheduled jobs that still run, although a newly built lab would not have them.
+    /// Adds to a case the results of `Apply` that a person must approve, and an obstacle until they are approved.
     func addingApprovals(to drillCase: RequiredDrill.Case, in profile: String) -> RequiredDrill.Case {
         guard let verdict = drillCase.countedVerdict, let change = verdict.change else { return drillCase }
         var result = drillCase
-        // With `--after DRILL`, the lost data may come from a real backup. The text to approve then names that drill, so
-        // that an approval for the lab's sample data does not cover real data.
-        let afterDrill = drillCase.changeCase.afterDrill.map { " after \($0)" } ?? ""
-        result.toApprove = change.mayDiffer.sorted().map { "`\($0)` may be lost or changed\(afterDrill)" }
-        // All cases apply the same files, so unapplied files and leftover jobs are reported only for the first case.
+        result.toApprove = Self.allowedLosses(in: change, afterDrill: drillCase.changeCase.afterDrill)
+        // All cases apply the same files, so only the plain case (no `--after`, no bad night) reports on those files.
         if drillCase.changeCase == .plain {
-            // A manifest with a `schema` below 4 keeps the milder rules of its release. Leftover jobs are then only
-            // warnings, and unapplied files need an approval only if no file at all took effect.
-            let isStrict = configuration.profiles[profile]?.version?.judgesChangesBySurvey != false
-            if isStrict || verdict.cause == .notApplied {
-                result.toApprove += change.unappliedFiles.map { "\($0) could not be applied" }
-            }
-            if isStrict {
-                result.toApprove += leftoverJobs(after: verdict)
-            } else {
-                result.warnings += leftoverJobs(after: verdict)
-            }
+            let gaps = unappliedFilesAndLeftoverJobs(of: verdict, in: profile)
+            result.toApprove += gaps.toApprove
+            result.warnings += gaps.warnings
         }
         if !result.toApprove.isEmpty, !isOutcomeApproved {
             let message = "a person has to approve this: \(result.toApprove.joined(separator: "; "))"
@@ -94,24 +90,54 @@ extension PromotionGate {
         return result
     }
 
+    /// Describes each loss that the user allowed with `--may-differ`, as a text for a person to approve.
+    ///
+    /// - Parameter afterDrill: The drill that restored the lab's data before the change was applied, if any. The text
+    ///   names it, so that an approval for the lab's sample data does not cover data from a real backup.
+    private static func allowedLosses(in change: Verdict.ChangeReport, afterDrill: String?) -> [String] {
+        let suffix = afterDrill.map { " after \($0)" } ?? ""
+        return change.mayDiffer.sorted().map { "`\($0)` may be lost or changed\(suffix)" }
+    }
+
+    /// Describes the changed files that had no effect in the lab, and the scheduled jobs that the change left behind.
+    ///
+    /// Normally, a person must approve both. A manifest with a `schema` below 4 has milder rules: the jobs are only
+    /// warnings, and the files need an approval only if no file at all took effect.
+    private func unappliedFilesAndLeftoverJobs(of verdict: ProvenVerdict, in profile: String) -> (
+        toApprove: [String], warnings: [String]
+    ) {
+        let files = (verdict.change?.unappliedFiles ?? []).map { "\($0) could not be applied" }
+        let jobs = leftoverJobs(after: verdict)
+        let hasMilderRules = configuration.profiles[profile]?.version?.judgesChangesBySurvey == false
+        guard hasMilderRules else { return (toApprove: files + jobs, warnings: []) }
+        let noFileTookEffect = verdict.cause == .notApplied
+        return (toApprove: noFileTookEffect ? files : [], warnings: jobs)
+    }
+
     /// Reports the scheduled jobs that still run after `Apply`, but that a newly built lab does not have.
     ///
     /// Deleting a task from a playbook does not remove the task's cron job from a running machine. So the lab of `Apply`
     /// keeps the job. A drill's lab is built from scratch, and lacks the job. This function compares the two labs.
     private func leftoverJobs(after applied: ProvenVerdict) -> [String] {
-        let currentMaterials = configuration.map.rows.filter { $0.profile == applied.profile }.map(materials)
-        let newestDrill = verdicts.last { verdict in
-            let isPassedDrill = verdict.isOfDrill && verdict.result == .passed
-            let isUpToDate = verdict.materials.map(currentMaterials.contains) == true
-            return isPassedDrill && isUpToDate && verdict.provider == applied.provider
-                && verdict.isReliable(requiringSignature: requiresSignature)
-        }
-        guard let jobsOfNewLab = newestDrill?.scheduledJobs, let runningJobs = applied.scheduledJobs else {
-            return []
-        }
+        guard let jobsOfNewLab = newestPassedDrill(comparableTo: applied)?.scheduledJobs,
+            let runningJobs = applied.scheduledJobs
+        else { return [] }
         let extraJobs = runningJobs.filter { label, count in count > jobsOfNewLab[label, default: 0] }
         return extraJobs.keys.sorted().map { label in
             "a job of `\(label)` still runs after the change, but a new machine no longer gets it"
+        }
+    }
+
+    /// Returns the newest reliable pass of a drill with the current files of a verdict's profile, on the same provider.
+    private func newestPassedDrill(comparableTo applied: ProvenVerdict) -> ProvenVerdict? {
+        let rowsOfProfile = configuration.map.rows.filter { $0.profile == applied.profile }
+        let currentInputsOfEachDrill = rowsOfProfile.map(materials)
+        return verdicts.last { verdict in
+            guard verdict.isOfDrill, verdict.result == .passed, let inputs = verdict.materials else {
+                return false
+            }
+            return currentInputsOfEachDrill.contains(inputs) && verdict.provider == applied.provider
+                && verdict.isReliable(requiringSignature: requiresSignature)
         }
     }
 
@@ -122,9 +148,9 @@ extension PromotionGate {
     func untriedRealBackups(in checks: [RequiredDrill]) -> [String] {
         var notes: [String] = []
         for check in checks {
-            let requiredDrills = check.cases.map(\.changeCase.afterDrill)
-            for drill in check.countedVerdict?.change?.realBackupDrills ?? []
-            where !requiredDrills.contains(drill) {
+            let drillsRestoringTouchedData = check.countedVerdict?.change?.realBackupDrills ?? []
+            let drillsWithRequiredCase = check.cases.compactMap(\.changeCase.afterDrill)
+            for drill in drillsRestoringTouchedData where !drillsWithRequiredCase.contains(drill) {
                 notes.append(
                     "the change touches data that \(drill) restores from real backups; to have it tried on them, "
                         + "add `realBackupsMustPass: true` to \(GateConfiguration.policyFile)")
@@ -139,18 +165,13 @@ extension PromotionGate {
     /// already in `required` are left out.
     func restoringDrills(after checks: [RequiredDrill], besides required: [RequiredDrill]) -> [RequiredDrill]
     {
-        func isAlreadyRequired(_ row: RecoveryMap.Row) -> Bool {
-            required.contains {
-                $0.profile == row.profile && $0.drill == row.drill && $0.section == row.section
-            }
-        }
         var drills: [RequiredDrill] = []
         for check in checks {
             let touchedDataByDrill = check.countedVerdict?.change?.restoringDrills ?? [:]
             for row in configuration.map.rows where row.profile == check.profile {
-                guard let touchedData = touchedDataByDrill[row.drill], !isAlreadyRequired(row) else {
-                    continue
-                }
+                guard let touchedData = touchedDataByDrill[row.drill] else { continue }
+                let isAlreadyRequired = required.contains { $0.isListed(in: row) }
+                if isAlreadyRequired { continue }
                 var drill = state(of: row, for: check.classes)
                 drill.touchedData = touchedData
                 drills.append(drill)
@@ -178,20 +199,20 @@ extension PromotionGate {
         return reasons.distinct
     }
 
-    /// Returns the change classes that only this check covers: in the same profile, no drill and no other check does.
+    /// Returns the change classes of a check for which its profile has no drill and no other check.
     private func classesCoveredOnly(by check: RequiredDrill, among checks: [RequiredDrill]) -> Set<
         ChangeClass
     > {
         let otherChecks = checks.filter { $0.profile == check.profile && $0.drill != check.drill }
-        let rows = configuration.map.rows.filter { $0.profile == check.profile }
-        return Set(check.classes).subtracting(otherChecks.flatMap(\.classes)).subtracting(
-            rows.flatMap(\.changeClasses))
+        let drillRows = configuration.map.rows.filter { $0.profile == check.profile }
+        let coveredElsewhere = otherChecks.flatMap(\.classes) + drillRows.flatMap(\.changeClasses)
+        return Set(check.classes).subtracting(coveredElsewhere)
     }
 
-    /// Returns the changed files that had no effect in the lab of a check.
+    /// Returns the paths of the changed files that had no effect in the lab of a check.
     ///
-    /// Each file is listed twice, so that either spelling matches: as the verdict names it, and with the profile's root
-    /// folder before it.
+    /// A verdict may name a file relative to the profile's root folder, but the diff names it relative to the project.
+    /// So each path is returned twice: without that folder, and with it.
     private func unappliedPaths(of check: RequiredDrill) -> [String] {
         let files = check.countedVerdict?.change?.unappliedFiles ?? []
         guard let materials = configuration.profiles[check.profile]?.materials else { return files }
@@ -200,12 +221,21 @@ extension PromotionGate {
 }
 
 extension RequiredDrill {
-    /// The verdict of the check's first case (no `--after`, no bad night); nil if it lacks more than a person's approval.
+    /// Whether a row of the map names this drill, with the same profile and section.
+    fileprivate func isListed(in row: RecoveryMap.Row) -> Bool {
+        profile == row.profile && drill == row.drill && section == row.section
+    }
+
+    /// The verdict that counts for the check's first case, which has no `--after` and no bad night; nil if none counts.
+    ///
+    /// A verdict that only waits for a person's approval already counts here.
     fileprivate var countedVerdict: ProvenVerdict? { cases.first?.countedVerdict }
 }
 
 extension RequiredDrill.Case {
-    /// The case's verdict of `Apply` or `Plan`; nil if the case lacks more than a person's approval.
+    /// The verdict of `Apply` or `Plan` that counts for the case; nil if none counts.
+    ///
+    /// A verdict that only waits for a person's approval already counts here.
     fileprivate var countedVerdict: ProvenVerdict? {
         obstacles.allSatisfy { $0.remedy == .approval } ? applied : nil
     }

@@ -51,14 +51,29 @@ struct PromotionGate: Sendable {
         let classes = classification.classes.union(asked).sorted()
         let checks = requiredChecks(for: classes, in: classification)
         let drills = requiredDrills(for: classes, in: classification)
-        let paths = (classification.pathsToApprove + pathsToApprove).distinct
+        let allPathsToApprove = (classification.pathsToApprove + pathsToApprove).distinct
+        let reasons =
+            classification.problems + missingApproval(of: allPathsToApprove)
+            + gapsInEvidence(for: classes, in: classification, checks: checks)
+        let notes =
+            configuration.unappliedClasses(among: classification.classes) + untriedRealBackups(in: checks)
+        return Decision(
+            fileCount: change.files.count, touches: classification.touches, asked: asked.sorted(),
+            reasons: reasons, pathsToApprove: allPathsToApprove,
+            drills: checks + drills + restoringDrills(after: checks, besides: drills), notes: notes)
+    }
 
-        var reasons = classification.problems
-        if !paths.isEmpty, !areFilesApproved {
-            reasons.append(
-                "a person has to decide, because the gate relies on: \(paths.joined(separator: ", "))")
-        }
-        reasons += classes.flatMap { missingDrills(for: $0, in: classification, checks: checks) }
+    /// Returns a reason to refuse the change while these files still wait for a person's approval; otherwise empty.
+    private func missingApproval(of paths: [String]) -> [String] {
+        guard !paths.isEmpty, !areFilesApproved else { return [] }
+        return ["a person has to decide, because the gate relies on: \(paths.joined(separator: ", "))"]
+    }
+
+    /// Returns a reason to refuse the change for each part of it that nothing can test, and for damaged evidence.
+    private func gapsInEvidence(
+        for classes: [ChangeClass], in classification: Classification, checks: [RequiredDrill]
+    ) -> [String] {
+        var reasons = classes.flatMap { missingDrills(for: $0, in: classification, checks: checks) }
         reasons += classes.flatMap { missingComponents(for: $0, in: classification) }
         reasons += undrilledSections
         reasons += untestedFiles(after: checks, touches: classification.touches)
@@ -66,12 +81,7 @@ struct PromotionGate: Sendable {
         if !classes.isEmpty {
             reasons += evidenceProblems.map { "the evidence does not verify (see drillctl verify): \($0)" }
         }
-        let notes =
-            configuration.unappliedClasses(among: classification.classes) + untriedRealBackups(in: checks)
-        return Decision(
-            fileCount: change.files.count, touches: classification.touches, asked: asked.sorted(),
-            reasons: reasons, pathsToApprove: paths,
-            drills: checks + drills + restoringDrills(after: checks, besides: drills), notes: notes)
+        return reasons
     }
 
     /// Judges each case of the drill in a row of the map, with the controls and variants that the policy requires.
@@ -127,17 +137,15 @@ struct PromotionGate: Sendable {
 
     /// Returns a reason to refuse the change for each real component that a class needs and a changed profile lacks.
     ///
-    /// `parity.yml` marks such a component with `*` under `cannotRepresent`: its stand-in can show no fault at all. For
-    /// example, the class `storage` needs the real Longhorn.
+    /// For example, the class `storage` needs the real Longhorn. A profile with a stand-in for it cannot test that class.
     private func missingComponents(for changeClass: ChangeClass, in classification: Classification)
         -> [String]
     {
         var reasons: [String] = []
         for profile in classification.profiles(touching: changeClass).sorted() {
-            for part in configuration.components(of: profile) {
-                guard part.changeClasses.contains(changeClass), part.cannotRepresent.contains("*") else {
-                    continue
-                }
+            for part in configuration.components(of: profile) where part.changeClasses.contains(changeClass) {
+                let standInCanShowNoFault = part.cannotRepresent.contains("*")
+                guard standInCanShowNoFault else { continue }
                 reasons.append(
                     "class \(changeClass) needs the real \(part.component), which profile \(profile) does not have"
                 )
@@ -164,16 +172,14 @@ struct PromotionGate: Sendable {
     }
 
     /// Whether a check (`Apply` or a fidelity gate) of a profile must pass because of a change class.
-    ///
-    /// The policy must list the check for that profile and class. The check is then required if a changed file of the
-    /// class belongs to the profile. A fidelity gate is also required if the class has no drill, and comes from a shared
-    /// file or from `--class`.
     private func isRequired(
         _ check: String, of profile: String, for changeClass: ChangeClass, in classification: Classification
     ) -> Bool {
         let listedChecks = configuration.policy.checks[profile]?[changeClass] ?? []
         guard listedChecks.contains(check) else { return false }
-        if classification.profiles(touching: changeClass).contains(profile) { return true }
+        let profileOwnsChangedFile = classification.profiles(touching: changeClass).contains(profile)
+        if profileOwnsChangedFile { return true }
+        // No file of this class has changed in the profile. But if the class has no drill, only a fidelity gate can test it.
         let isFidelityGate = check != Verdict.applySuite
         let hasDrill = !rows(covering: changeClass).isEmpty
         return isFidelityGate && !hasDrill && concernsAllProfiles(changeClass, in: classification)
@@ -186,8 +192,8 @@ struct PromotionGate: Sendable {
         func judgeCase(_ changeCase: ChangeCase) -> RequiredDrill.Case {
             judge.state(ofCheck: check, as: changeCase, in: profile, with: digests, for: Set(classes))
         }
-        let cases =
-            check == Verdict.applySuite ? casesOfApply(in: profile, judgedBy: judgeCase) : [judgeCase(.plain)]
+        let isApply = check == Verdict.applySuite
+        let cases = isApply ? casesOfApply(in: profile, judgedBy: judgeCase) : [judgeCase(.plain)]
         return RequiredDrill(
             profile: profile, drill: check, section: nil, classes: classes,
             cases: cases.map { addingApprovals(to: $0, in: profile) })
@@ -213,21 +219,21 @@ struct PromotionGate: Sendable {
 
     /// Returns the rows of the map that one change class requires.
     ///
-    /// If a changed file of the class belongs to a profile, that profile's drills for the class are required. If the
-    /// class comes from a shared file or from `--class`, all other drills for the class are required too. Several
-    /// profiles may have such a drill under the same name. One of those profiles is then enough.
+    /// A drill for the class must pass in each profile that has the drill and owns a changed file of the class. If there
+    /// is no such profile, the drill is required only if the class concerns all profiles. One profile is then enough.
     private func requiredRows(for changeClass: ChangeClass, in classification: Classification) -> [RecoveryMap
         .Row]
     {
         let changedProfiles = classification.profiles(touching: changeClass)
-        let needsEveryDrill = concernsAllProfiles(changeClass, in: classification)
+        let rowsByDrill = Dictionary(grouping: rows(covering: changeClass), by: \.drill)
+        let classConcernsAllProfiles = concernsAllProfiles(changeClass, in: classification)
         var required: [RecoveryMap.Row] = []
-        for drillRows in Dictionary(grouping: rows(covering: changeClass), by: \.drill).values {
-            let rowsOfChangedProfiles = drillRows.filter { changedProfiles.contains($0.profile) }
+        for rowsOfDrill in rowsByDrill.values {
+            let rowsOfChangedProfiles = rowsOfDrill.filter { changedProfiles.contains($0.profile) }
             if !rowsOfChangedProfiles.isEmpty {
                 required += rowsOfChangedProfiles
-            } else if needsEveryDrill {
-                required += rowsOfBestProfile(among: drillRows, for: changeClass)
+            } else if classConcernsAllProfiles {
+                required += rowsOfBestProfile(among: rowsOfDrill, for: changeClass)
             }
         }
         return required
@@ -239,6 +245,7 @@ struct PromotionGate: Sendable {
     private func rowsOfBestProfile(among rows: [RecoveryMap.Row], for changeClass: ChangeClass)
         -> [RecoveryMap.Row]
     {
+        /// Returns a sort key for the rows of one profile: the number of cases without a verdict, then the line in the map.
         func rank(_ profileRows: [RecoveryMap.Row]) -> (missingCases: Int, line: Int) {
             let missingCases = profileRows.flatMap { state(of: $0, for: [changeClass]).missing }
             return (missingCases.count, profileRows[0].line)

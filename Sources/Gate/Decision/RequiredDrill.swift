@@ -11,15 +11,15 @@ struct RequiredDrill: Sendable {
         let name: String
         /// The reasons why no verdict counts; empty if a verdict counts.
         var obstacles: [Obstacle]
-        /// How many of the items that the fault damaged were not shown to be restored, such as `1 of 6`.
+        /// How many of the damaged items were allowed to stay different, such as `1 of 6`; nil if there are none.
         ///
-        /// The case passed all the same, because its `mayDiffer` list allows these items to differ. Nil if there are none.
+        /// The run did not show that these items were restored, but the case's `mayDiffer` list accepts that.
         var declared: String?
         /// A warning that says how often the case failed with the same files before it passed.
         var earlierFailures: String?
         /// The problems that the accepted run noticed, but that did not change its result.
         var warnings: [String] = []
-        /// For `Apply`, the drill that `--after` names and the bad-night variant, if there are any.
+        /// For `Apply`, the way in which it runs: after a drill (`--after`), as a bad-night variant, both or neither.
         var changeCase = ChangeCase.plain
         /// The results that a person must approve before the verdict counts, such as a loss that `--may-differ` allowed.
         var toApprove: [String] = []
@@ -41,9 +41,9 @@ struct RequiredDrill: Sendable {
     /// The change classes that require this drill.
     let classes: [ChangeClass]
     var cases: [Case]
-    /// The data that makes this drill required: the change has touched the data, and the drill restores it.
+    /// The data that the change has touched and that this drill restores, if that is why the drill is required.
     ///
-    /// Empty if a change class requires the drill anyway.
+    /// It is empty if a change class requires the drill.
     var touchedData: [String] = []
 
     /// Whether this is the check `Apply`.

@@ -37,6 +37,9 @@ struct EvidenceSource {
     func close() { try? FileManager.default.removeItem(at: temporaryFolder) }
 
     /// Returns the evidence folders on this machine that the gate reads.
+    ///
+    /// If the user has named a folder, with `--evidence` (`path`) or in DRILL_EVIDENCE, only that folder is read.
+    /// Otherwise the default folder of each git worktree is read, or no folder if `readsOnlyBranch` is true.
     private static func localFolders(named path: String?, in project: String, readsOnlyBranch: Bool) throws
         -> [EvidenceStore]
     {
@@ -48,12 +51,16 @@ struct EvidenceSource {
             return [EvidenceStore(root: URL(filePath: path))]
         }
         let folder = EvidenceStore.standard(in: project)
-        let isNamedByEnvironment = folder.root != EvidenceStore.standard(in: project, environment: [:]).root
-        // A folder that the user has named in DRILL_EVIDENCE is always read, like one named with `--evidence`.
+        let isNamedByEnvironment = folder.root != defaultFolder(in: project).root
         if isNamedByEnvironment { return [folder] }
         if readsOnlyBranch { return [] }
         let otherWorktrees = Git(in: project).worktrees.filter { $0 != project }
-        return [folder] + otherWorktrees.map { EvidenceStore.standard(in: $0, environment: [:]) }
+        return [folder] + otherWorktrees.map(defaultFolder(in:))
+    }
+
+    /// Returns the evidence folder that a worktree has when DRILL_EVIDENCE is not set.
+    private static func defaultFolder(in worktree: String) -> EvidenceStore {
+        EvidenceStore.standard(in: worktree, environment: [:])
     }
 
     /// Copies each signed commit of the branch into a temporary folder, unless all its records are already in a folder.
@@ -63,13 +70,16 @@ struct EvidenceSource {
     private mutating func copyMissingEvidence(from branch: EvidenceBranch, trusting keys: Set<PublicKey>)
         throws
     {
-        var knownHashes = Set(folders.flatMap { $0.entryHashes.union($0.mutations.entryHashes) })
-        for seal in branch.seals(by: keys).sorted(by: { $0.entries > $1.entries }) {
-            guard seal.heads.contains(where: { !knownHashes.contains($0.hash) }) else { continue }
+        var knownHashes = Set(folders.flatMap(\.allRecordHashes))
+        let largestFirst = branch.seals(by: keys).sorted { $0.entries > $1.entries }
+        for seal in largestFirst {
+            // Records are hash-linked. So a folder that has a commit's newest records also has the earlier ones.
+            let hasNewRecords = seal.heads.contains { !knownHashes.contains($0.hash) }
+            guard hasNewRecords else { continue }
             let copy = EvidenceStore(root: temporaryFolder.appending(path: seal.tree))
             try branch.unpack(seal, into: copy.root)
             copies.append(copy)
-            knownHashes.formUnion(copy.entryHashes.union(copy.mutations.entryHashes))
+            knownHashes.formUnion(copy.allRecordHashes)
         }
     }
 }
@@ -77,4 +87,9 @@ struct EvidenceSource {
 extension EvidenceSeal {
     /// The number of evidence records in the commit that this seal describes.
     fileprivate var entries: Int { heads.map(\.count).reduce(0, +) }
+}
+
+extension EvidenceStore {
+    /// The hashes of the folder's records, both of verdicts and of controls.
+    fileprivate var allRecordHashes: Set<String> { entryHashes.union(mutations.entryHashes) }
 }

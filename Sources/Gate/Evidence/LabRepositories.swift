@@ -61,9 +61,11 @@ struct LabRepositories {
         if let link = try repository.text(ProjectLink.file, at: changed.base) {
             return try member(at: ProjectLink.path(in: link), from: repository.path, beside: changed)
         }
-        // A base with rules is a project itself. If it has neither rules nor a link, only the change names a project.
         let baseHasRules = try repository.text(GateConfiguration.rulesFile, at: changed.base) != nil
-        if !baseHasRules, try repository.text(ProjectLink.file, at: changed.head) != nil {
+        if baseHasRules { return changed }
+        // A change must not choose the project whose rules judge it.
+        let changeAddsLink = try repository.text(ProjectLink.file, at: changed.head) != nil
+        if changeAddsLink {
             throw GateError(
                 "\(changed.baseName) has no \(ProjectLink.file), and a change cannot choose its "
                     + "project; merge that file into the base branch first")
@@ -71,20 +73,19 @@ struct LabRepositories {
         return changed
     }
 
-    /// Computes one digest for all files of a profile's lab.
+    /// Computes one digest for all files of a profile's lab: its own files, and those of the repositories that it copies.
     ///
     /// The changed repository is read at the given commit, and every other repository at its base.
     func digest(ofLab profile: String, at commit: String) throws -> String? {
         let projectCommit = isProjectChanged ? commit : project.base
-        // At an old commit, the profile may use a repository that the change removes. That repository may be missing on
-        // this machine, so an error is ignored.
-        let members = try? clones(of: profile, at: projectCommit)
-        let treeIDs = try members?.mapValues { clone in
+        // An error is ignored, because an old commit may name a repository that is no longer on this machine.
+        let clonesByName = try? clones(of: profile, at: projectCommit)
+        let treeIDsOfClones = try clonesByName?.mapValues { clone in
             let isChanged = clone.repository.path == changed.repository.path
             return try clone.repository.treeID(at: isChanged ? commit : clone.base)
         }
-        let plays = try project.repository.subjects(at: projectCommit, profile: profile)[.plays]
-        return Digests.lab(plays: plays, clones: treeIDs)
+        let digestOfOwnFiles = try project.repository.subjects(at: projectCommit, profile: profile)[.plays]
+        return Digests.lab(plays: digestOfOwnFiles, clones: treeIDsOfClones)
     }
 
     /// Finds the other repositories that each profile copies into its lab; `commit` is a commit of the project.
@@ -100,48 +101,63 @@ struct LabRepositories {
     private func clones(of profile: String, at commit: String) throws -> [String: Member] {
         let repository = project.repository
         let materials = repository.profile(profile, at: commit)
-        let root = materials.path("")
+        let rootFolder = materials.path("")
         let manifestPath = "\(materials.folder)/\(ProfileManifest.fileName)"
         // No drill can run with an unreadable manifest, so such a profile has no verdicts and needs no clones.
         guard let text = try? repository.text(manifestPath, at: commit),
             let manifest = try? YAMLNode(parsing: text, file: manifestPath)
         else { return [:] }
-        let profileFiles = try repository.files(at: commit).filter { $0.path.hasPrefix(root) }
-        let paths = profileFiles.map { file in
-            let path = String(file.path.dropFirst(root.count))
-            // Git lists a submodule as one file. A drill sees a folder on the disk, so the path gets a final slash.
-            let isSubmodule = file.mode == "160000"
-            return isSubmodule ? path + "/" : path
-        }
-        let seededClones = (try? SeededClone.all(in: manifest, among: paths)) ?? []
+        let paths = try projectPaths(below: rootFolder, at: commit)
+        let clonesInManifest = (try? SeededClone.all(in: manifest, among: paths)) ?? []
         var members: [String: Member] = [:]
-        for clone in seededClones {
+        for clone in clonesInManifest {
             members[clone.name] = try Self.member(
-                at: clone.from, from: "\(repository.path)/\(root)", beside: changed)
+                at: clone.from, from: "\(repository.path)/\(rootFolder)", beside: changed)
         }
         return members
     }
 
-    /// Opens the repository at a path that is written in a manifest or in `.gate/project.yml`.
+    /// Lists the project's files below a folder at a commit, with paths relative to that folder.
+    private func projectPaths(below folder: String, at commit: String) throws -> [String] {
+        let files = try project.repository.files(at: commit).filter { $0.path.hasPrefix(folder) }
+        return files.map { file in
+            let path = String(file.path.dropFirst(folder.count))
+            // Git lists a submodule as one file. A drill sees a folder on the disk, so the path gets a final slash.
+            let isSubmodule = file.mode == "160000"
+            return isSubmodule ? path + "/" : path
+        }
+    }
+
+    /// Opens the repository at a path that is written in a manifest or in `.gate/project.yml`, relative to `folder`.
+    ///
+    /// If that is the changed repository or one of its worktrees, the result is `changed`. Any other repository is read at
+    /// its base.
+    private static func member(at written: String, from folder: String, beside changed: Member) throws
+        -> Member
+    {
+        let top = try locateRepository(at: written, from: folder, beside: changed)
+        let repository = try Repository(around: top)
+        let sharesGitFolderWithChange =
+            Git(in: top).commonFolder == Git(in: changed.repository.path).commonFolder
+        if sharesGitFolderWithChange { return changed }
+        let base = try Branches(in: repository.path).base()
+        return Member(repository: repository, baseName: base.name, base: base.commit, head: base.commit)
+    }
+
+    /// Returns the top folder of the repository at a path that is written relative to `folder`.
     ///
     /// If no repository is there, this looks for a folder of the same name beside the changed repository, because CI
     /// clones repositories side by side.
-    private static func member(at written: String, from folder: String, beside changed: Member) throws
-        -> Member
+    private static func locateRepository(at written: String, from folder: String, beside changed: Member)
+        throws -> String
     {
         let path = SeededClone.repository(written, from: folder)
         let name = URL(filePath: path).lastPathComponent
         let sibling = SeededClone.folder("../\(name)", from: changed.repository.path)
-        let top = [path, sibling].first { FileManager.default.fileExists(atPath: "\($0)/.git") }
-        guard let top else {
-            let places = path == sibling ? path : "\(path) or \(sibling)"
-            throw GateError("the lab's repository `\(written)` is not at \(places); clone it there")
+        for candidate in [path, sibling] where FileManager.default.fileExists(atPath: "\(candidate)/.git") {
+            return candidate
         }
-        let repository = try Repository(around: top)
-        // Worktrees of one repository share a git folder. If `top` is such a worktree of the changed repository, the
-        // gate must read the change, and not the base.
-        if Git(in: top).commonFolder == Git(in: changed.repository.path).commonFolder { return changed }
-        let base = try Branches(in: repository.path).base()
-        return Member(repository: repository, baseName: base.name, base: base.commit, head: base.commit)
+        let places = path == sibling ? path : "\(path) or \(sibling)"
+        throw GateError("the lab's repository `\(written)` is not at \(places); clone it there")
     }
 }

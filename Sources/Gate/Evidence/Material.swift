@@ -27,9 +27,9 @@ enum Material: String, CaseIterable {
     /// The code that runs the drills: drillctl's sources, or in a user's repository the version of drillctl.
     case harness
 
-    /// The group of files whose git ids and modes give this material's digest; nil if the digest is computed otherwise.
+    /// The group of files from which this material's digest is computed, using their git ids and modes.
     ///
-    /// Only ``modes``, ``image``, ``drill`` and ``harness`` have such a group.
+    /// Only ``modes``, ``image``, ``drill`` and ``harness`` are computed in that way. For the others, this is nil.
     var part: ProfileMaterials.Part? { .init(rawValue: rawValue) }
 
     /// Changes the keys of recorded digests from names, such as `"image"`, to materials, such as ``image``.
@@ -43,9 +43,9 @@ enum Material: String, CaseIterable {
         return digests
     }
 
-    /// The name of this material's digest in the statement that is saved with each verdict.
+    /// The key under which each verdict's own record stores this material's digest.
     ///
-    /// Nil if the digest is taken from the record of the whole run instead.
+    /// It is nil for the materials whose digests are stored only once, for the whole run.
     var subject: Statement.Subject? {
         switch self {
         case .section: .section
@@ -69,7 +69,8 @@ enum Material: String, CaseIterable {
         switch self {
         case .plays: profile.contains(path)
         case .parity: path == "\(profile.folder)/parity.yml"
-        default: part.map { profile.contains(path, in: $0) } ?? false
+        default:
+            if let part { profile.contains(path, in: part) } else { false }
         }
     }
 
@@ -97,10 +98,12 @@ extension ProfileMaterials {
     /// - Parameter read: Returns the text of a file in that revision; nil if there is none.
     init(profile: String, reading read: (String) -> String?) {
         guard let text = read("drills/\(profile)/\(Self.manifest)") else {
+            // A user's profile is in `drills/`, so this is a built-in profile.
             self.init(profile: profile, hasManifest: read("Fixtures/\(profile)/\(Self.manifest)") != nil)
             return
         }
         let root = try? YAMLNode(parsing: text, file: Self.manifest).anyMapping()["root"]?.string()
+        // Seen from `drills/NAME/`, the path `../..` is the repository's top folder.
         self.init(named: profile, coversRepository: root == "../..")
     }
 }

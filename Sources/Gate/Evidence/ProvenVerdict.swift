@@ -15,7 +15,7 @@ struct ProvenVerdict: Sendable, Equatable {
     var `case`: String
     /// The kind of check that produced the verdict; nil for a drill.
     var kind: Verdict.Kind?
-    /// For `Apply`, the drill that `--after` named and the bad-night variant, if there were any.
+    /// For `Apply`, the way in which it ran: after a drill (`--after`), as a bad-night variant, both or neither.
     var changeCase = ChangeCase.plain
     /// For an applied change, the digest of the lab before the change; nil if that is unknown.
     var appliedTo: String?
@@ -30,9 +30,9 @@ struct ProvenVerdict: Sendable, Equatable {
     var faultKind: String?
     /// Whether the fault was confirmed by a check that is independent of the code that injected it.
     var faultConfirmed = false
-    /// How many of the items that the fault damaged were not shown to be restored, such as `1 of 6`.
+    /// How many of the damaged items were allowed to stay different, such as `1 of 6`; nil if there are none.
     ///
-    /// Only items that the case's `mayDiffer` list allows to differ are counted. Nil if there are none.
+    /// The run did not show that these items were restored, but the case's `mayDiffer` list accepts that.
     var declared: String?
     /// The effects of an applied change.
     var change: Verdict.ChangeReport?

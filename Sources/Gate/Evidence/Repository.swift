@@ -52,9 +52,9 @@ struct Repository {
     ///
     /// Returns `head` itself if it already contains the base, or if the two have no common history.
     func merging(_ base: (name: String, commit: String), into head: String) throws(GateError) -> String {
-        guard !isAncestor(base.commit, of: head), (try? git("merge-base", base.commit, head)) != nil else {
-            return head
-        }
+        if isAncestor(base.commit, of: head) { return head }
+        let hasCommonHistory = (try? git("merge-base", base.commit, head)) != nil
+        guard hasCommonHistory else { return head }
         guard let tree = try? output("merge-tree", "--write-tree", head, base.commit) else {
             throw GateError(
                 "\(base.name) cannot be merged into the change automatically; run: git merge \(base.name)")
@@ -75,7 +75,8 @@ struct Repository {
     /// All files of a commit or a tree, including symbolic links and submodules.
     func files(at id: String) throws(GateError) -> [Git.File] {
         // Only an object id is looked up in the cache, because a name such as `HEAD` can move.
-        if id.allSatisfy(\.isHexDigit), let files = cache.files[id] { return files }
+        let isObjectID = id.allSatisfy(\.isHexDigit)
+        if isObjectID, let files = cache.files[id] { return files }
         do throws(Git.Failure) {
             let files = try Git(in: path).files(at: id)
             cache.files[id] = files
@@ -122,8 +123,8 @@ struct Repository {
     /// The bytes of a file at a commit; nil if there is no such file.
     func contents(_ file: String, at commit: String) throws(GateError) -> Data? {
         _ = try files(at: commit)  // This fills `cache.ids`.
-        let plain = file.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
-        guard let id = cache.ids[commit]?[plain] else { return nil }
+        let pathWithoutDots = file.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
+        guard let id = cache.ids[commit]?[pathWithoutDots] else { return nil }
         if cache.blobs[id] == nil { cache.blobs[id] = try git("cat-file", "blob", id) }
         return cache.blobs[id]
     }

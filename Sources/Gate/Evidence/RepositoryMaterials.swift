@@ -5,9 +5,9 @@ import Runbooks
 
 /// Computes the digests of a drill's inputs (``Material``) at a commit, to compare them with those in verdicts.
 extension Repository {
-    /// Computes the digests of the inputs `modes`, `image`, `drill` and `harness` at a commit.
+    /// Computes the digests of those inputs of a drill that git's object ids and file modes are enough for.
     ///
-    /// These digests come from git's object ids and file modes. ``subjects(at:profile:)`` computes digests of contents.
+    /// They are `modes`, `image`, `drill` and `harness`. ``subjects(at:profile:)`` covers those that need file contents.
     func materials(at commit: String, profile name: String) throws(GateError) -> [Material: String] {
         let partDigests = profile(name, at: commit).digests(ofCommit: try files(at: commit))
         return Material.digests(ofParts: partDigests)
@@ -30,16 +30,18 @@ extension Repository {
         return subjects
     }
 
-    /// Computes one digest of the playbooks and all other files that a profile's verdicts depend on as a whole.
+    /// Computes one digest of the playbooks and of the other files that all verdicts of a profile depend on.
     private func digestOfPlays(of profile: ProfileMaterials, at commit: String) throws(GateError) -> String {
         try preloadYAML(at: commit)
         let paths = try regularFiles(at: commit).map(\.path)
         let labFiles = try LabFiles(of: profile, inProject: paths, links: links(at: commit)) { path in
             try? text(path, at: commit)
         }
-        let boundPaths = Set(labFiles.binding().map(profile.path))
-        let plays = try digests(at: commit) { boundPaths.contains($0) || profile.contains($0) }
-        return profile.digest(of: plays)
+        let pathsUsedByLab = Set(labFiles.binding().map(profile.path))
+        let digestsByPath = try digests(at: commit) { path in
+            pathsUsedByLab.contains(path) || profile.contains(path)
+        }
+        return profile.digest(of: digestsByPath)
     }
 
     /// Computes the digest of the files that a runbook's steps may call; `runbook.files` must not be empty.
@@ -47,11 +49,13 @@ extension Repository {
         throws(GateError) -> String
     {
         let pathsInProject = runbook.filesFromManifest.map(profile.plainPath)
-        let files = try digests(at: commit) { $0.lies(in: pathsInProject) && !$0.contains("/__pycache__/") }
-        // A drill computes this digest with paths relative to the runbook's folder, and both digests must agree. The
-        // first file is known with and without that folder, so the difference gives the folder.
+        let digestsByPath = try digests(at: commit) { path in
+            path.lies(in: pathsInProject) && !path.contains("/__pycache__/")
+        }
+        // For example, `docs/bin/restore` in the project and `bin/restore` in the settings give the folder `docs/`.
         let runbookFolder = pathsInProject[0].dropLast(runbook.files[0].count)
-        let digestsByRelativePath = files.map { path, digest in
+        // A drill computes this digest with paths relative to the runbook's folder, so the gate must do the same.
+        let digestsByRelativePath = digestsByPath.map { path, digest in
             (String(path.dropFirst(runbookFolder.count)), digest)
         }
         return SourceDigest.of(Dictionary(uniqueKeysWithValues: digestsByRelativePath))
@@ -60,7 +64,9 @@ extension Repository {
     /// The targets of a commit's symbolic links, by their paths.
     func links(at commit: String) throws(GateError) -> [String: String] {
         var links: [String: String] = [:]
-        for link in try files(at: commit) where link.mode == "120000" {
+        let symbolicLinkMode = "120000"
+        for link in try files(at: commit) where link.mode == symbolicLinkMode {
+            // Git stores a link's target as the link's content.
             links[link.path] = try text(link.path, at: commit)
         }
         return links

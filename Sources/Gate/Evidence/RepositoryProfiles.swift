@@ -4,7 +4,7 @@ import StrictYAML
 
 /// Reads the profiles of a commit.
 extension Repository {
-    /// The names of the folders in `Fixtures/` and `drills/`.
+    /// Returns the profiles' names, which are the names in `Fixtures/` and `drills/`; `drills/prod` gives `prod`.
     func profiles(at commit: String) throws(GateError) -> [String] {
         let paths = try names(in: "Fixtures", at: commit) + names(in: "drills", at: commit)
         return paths.map { path in

@@ -8,7 +8,11 @@ struct RowMaterials: Sendable {
     private var runbooks: [String: Runbook] = [:]
     private var runbooksWithCRLF: [String: Runbook] = [:]
 
-    /// Reads the map and the runbooks of a commit.
+    /// Reads the map and the runbooks of a commit; one that cannot be parsed is treated as missing.
+    ///
+    /// Each runbook is also read with CRLF line endings, because a drill may have run in a checkout that has them.
+    ///
+    /// - Parameter profileMaterials: The digests of the inputs that all drills of a profile share, by the profile's name.
     init(in repository: Repository, at commit: String, profileMaterials: [String: [Material: String]]) throws
     {
         self.profileMaterials = profileMaterials
@@ -20,6 +24,7 @@ struct RowMaterials: Sendable {
         }
     }
 
+    /// Returns the digests of the inputs of a row's drill: its profile's files, its runbook section and the row itself.
     func materials(of row: RecoveryMap.Row) -> [Material: String] {
         var materials = profileMaterials[row.profile] ?? [:]
         materials[.section] = sectionDigest(of: row, in: runbooks)
@@ -29,7 +34,7 @@ struct RowMaterials: Sendable {
         return materials
     }
 
-    /// Returns a table from the digest of each row's section with CRLF line endings to its digest as git stores it.
+    /// Returns a table that translates the digest of a section with CRLF line endings into the section's normal digest.
     ///
     /// Git can convert line endings to CRLF when it checks out the runbook. A verdict then records the CRLF digest,
     /// although the section is unchanged. With this table, such a verdict still counts.

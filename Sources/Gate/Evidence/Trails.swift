@@ -3,7 +3,7 @@ import Foundation
 
 /// The verified evidence of all worktrees and machines, merged into one list of cases.
 struct Trails {
-    /// The cases in one chain, which is the hash-linked list of an evidence folder's records, and the errors found in it.
+    /// The result of verifying the records of one evidence folder: its cases, and the errors that were found.
     private struct Trail {
         var cases: [TrailCase] = []
         var problems: [String] = []
@@ -41,51 +41,64 @@ struct Trails {
         self.source = source
         self.keys = keys
         let stores = source.folders + source.copies
-        var storeWithHead: EvidenceStore?
-        if let head {
-            // Only one folder needs to have the saved record. If none has it, the first folder is verified against it
-            // all the same, which produces the error message.
-            storeWithHead = stores.first { $0.entryHashes.contains(head.hash) } ?? stores.first
-        }
         if head != nil, stores.isEmpty { problems = [Self.noEvidence] }
+        let storeWithHead = head.flatMap { Self.store(toVerifyAgainst: $0, among: stores) }
         for store in stores {
-            let expectedHead = store.root == storeWithHead?.root ? head : nil
-            let trail = try Trail(store, trusting: keys, against: expectedHead)
+            let mustHaveHead = store.root == storeWithHead?.root
+            let trail = try Trail(store, trusting: keys, against: mustHaveHead ? head : nil)
             trails.append((store, trail.cases))
             problems += trail.problems.map { source.messagePrefix(for: store) + $0 }
         }
+    }
+
+    /// Returns the evidence folder that has a saved record.
+    ///
+    /// If no folder has it, the result is the first folder, whose verification then reports the missing record.
+    private static func store(toVerifyAgainst head: ChainHead, among stores: [EvidenceStore])
+        -> EvidenceStore?
+    {
+        stores.first { $0.entryHashes.contains(head.hash) } ?? stores.first
     }
 
     /// The cases of drills and checks, the oldest first.
     var cases: [TrailCase] { Self.merged(trails.map(\.cases)).filter { $0.entry.shelf == .verdicts } }
 
     /// Returns the controls (cases with an empty section), the oldest first, and the errors from verifying them.
-    ///
-    /// Each run of drills records the hash of the newest control. So verification fails if someone removes an earlier
-    /// control. In a local folder, such a failure is returned as an error. A commit on the evidence branch cannot be
-    /// repaired, so a failure there is not an error. Instead, only the controls that started after that commit's newest
-    /// run count.
     func controls() throws(GateError) -> (cases: [TrailCase], problems: [String]) {
         var chains: [[TrailCase]] = []
         var problems: [String] = []
         var damageTimes: [Timestamp] = []
         for (store, cases) in trails {
-            // If the project has keys, only a signed run can be believed about which controls existed.
-            let newestRun = cases.last { keys.isEmpty || $0.isTrusted }?.run
+            // Each run of drills records the hash of the newest control, so verification notices a removed control.
+            let newestRun = newestBelievableRun(among: cases)
             let trail = try Trail(store.mutations, trusting: keys, against: newestRun?.mutationsHead)
+            let isFromBranch = source.isCopy(store)
             if trail.problems.isEmpty {
                 chains.append(trail.cases)
-            } else if source.isCopy(store), let newestRun {
+            } else if isFromBranch, let newestRun {
+                // A commit on the evidence branch cannot be repaired, so an error would block the gate forever.
                 damageTimes.append(newestRun.started)
             } else {
                 problems += trail.problems.map { source.messagePrefix(for: store) + $0 }
             }
         }
-        var controls = Self.merged(chains).filter { $0.verdict.mutation == Verdict.emptySection }
-        if let lastDamage = damageTimes.max() {
-            controls = controls.filter { lastDamage < $0.verdict.started }
-        }
-        return (controls, problems)
+        return (Self.controls(in: chains, startedAfter: damageTimes.max()), problems)
+    }
+
+    /// Returns the run of the newest case; if the project has trusted keys, only cases that one of them signed count.
+    private func newestBelievableRun(among cases: [TrailCase]) -> RunRecord? {
+        cases.last { keys.isEmpty || $0.isTrusted }?.run
+    }
+
+    /// Picks the controls (cases with an empty section) from the cases of several evidence folders, the oldest first.
+    ///
+    /// - Parameter lastDamage: The time up to which controls may have been removed or edited; nil if none were. Only later
+    ///   controls are returned.
+    private static func controls(in chains: [[TrailCase]], startedAfter lastDamage: Timestamp?) -> [TrailCase]
+    {
+        let controls = merged(chains).filter { $0.verdict.mutation == Verdict.emptySection }
+        guard let lastDamage else { return controls }
+        return controls.filter { lastDamage < $0.verdict.started }
     }
 
     /// Merges the cases of several evidence folders into one list without duplicates, the oldest first.
@@ -97,17 +110,28 @@ struct Trails {
 
     /// Sorts the cases of all evidence folders by their start time, but keeps the recorded order within each folder.
     private static func sortedByTime(_ chains: [[TrailCase]]) -> [TrailCase] {
-        var entries: [(sortKey: (Timestamp, Int, String), trailCase: TrailCase)] = []
+        var entries: [(sortKey: (time: Timestamp, position: Int, folder: String), trailCase: TrailCase)] = []
         for chain in chains {
-            // If the clock was set back, a later case can have an earlier start time. To keep the recorded order, each case
-            // is sorted by the earliest start time among itself and the cases after it.
-            var sortTime = Timestamp(Date.distantFuture)
-            for (index, trailCase) in chain.enumerated().reversed() {
-                sortTime = min(sortTime, trailCase.verdict.started)
-                entries.append((sortKey: (sortTime, index, trailCase.entry.folder), trailCase: trailCase))
+            let times = orderedStartTimes(of: chain)
+            for (position, trailCase) in chain.enumerated() {
+                let sortKey = (time: times[position], position: position, folder: trailCase.entry.folder)
+                entries.append((sortKey, trailCase))
             }
         }
         return entries.sorted { $0.sortKey < $1.sortKey }.map(\.trailCase)
+    }
+
+    /// Returns the start times of one folder's cases, lowered where necessary so that they never go backwards.
+    ///
+    /// They can go backwards if the clock was set back. For example, the times 1, 5, 3, 4 become 1, 3, 3, 4.
+    private static func orderedStartTimes(of cases: [TrailCase]) -> [Timestamp] {
+        var times = cases.map(\.verdict.started)
+        var earliest = Timestamp(Date.distantFuture)
+        for index in times.indices.reversed() {
+            earliest = min(earliest, times[index])
+            times[index] = earliest
+        }
+        return times
     }
 
     /// Removes the cases that appear twice because an evidence folder was copied.
@@ -115,16 +139,22 @@ struct Trails {
     /// A copy that was made while a case ran shows that case as interrupted. It is dropped if the finished case is there
     /// too.
     private static func withoutDuplicates(_ cases: [TrailCase]) -> [TrailCase] {
-        func identity(of trailCase: TrailCase) -> String {
-            "\(trailCase.entry.folder) \(trailCase.signer?.id ?? "")"
-        }
         let finishedIDs = Set(cases.filter { !$0.isCutOff }.map(identity))
-        var keptKeys: Set<String> = []
-        return cases.filter { trailCase in
+        var seen: Set<String> = []
+        var kept: [TrailCase] = []
+        for trailCase in cases {
             let id = identity(of: trailCase)
-            if trailCase.isCutOff, finishedIDs.contains(id) { return false }
-            return keptKeys.insert("\(id) \(trailCase.verdict.result)").inserted
+            let isEarlyCopyOfFinishedCase = trailCase.isCutOff && finishedIDs.contains(id)
+            if isEarlyCopyOfFinishedCase { continue }
+            let isFirstWithThisResult = seen.insert("\(id) \(trailCase.verdict.result)").inserted
+            if isFirstWithThisResult { kept.append(trailCase) }
         }
+        return kept
+    }
+
+    /// Returns a text that is the same for all copies of one recorded case: the case's own subfolder, and its signer.
+    private static func identity(of trailCase: TrailCase) -> String {
+        "\(trailCase.entry.folder) \(trailCase.signer?.id ?? "")"
     }
 }
 

@@ -33,30 +33,40 @@ struct VerdictReader {
     }
 
     /// Collects the digests of the inputs that a case's run used; nil if they are neither recorded nor available from git.
+    ///
+    /// - Parameter proven: The same case as a verdict, which supplies its commit, its profile and its clones.
     private mutating func materials(of trailCase: TrailCase, readAs proven: ProvenVerdict) -> [Material:
         String]?
     {
-        let recorded = trailCase.run?.digests
-        let recordedParts = recorded?.parts.map(Material.digests(ofParts:))
-        guard var materials = recordedParts ?? materialsInGit(at: proven.commit, of: proven.profile) else {
+        let ofRun = trailCase.run?.digests
+        let recorded = ofRun?.parts.map(Material.digests(ofParts:))
+        // An old run recorded only its commit, so git must supply these digests.
+        guard var materials = recorded ?? materialsInGit(at: proven.commit, of: proven.profile) else {
             return nil
         }
-        for material in Material.allCases {
-            if let subject = material.subject {
-                materials[material] = trailCase.statement.digest(of: subject)
-            }
-        }
-        // A section that was checked out with CRLF line endings counts as the section that git stores.
-        materials[.section] = materials[.section].map { sectionDigestsByCRLFDigest[$0] ?? $0 }
-        materials[.runbookFiles] = recorded?.runbookFiles
+        materials[.runbookFiles] = ofRun?.runbookFiles
         materials[.clones] = Material.digestOfClones(proven.clones)
-        // A user's repository does not contain drillctl's sources, so git gives no digest for them. The digest that the
-        // verdict records for the installed program is used instead.
-        if materials[.harness] == nil { materials[.harness] = trailCase.statement.digest(of: .harness) }
+        addDigests(storedWith: trailCase, to: &materials)
         return materials
     }
 
-    /// Computes the digests that an old run did not record, from its commit; nil if that is not in the project's history.
+    /// Adds the digests that are stored with a single case, and not with its whole run.
+    private func addDigests(storedWith trailCase: TrailCase, to materials: inout [Material: String]) {
+        for material in Material.allCases {
+            guard let subject = material.subject else { continue }
+            materials[material] = trailCase.statement.digest(of: subject)
+        }
+        // A section that was checked out with CRLF line endings counts as the section that git stores.
+        if let section = materials[.section], let digestInGit = sectionDigestsByCRLFDigest[section] {
+            materials[.section] = digestInGit
+        }
+        // A user's repository does not contain drillctl's sources (`harness`), so the installed program's digest is used.
+        if materials[.harness] == nil { materials[.harness] = trailCase.statement.digest(of: .harness) }
+    }
+
+    /// Computes the digests of a profile's inputs from git; nil if the commit is not in the project's history.
+    ///
+    /// This is for runs of old versions of drillctl, which recorded only their commit. Each result is cached, even nil.
     private mutating func materialsInGit(at commit: String, of profile: String) -> [Material: String]? {
         let key = "\(commit) \(profile)"
         if let cached = cachedMaterials[key] { return cached }
@@ -80,11 +90,18 @@ struct VerdictReader {
 
     /// Converts a recorded case into a verdict, but leaves ``ProvenVerdict/materials`` nil.
     static func verdict(of trailCase: TrailCase) -> ProvenVerdict {
-        let verdict = trailCase.verdict
-        let run = trailCase.entry.folder.split(separator: "/").first.map(String.init) ?? "?"
-        var proven = ProvenVerdict(
-            run: run, profile: trailCase.entry.profile, drill: trailCase.entry.drill,
-            case: trailCase.entry.case)
+        let entry = trailCase.entry
+        // A case's folder is inside a folder that is named after its run.
+        let run = entry.folder.split(separator: "/").first.map(String.init) ?? "?"
+        var proven = ProvenVerdict(run: run, profile: entry.profile, drill: entry.drill, case: entry.case)
+        copyResult(of: trailCase.verdict, to: &proven)
+        copyOrigin(of: trailCase, to: &proven)
+        copyLabFacts(of: trailCase, to: &proven)
+        return proven
+    }
+
+    /// Copies what a case tested, how it ended, and when.
+    private static func copyResult(of verdict: Verdict, to proven: inout ProvenVerdict) {
         proven.kind = verdict.kind
         proven.changeCase = ChangeCase(of: verdict)
         proven.warnings = verdict.warnings ?? []
@@ -92,23 +109,33 @@ struct VerdictReader {
         proven.reason = verdict.reason
         proven.cause = verdict.cause
         proven.faultKind = verdict.fault?.kind
-        proven.declared = verdict.change == nil ? verdict.survey?.declaredShare : nil
-        proven.change = verdict.change
-        proven.scheduledJobs = verdict.survey?.scheduledJobs
-        proven.provider = verdict.sandbox.provider
         proven.faultConfirmed = verdict.fault?.confirmed ?? false
+        proven.change = verdict.change
+        // The report of a change lists its allowed losses itself.
+        if verdict.change == nil { proven.declared = verdict.survey?.declaredShare }
+        proven.finished = verdict.finished?.date
+        proven.seconds = proven.finished?.timeIntervalSince(verdict.started.date)
+    }
+
+    /// Copies which revision a case ran with, and who signed its record.
+    private static func copyOrigin(of trailCase: TrailCase, to proven: inout ProvenVerdict) {
         proven.commit = trailCase.statement.digest(of: .commit) ?? "unknown"
         proven.caseDigest = trailCase.statement.digest(of: .drill)
         proven.dirty = trailCase.entry.dirty
         proven.isTrusted = trailCase.isTrusted
         proven.signer = trailCase.signer?.id
+    }
+
+    /// Copies the facts about the lab in which a case ran, such as its stand-ins and its isolation.
+    private static func copyLabFacts(of trailCase: TrailCase, to proven: inout ProvenVerdict) {
+        let verdict = trailCase.verdict
+        proven.provider = verdict.sandbox.provider
         proven.substitutions = verdict.sandbox.substitutions
         proven.reachableHosts = verdict.sandbox.reachableHosts ?? []
-        proven.finished = verdict.finished?.date
-        proven.seconds = proven.finished?.timeIntervalSince(verdict.started.date)
-        proven.drift = trailCase.run?.observed.filter { $0.comparison == .drift }.map(\.component) ?? []
-        proven.isolationProblem = Self.isolationProblem(trailCase.run, verdict)
-        return proven
+        proven.scheduledJobs = verdict.survey?.scheduledJobs
+        let observedComponents = trailCase.run?.observed ?? []
+        proven.drift = observedComponents.filter { $0.comparison == .drift }.map(\.component)
+        proven.isolationProblem = isolationProblem(trailCase.run, verdict)
     }
 
     /// Explains why a run's isolation is not proven; nil if all its isolation checks passed.
