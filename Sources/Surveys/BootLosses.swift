@@ -11,12 +11,13 @@ package struct BootLosses: Codable, Sendable, Equatable {
 
     init() {}
 
+    /// Finds the services that are missing after a boot, and sorts them into ``late`` and ``neverStarted``.
     init(from running: LabSurvey, to booted: LabSurvey) {
         let missing = Self.missingServices(from: running, to: booted)
         let enabledUnits = running.items(.unit).filter { $0.states.contains(.startsAtBoot) }
         let enabledLabels = Set(enabledUnits.map(\.label))
-        // A port or a server has no setting for the boot, so `shouldStart` judges it by the units and containers of its
-        // machine. Those must be in `neverStarted` by then, so they come first.
+        // The order matters. Whether a port or a server should start depends on the units and containers that this loop
+        // has already put into `neverStarted`.
         for kind in [LabSurvey.Kind.unit, .timer, .container, .workload, .port, .server] {
             for service in missing where service.kind == kind {
                 if shouldStart(service, enabledUnits: enabledLabels) {
@@ -33,14 +34,21 @@ package struct BootLosses: Codable, Sendable, Equatable {
     private static func missingServices(from running: LabSurvey, to booted: LabSurvey) -> [LabSurvey.Item] {
         let bootedItems = booted.itemsByID
         return running.items.filter { old in
-            guard old.kind.starts else { return false }
-            guard let new = bootedItems[old.id] else { return !booted.mayLack(old, unlike: running) }
+            let isService = old.kind.starts
+            guard isService else { return false }
+            guard let new = bootedItems[old.id] else {
+                let mayOnlyBeUnread = booted.mayLack(old, unlike: running)
+                return !mayOnlyBeUnread
+            }
+            // A program that has exited with status 0 did start.
             guard !new.hasEndedByItself else { return false }
             return ItemComparison(old: old, new: new).changes.contains(where: \.isNotStarted)
         }
     }
 
     /// Whether a service is set up to start at boot.
+    ///
+    /// - Parameter enabledUnits: The labels of the systemd units that start at boot.
     private func shouldStart(_ service: LabSurvey.Item, enabledUnits: Set<String>) -> Bool {
         let place = service.place
         switch service.kind {
@@ -49,12 +57,13 @@ package struct BootLosses: Codable, Sendable, Equatable {
         case .container:
             return ["always", "unless-stopped"].contains(service.facts["restart policy"])
         case .port:
-            // A port needs an enabled unit. It may also belong to a container on its machine that never starts.
+            // A port should open if its unit is enabled. But if a container on its machine never starts, the port may
+            // belong to that container, and so is not expected.
             let unit = "\(place): unit \(service.about["unit"] ?? "")"
             let hasStoppedContainer = neverStarted.contains { $0.hasPrefix("\(place): container") }
             return enabledUnits.contains(unit) && !hasStoppedContainer
         default:
-            // A server or a workload may depend on any other service in its place, so each of those must start.
+            // A server or a workload may depend on any service beside it. So it is expected only if all of those start.
             let hasStoppedService = neverStarted.contains { $0.hasPrefix("\(place): ") }
             return !hasStoppedService
         }
@@ -65,20 +74,19 @@ package struct BootLosses: Codable, Sendable, Equatable {
         late = Set(late + other.late).sorted()
     }
 
-    /// Whether an item is one of the missing services, or is the data of such a service.
+    /// Whether an item is one of the services that are missing after the boot, or is the data of such a service.
     func includes(_ item: LabSurvey.Item) -> Bool {
-        if excuses(item) || late.contains(item.label) { return true }
-        guard let server = item.server else { return false }
-        return late.contains(server)
+        let belongsToServiceThatNeverStarts = excuses(item)
+        let belongsToLateService = late.contains { label in label == item.label || label == item.server }
+        return belongsToServiceThatNeverStarts || belongsToLateService
     }
 
     /// Whether an item may be missing once its machine has booted.
     func excuses(_ item: LabSurvey.Item) -> Bool {
         guard !neverStarted.isEmpty else { return false }
         if neverStarted.contains(item.label) { return true }
-        // The tables of a server that never starts cannot be read, so they may be missing too. Its files, which are the
-        // items with a `trace`, must still exist.
-        guard item.trace == nil, let server = item.server else { return false }
+        // The tables of a server that never starts cannot be read, so they may be missing too. Its files must still exist.
+        guard !item.hasFileMetadata, let server = item.server else { return false }
         return neverStarted.contains(server)
     }
 }

@@ -1,8 +1,10 @@
 /// The checksums of a table's cells in some of its columns.
 struct Cells {
-    /// The checksum that `rows.py` gives to NULL and to an empty text, in the surveys before and after a change.
+    /// The checksum of a cell that is NULL or an empty text.
+    ///
+    /// `rows.py` gives both this same checksum when it surveys a lab for `drillctl apply`.
     static let null: UInt32 = 0xD202_EF8D
-    /// The result of the subscript for an empty cell, if only one column is selected.
+    /// The value of `cells[row]` if `cells` has only one column, and that row's cell is NULL or an empty text.
     static let empty = null &* prime
     private static let prime: UInt32 = 0x0100_0193
 
@@ -76,16 +78,16 @@ struct Cells {
 extension LabSurvey.Item {
     /// Returns the columns of this table that are compared.
     ///
-    /// These are all columns except those that `mask` ignores, and those that a change has dropped or moved.
+    /// A column is left out if `mask` ignores it, or if a migration has dropped it or moved it to another table.
     func columns(comparedDespite mask: Churn.Changes) -> [String] {
         (columns ?? []).filter { column in
             !mask.aspects.contains(.column(column)) && !absentColumns.contains(column)
         }
     }
 
-    /// Returns the columns of this table in which at least one of the old values is missing in a later survey.
+    /// Returns the names of the columns of this table that are gone in a later survey, or have lost a value there.
     ///
-    /// For a large table, a survey has no checksum of each cell. The result is empty if that is so in either survey.
+    /// The result is empty if either survey has no checksums of the single cells, as for a large table.
     func columns(changedIn later: Self) -> [String] {
         guard later.cells != nil else { return [] }
         return (columns ?? []).filter { column in

@@ -32,26 +32,36 @@ struct Checksums: Sendable, Hashable {
 
     /// Counts the additional copies of these checksums in a later list, as after a dump was loaded twice.
     ///
-    /// A new row can have the checksum of an old row by chance. The result is 0 if chance can explain the copies.
+    /// For example, `[7, 8]` has one additional copy in `[7, 7, 8, 9]`. A new row can also have the checksum of an old row
+    /// by chance. The result is 0 if chance can explain the copies.
     func count(repeatedIn others: Checksums) -> Int {
         guard self != others else { return 0 }
         let oldChecksums = Set(values)
         let keptCount = shared(with: others).values.count
-        let repeats = others.values.count(where: oldChecksums.contains) - keptCount
-
         let addedCount = others.values.count - keptCount
+        let repeats = others.values.count(where: oldChecksums.contains) - keptCount
+        let isChance = Self.canBeChance(repeats, amongAdded: addedCount, oldCount: oldChecksums.count)
+        return isChance ? 0 : repeats
+    }
+
+    /// Whether chance can explain that `repeats` of the added rows have one of `oldCount` old checksums.
+    ///
+    /// Chance is ruled out if its probability is below 1 in 10,000.
+    private static func canBeChance(_ repeats: Int, amongAdded addedCount: Int, oldCount: Int) -> Bool {
         let possibleChecksums = 0x1p32
-        let expectedRepeats = Double(oldChecksums.count) * Double(addedCount) / possibleChecksums
-        // The chance of so many repeats is at most expectedRepeats^repeats / repeats!. Logarithms avoid an overflow.
-        var logOfChance = 0.0
+        let expected = Double(oldCount) * Double(addedCount) / possibleChecksums
+        // The probability is at most (expected / 1) * (expected / 2) * … * (expected / repeats). The logarithms of these
+        // factors are added, because their product could overflow.
+        var logOfProbability = 0.0
         for index in 0..<repeats {
-            logOfChance += log(expectedRepeats / Double(index + 1))
+            logOfProbability += log(expected / Double(index + 1))
         }
-        return logOfChance < log(0.0001) ? repeats : 0
+        return logOfProbability >= log(0.0001)
     }
 }
 
 extension Checksums: Codable {
+    /// Decodes a Base64 string in which every four bytes are one checksum.
     init(from decoder: any Decoder) throws {
         let data = try decoder.singleValueContainer().decode(Data.self)
         values = Array(repeating: 0, count: data.count / 4)

@@ -8,13 +8,13 @@ extension Churn {
 
     /// The parts of one item that change in a quiet run, which is a run of the lab without a fault.
     ///
-    /// For a text file, the properties about rows describe the file's lines.
+    /// For a text file, ``lastingRows`` and ``replacedRows`` describe lines instead of rows.
     struct Changes: Codable, Sendable, Equatable {
         /// The properties of the item that are not compared at all, such as its size or its content.
         var aspects: Set<Aspect> = []
         /// The checksums of the rows that no quiet run has changed or deleted.
         ///
-        /// Nil means that no changed row was recorded here, so that all rows count as unchanged.
+        /// It is nil if no row has changed, or if the changes are recorded for single cells in ``updatedKeys``.
         var lastingRows: Checksums?
         /// The checksums of the rows that changed or disappeared, with one list for each survey of a quiet run.
         var replacedRows: Set<Checksums>?
@@ -22,7 +22,9 @@ extension Churn {
         ///
         /// The dictionary is indexed by the names of the columns that form the key.
         var lastingKeys: [[String]: Checksums]?
-        /// For each column, the keys of the rows that were updated in it, with one list for each survey of a quiet run.
+        /// The cells that quiet runs have updated; nil if none was found.
+        ///
+        /// For each column, it has the checksums of the updated rows' keys, in one list for each survey of a quiet run.
         var updatedKeys: [Column: Set<Checksums>]?
     }
 }
@@ -32,18 +34,31 @@ extension Churn.Changes {
     init(from old: LabSurvey.Item, to new: LabSurvey.Item) {
         let changes = ItemComparison(old: old, new: new).changes
         self.init(aspects: Set(changes.map(\.aspect)))
-        if aspects.contains(.content) {
-            aspects.insert(.fact("size"))
-            if let oldLines = old.lines, let newLines = new.lines { learnRows(from: oldLines, to: newLines) }
-        }
-        guard let oldRows = old.rows, let newRows = new.rows, aspects.contains(.rows) else { return }
-        // Instead of ignoring all rows, ignore only the cells or the rows that have changed.
-        aspects.remove(.rows)
-        if let table = TableChanges(from: old, to: new, in: old.columns ?? []) { learnCells(of: table) }
-        // If no updated cell could be found by a key, the changed rows are ignored as a whole.
-        if updatedKeys == nil { learnRows(from: oldRows, to: newRows) }
+        if aspects.contains(.content) { learnChangedContent(from: old, to: new) }
+        if aspects.contains(.rows) { narrowToChangedRows(from: old, to: new) }
     }
 
+    /// Records that a file with changing content may also change its size, and which of its lines change.
+    private mutating func learnChangedContent(from old: LabSurvey.Item, to new: LabSurvey.Item) {
+        aspects.insert(.fact("size"))
+        if let oldLines = old.lines, let newLines = new.lines { learnRows(from: oldLines, to: newLines) }
+    }
+
+    /// Makes later comparisons ignore only the cells or rows that have changed, and not all rows of the item.
+    ///
+    /// Single cells are preferred. Whole rows are ignored if no updated cell can be identified.
+    private mutating func narrowToChangedRows(from old: LabSurvey.Item, to new: LabSurvey.Item) {
+        guard let oldRows = old.rows, let newRows = new.rows else { return }
+        aspects.remove(.rows)
+        if let table = TableChanges(from: old, to: new, in: old.columns ?? []) {
+            learnDeletedRows(of: table)
+            learnUpdatedCells(of: table)
+        }
+        let hasFoundUpdatedCells = updatedKeys != nil
+        if !hasFoundUpdatedCells { learnRows(from: oldRows, to: newRows) }
+    }
+
+    /// Records which rows or lines have stayed in a quiet run and which have not, unless all of them have stayed.
     private mutating func learnRows(from oldRows: Checksums, to newRows: Checksums) {
         let (shared, missing) = oldRows.split(by: newRows)
         guard !missing.values.isEmpty else { return }
@@ -51,13 +66,18 @@ extension Churn.Changes {
         replacedRows = [missing]
     }
 
-    private mutating func learnCells(of table: TableChanges) {
+    /// If a quiet run has deleted rows of a table, records the keys of the rows that have stayed.
+    private mutating func learnDeletedRows(of table: TableChanges) {
+        guard !table.gone.isEmpty else { return }
         let key = table.key
-        if !table.gone.isEmpty {
-            let keptRows = Set(key.rows).subtracting(table.gone)
-            lastingKeys = [key.columns: key.checksums(of: keptRows)]
-        }
+        let keptRows = Set(key.rows).subtracting(table.gone)
+        lastingKeys = [key.columns: key.checksums(of: keptRows)]
+    }
+
+    /// Records for each column the keys of the rows in which a quiet run has updated that column.
+    private mutating func learnUpdatedCells(of table: TableChanges) {
         guard !table.updated.isEmpty else { return }
+        let key = table.key
         var keysByColumn: [Churn.Column: Set<Checksums>] = [:]
         for (name, rows) in table.updated {
             let column = Churn.Column(name: name, key: key.columns)
@@ -68,7 +88,7 @@ extension Churn.Changes {
 
     /// Combines the changes of two quiet runs.
     ///
-    /// A row counts as lasting only if it has lasted in both runs.
+    /// A row counts as changing if it has changed in either run. It counts as lasting only if it has stayed in both runs.
     func adding(_ other: Self) -> Self {
         var sum = self
         sum.aspects.formUnion(other.aspects)

@@ -11,6 +11,13 @@ package struct Churn: Codable, Sendable, Equatable {
         var staying: Set<String>
         /// The files in ``staying`` that were not written either.
         var untouched: Set<String>
+
+        /// Keeps only the files that have stayed, or were untouched, in both of two quiet runs.
+        fileprivate func intersection(_ other: Motion) -> Motion {
+            Motion(
+                staying: staying.intersection(other.staying),
+                untouched: untouched.intersection(other.untouched))
+        }
     }
 
     /// The parts of each item that change by themselves, by the item's id.
@@ -39,37 +46,61 @@ package struct Churn: Codable, Sendable, Equatable {
     package init(from first: LabSurvey, to second: LabSurvey) {
         let earlier = first.itemsByID
         let later = second.itemsByID
-        added = Set(later.keys).subtracting(earlier.keys)
-        let grownItems = earlier.filter { id, old in (later[id]?.count ?? 0) > (old.count ?? 0) }
-        grown = Set(grownItems.keys)
         isMeasured = true
-        for finding in second.items.flatMap(\.packageFindings) {
-            changes[finding.item.id] = Changes(aspects: Set(finding.changes.map(\.aspect)))
-        }
+        learnAddedAndGrownItems(from: earlier, to: later)
+        learnChangedPackageFiles(in: second)
         learnLastingNames(of: first.items) { item in
             later[item.id] == nil && !second.mayLack(item, unlike: first)
         }
         for (id, old) in earlier {
-            guard let new = later[id] else { continue }
-            let itemChanges = old.looksLike == nil ? Changes(from: old, to: new) : Changes()
-            if itemChanges != Changes() { changes[id] = itemChanges }
-            if let oldTrace = old.trace, let newTrace = new.trace {
-                learnMotion(of: id, from: oldTrace, to: newTrace)
-            }
+            if let new = later[id] { learnChanges(of: id, from: old, to: new) }
         }
     }
 
     /// Learns from three surveys of a healthy lab: the first, one after the clients wrote, and one after a boot.
     ///
-    /// A service that is missing after the boot is slow, or nothing starts it. So it is recorded in ``boot``, and does
-    /// not count as an item that changes by itself.
+    /// A service that is missing after the boot is slow, or nothing starts it. It is recorded in ``boot``, and must not
+    /// count as an item that disappears by itself. So its items are taken from the survey before the boot.
     package init(from first: LabSurvey, running: LabSurvey, booted: LabSurvey) {
         let losses = BootLosses(from: running, to: booted)
-        let unstarted = LabSurvey(items: running.items.filter(losses.includes))
-        self.init(from: first, to: LabSurvey(joining: [unstarted, booted]))
+        let missingServices = LabSurvey(items: running.items.filter(losses.includes))
+        let bootedWithAllServices = LabSurvey(joining: [missingServices, booted])
+        self.init(from: first, to: bootedWithAllServices)
         boot = losses
     }
 
+    /// Records the items that are new, and those that have gained rows, keys or commits.
+    private mutating func learnAddedAndGrownItems(
+        from earlier: [String: LabSurvey.Item], to later: [String: LabSurvey.Item]
+    ) {
+        added = Set(later.keys).subtracting(earlier.keys)
+        let grownItems = earlier.filter { id, old in (later[id]?.count ?? 0) > (old.count ?? 0) }
+        grown = Set(grownItems.keys)
+    }
+
+    /// Records what a quiet run has changed in the files that Debian packages have installed.
+    private mutating func learnChangedPackageFiles(in survey: LabSurvey) {
+        for finding in survey.items.flatMap(\.packageFindings) {
+            changes[finding.item.id] = Changes(aspects: Set(finding.changes.map(\.aspect)))
+        }
+    }
+
+    /// Records what a quiet run has changed in one item.
+    ///
+    /// The content of a cache or a backup is never compared, so only its file metadata is used.
+    private mutating func learnChanges(of id: String, from old: LabSurvey.Item, to new: LabSurvey.Item) {
+        if !old.looksLikeCacheOrBackup {
+            let itemChanges = Changes(from: old, to: new)
+            if itemChanges != Changes() { changes[id] = itemChanges }
+        }
+        if let oldTrace = old.trace, let newTrace = new.trace {
+            learnMotion(of: id, from: oldTrace, to: newTrace)
+        }
+    }
+
+    /// Records which items have stayed, in each group in which a quiet run has lost an item.
+    ///
+    /// A group, or family, consists of neighbouring items of one kind, such as the files of one folder.
     private mutating func learnLastingNames(of items: [LabSurvey.Item], isGone: (LabSurvey.Item) -> Bool) {
         for (family, members) in Dictionary(grouping: items, by: \.family) {
             guard members.contains(where: isGone) else { continue }
@@ -78,48 +109,58 @@ package struct Churn: Codable, Sendable, Equatable {
         }
     }
 
+    /// If a quiet run has written to a file or a folder, records which of its files have stayed, and which are untouched.
     private mutating func learnMotion(of id: String, from oldTrace: Trace, to newTrace: Trace) {
         let replaced = oldTrace.replaced(by: newTrace)
         let touched = oldTrace.touched(by: newTrace)
-        guard !replaced.isEmpty || !touched.isEmpty || oldTrace.written != newTrace.written else { return }
+        let wasWritten = !replaced.isEmpty || !touched.isEmpty || oldTrace.written != newTrace.written
+        guard wasWritten else { return }
         let staying = oldTrace.names.subtracting(replaced)
         motions[id] = Motion(staying: staying, untouched: staying.subtracting(touched))
     }
 
     /// Adds the changes from another quiet run of the same lab; neither order nor repetition matters.
+    ///
+    /// Something counts as changing if it has changed in either run. It counts as staying only if it has stayed in both.
     package mutating func add(_ other: Churn) {
         changes.merge(other.changes) { existing, new in existing.adding(new) }
         lastingNames.merge(other.lastingNames) { existing, new in existing.intersection(new) }
-        motions.merge(other.motions) { existing, new in
-            Motion(
-                staying: existing.staying.intersection(new.staying),
-                untouched: existing.untouched.intersection(new.untouched))
-        }
+        motions.merge(other.motions) { existing, new in existing.intersection(new) }
         added.formUnion(other.added)
         if let otherGrown = other.grown { grown = otherGrown.union(grown ?? []) }
         isMeasured = isMeasured ?? other.isMeasured
         boot.add(other.boot)
     }
 
-    /// Forgets what changes by itself in the items that a restore has filled, so that these items are compared in full.
+    /// Stops ignoring changes in data that was restored from a backup, so that this data is compared in full.
     ///
     /// The quiet runs used the lab's own data. So they do not show which of the restored data changes by itself.
     package mutating func forget(_ restored: RestoredData) {
         for id in restored.ids { changes[id] = nil }
+        // In a folder whose files come and go, only the listed names must stay. The restored names are added to them.
         for (family, names) in restored.names { lastingNames[family]?.formUnion(names) }
     }
 
     func hasGrown(_ item: LabSurvey.Item) -> Bool { grown?.contains(item.id) == true }
 
     /// Whether an item comes and goes by itself, or is in a folder that does.
+    ///
+    /// If quiet runs lose some items of a group, such as the files of a queue, only the items that stayed count as lasting.
     func isPassing(_ item: LabSurvey.Item) -> Bool {
-        if lastingNames[item.family]?.contains(item.name) == false { return true }
-        guard item.kind.isInFolder, !lastingNames.isEmpty,
-            let slash = item.name.lastIndex(of: "/")
-        else { return false }
+        guard !lastingNames.isEmpty else { return false }
+        if let namesThatStayed = lastingNames[item.family], !namesThatStayed.contains(item.name) {
+            return true
+        }
+        guard let folder = Self.folder(around: item) else { return false }
+        return isPassing(folder)
+    }
+
+    /// Returns an item for the folder that directly contains a file or a folder; nil if the item has no such path.
+    private static func folder(around item: LabSurvey.Item) -> LabSurvey.Item? {
+        guard item.kind.isInFolder, let slash = item.name.lastIndex(of: "/") else { return nil }
         var folder = item
         folder.kind = .folder
         folder.name = String(item.name[..<slash])
-        return isPassing(folder)
+        return folder
     }
 }

@@ -25,7 +25,8 @@ package struct Declarations: Sendable {
     func covering(_ aspect: Aspect, of item: LabSurvey.Item) -> [String] {
         patterns.filter { pattern in
             let label = item.label(of: aspect)
-            // A `*` must not match the word `only`, so the pattern and the label must both have it or both lack it.
+            // The word `only` marks one aspect, as in `app: only mode of folder /srv`. A pattern such as `app: *` must not
+            // match that word with its `*`. So the pattern and the label must both have it or both lack it.
             let hasSameForm = pattern.contains(": only ") == label.contains(": only ")
             return hasSameForm && Self.matches(pattern, label)
         }

@@ -21,10 +21,11 @@ extension Impact {
     var lostCachesAndBackups: [Loss] {
         // A backup that ran after the recovery may have deleted older backups, so a missing file proves nothing.
         guard !history.isBackedUpAgain else { return [] }
-        // The files were listed again just before the fault. If a machine gave no answer then, the first survey is used.
+        // The caches and backups are taken from the list of files just before the fault. For a machine that gave no answer
+        // at that time, they are taken from the first survey.
         let untraced = first.values.filter { !hasAnswered(for: $0, in: beforeFault) }
         let cachesAndBackups = (untraced + beforeFault.values).filter { item in
-            item.looksLike != nil && !churn.isPassing(item)
+            item.looksLikeCacheOrBackup && !churn.isPassing(item)
         }
         let losses = cachesAndBackups.compactMap { item in
             item.looksLike == .backup ? loss(inBackup: item) : loss(inCache: item)
@@ -34,10 +35,11 @@ extension Impact {
         }
     }
 
+    /// Returns what a log or a cache has lost, or nil if it has lost nothing.
+    ///
+    /// Such a loss only causes a warning.
     private func loss(inCache cache: LabSurvey.Item) -> Loss? {
-        let hadContent = cache.trace?.files?.isEmpty == false
-        let isEmptyNow = last[cache.id]?.trace?.files?.isEmpty == true
-        if cache.kind == .file, hadContent, isEmptyNow {
+        if isEmptiedFile(cache) {
             return Loss(of: cache, .otherFact("size", was: "above 0", now: "0"), failsCase: false)
         }
         let oldNames = cache.trace?.names ?? []
@@ -47,18 +49,29 @@ extension Impact {
         return loss(of: missingNames.intersection(stayingInQuietRuns), in: cache, failsCase: false)
     }
 
+    /// Whether a log or a cache is a single file that had content, and is empty now.
+    private func isEmptiedFile(_ cache: LabSurvey.Item) -> Bool {
+        guard cache.kind == .file else { return false }
+        // For such a file, `files` has one entry if the file has content, and none if it is empty.
+        let hadContent = cache.trace?.files?.isEmpty == false
+        let isEmptyNow = last[cache.id]?.trace?.files?.isEmpty == true
+        return hadContent && isEmptyNow
+    }
+
+    /// Returns the files that a backup has lost, or nil if it has lost none.
+    ///
+    /// Files that the runbook's section has deleted fail the case. Files that the fault has deleted only cause a warning.
     private func loss(inBackup backup: LabSurvey.Item) -> Loss? {
         let oldNames = backup.trace?.names ?? []
-        let namesAfterFault = fileNamesAfterFault(of: backup)
-        let newNames = fileNames(of: backup, in: last)
+        let namesAfterRecovery = fileNames(of: backup, in: last)
+        let lostNames = oldNames.subtracting(namesAfterRecovery)
+        let addedNames = namesAfterRecovery.subtracting(oldNames)
+        let lostInSection = lostNames.intersection(fileNamesAfterFault(of: backup))
+        let lostInFault = lostNames.subtracting(lostInSection)
 
-        let lostInSection = oldNames.intersection(namesAfterFault).subtracting(newNames)
-        // A backup job may delete old backups, but it then writes at least as many new ones. Otherwise the section has
-        // destroyed the missing files.
-        let isRotated = lostInSection.count <= newNames.subtracting(oldNames).count
-        guard isRotated else { return loss(of: lostInSection, in: backup, failsCase: true) }
-
-        let lostInFault = oldNames.subtracting(namesAfterFault).subtracting(newNames)
+        // A backup job may delete old backups while the section runs, but it then writes at least as many new ones.
+        let hasSectionDeletedFiles = lostInSection.count > addedNames.count
+        if hasSectionDeletedFiles { return loss(of: lostInSection, in: backup, failsCase: true) }
         return loss(of: lostInFault, in: backup, failsCase: false)
     }
 
@@ -66,7 +79,7 @@ extension Impact {
     private func loss(of lostNames: Set<String>, in item: LabSurvey.Item, failsCase: Bool) -> Loss? {
         guard !lostNames.isEmpty else { return nil }
         guard last[item.id] != nil else { return Loss(of: item, .gone, failsCase: failsCase) }
-        // If a folder such as `2024/` is lost, the files in it are not listed too.
+        // Only the outermost names are listed. If the folder `2024/` is lost, `2024/may.sql` is left out.
         let topNames = lostNames.filter { name in
             guard let slash = name.dropLast().lastIndex(of: "/") else { return true }
             let folder = String(name[...slash])
@@ -83,7 +96,7 @@ extension Impact {
     ///
     /// If the item could not be read at that time, the result assumes that the fault has deleted no file.
     private func fileNamesAfterFault(of item: LabSurvey.Item) -> Set<String> {
-        if isDestroyed(item) { return [] }
+        if isOnDestroyedMachine(item) { return [] }
         guard hasAnswered(for: item, in: afterFault) else { return item.trace?.names ?? [] }
         return fileNames(of: item, in: afterFault)
     }
@@ -115,17 +128,21 @@ extension Impact {
 
     /// Whether a file was created after the first survey, still existed just before the fault, and is gone now.
     private func isNewFileThatWasLost(_ item: LabSurvey.Item) -> Bool {
-        guard [.file, .repository].contains(item.kind), item.looksLike == nil, !item.isWhole else {
-            return false
-        }
-        guard first[item.id] == nil, beforeFault[item.id] != nil, last[item.id] == nil else { return false }
+        let isOrdinaryFile =
+            [.file, .repository].contains(item.kind) && !item.looksLikeCacheOrBackup
+            && !item.isRewrittenByProgram
+        guard isOrdinaryFile else { return false }
+        let wasCreatedBeforeFault = first[item.id] == nil && beforeFault[item.id] != nil
+        let isGone = last[item.id] == nil
+        guard wasCreatedBeforeFault, isGone else { return false }
         // A very large folder has a count in place of an item for each file. A missing item then does not prove a loss.
         let isFolderOnlyCounted = root(of: item).count != nil
         return !isFolderOnlyCounted
     }
 
     private func wasDeletedByFault(_ file: LabSurvey.Item) -> Bool {
-        if isDestroyed(file) { return true }
-        return hasAnswered(for: file, in: afterFault) && afterFault[file.id] == nil
+        if isOnDestroyedMachine(file) { return true }
+        let wasFolderReadAfterFault = hasAnswered(for: file, in: afterFault)
+        return wasFolderReadAfterFault && afterFault[file.id] == nil
     }
 }

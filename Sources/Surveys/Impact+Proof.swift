@@ -1,26 +1,27 @@
-/// This extension decides whether an item in which no difference was found is really shown to be restored.
+/// This extension helps to judge the restore of a damaged item, after the comparison has found no difference in it.
 extension Impact {
     /// The largest difference between two modification times that is ignored, in nanoseconds.
     ///
     /// A zip archive stores only even seconds.
     private static let timeTolerance = 2_000_000_000
 
-    /// Whether the report must say if an item is restored, because the case has deleted, replaced or overwritten it.
+    /// Whether the case has deleted, replaced or overwritten an item, so that the report must say if it is restored.
     func needsProofOfRestore(_ comparison: ItemComparison) -> Bool {
         let old = comparison.old
-        let hasNewVolume = old.kind == .claim && old.about["volume"] != comparison.new.about["volume"]
-        if hasNewVolume { return true }
+        let isClaimWithNewVolume = old.kind == .claim && old.about["volume"] != comparison.new.about["volume"]
+        if isClaimWithNewVolume { return true }
         // The report lists files, folders and servers. It lists another item, such as a table, only if it was read in part.
-        let isListedInReport = old.trace != nil || old.kind == .server || comparison.isReadOnlyInPart
+        let isListedInReport = old.hasFileMetadata || old.kind == .server || comparison.isReadOnlyInPart
         return isListedInReport && hasHit(old)
     }
 
     /// Whether a data file was restored without its old modification time.
     func hasLostModificationTime(_ comparison: ItemComparison) -> Bool {
         let old = comparison.old
-        guard old.facts["content"] != nil, !old.isConfiguration, !isWrittenByItself(old) else { return false }
+        let isDataFile = old.facts["content"] != nil && !old.isConfiguration
+        guard isDataFile, !isWrittenByItself(old) else { return false }
         // A destroyed machine is set up again, so its files outside the data folders are expected to have new times.
-        if old.isExtra, isDestroyed(old) { return false }
+        if old.isOutsideDataFolders, isOnDestroyedMachine(old) { return false }
         guard let oldTime = old.trace?.modified, let newTime = comparison.new.trace?.modified else {
             return false
         }
@@ -32,8 +33,9 @@ extension Impact {
     /// A restore of empty data proves nothing. If any of them had data in the first survey, no label is returned.
     func emptyData(in before: LabSurvey) -> [String] {
         let hitStores = before.items.filter { item in
-            let isStore = [.database, .volume, .folder].contains(item.kind) && item.within.isEmpty
-            return isStore && !item.isExtra && hasHit(item)
+            let isOutermost = item.within.isEmpty
+            let isStore = isOutermost && [.database, .volume, .folder].contains(item.kind)
+            return isStore && !item.isOutsideDataFolders && hasHit(item)
         }
         let hitIDs = Set(hitStores.map(\.id))
         let hasData = before.items.contains { item in
@@ -42,11 +44,13 @@ extension Impact {
         return hasData ? [] : hitStores.map(\.label)
     }
 
+    /// Whether an item shows that its database, volume or folder is not empty.
     private static func containsData(_ item: LabSurvey.Item) -> Bool {
-        guard item.looksLike == nil, !item.isConfiguration else { return false }
-        if let count = item.count, count > 0 { return true }
+        if item.looksLikeCacheOrBackup || item.isConfiguration { return false }
+        let hasRowsOrFiles = (item.count ?? 0) > 0
+        if hasRowsOrFiles { return true }
         // A server has files even if it has no data, so its files do not count.
         guard item.server == nil else { return false }
-        return [.file, .repository].contains(item.kind) || item.isWhole
+        return [.file, .repository].contains(item.kind) || item.isRewrittenByProgram
     }
 }

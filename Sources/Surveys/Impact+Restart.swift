@@ -17,21 +17,16 @@ extension Impact {
         return Self.firstDescription(changed: changed, added: added)
     }
 
-    /// Describes one changed setting that is stored with data, such as a ConfigMap; returns nil if there is none.
+    /// Describes one setting, such as a ConfigMap, that was changed or added; returns nil if there is none.
     ///
     /// A running program may keep the old value, so that a mistake shows only at its next start.
     ///
     /// - Parameter files: The ids of the files that are known to be settings, whatever their names.
     func changedSetting(among files: Set<String> = []) -> String? {
-        let changed = first.values.filter { old in
-            let isOfVault = old.place == "vault" && [.secret, .policy, .definition].contains(old.kind)
-            let isSetting = old.isForPods || isOfVault || old.settings != nil || files.contains(old.id)
-            return isSetting && !churn.isPassing(old) && hasOtherValues(old)
-        }
-        let added = last.values.filter { new in
-            let isSetting = new.isForPods || files.contains(new.id)
-            return isSetting && isAddedByCase(new)
-        }
+        let oldSettings = first.values.filter { old in old.holdsSettings || files.contains(old.id) }
+        let changed = oldSettings.filter { old in !churn.isPassing(old) && hasOtherValues(old) }
+        let newSettings = last.values.filter { new in new.isConfigMapOrSecret || files.contains(new.id) }
+        let added = newSettings.filter(isAddedByCase)
         return Self.firstDescription(changed: changed, added: added)
     }
 
@@ -45,54 +40,71 @@ extension Impact {
     /// Whether a setting is gone, or has a changed value that does not change in quiet runs.
     private func hasOtherValues(_ old: LabSurvey.Item) -> Bool {
         guard let new = last[old.id] else { return true }
-        var changedAspects: Set<Aspect> = []
-        for name in Set(old.parts.keys).union(new.parts.keys) where !name.hasPrefix("metadata.") {
-            if old.parts[name] != new.parts[name] { changedAspects.insert(.part(name)) }
-        }
-        if old.facts["content"] != new.facts["content"] { changedAspects.insert(.content) }
-        return !changedAspects.isSubset(of: churn.changes[old.id]?.aspects ?? [])
+        let changingInQuietRuns = churn.changes[old.id]?.aspects ?? []
+        return !Self.changedValues(from: old, to: new).isSubset(of: changingInQuietRuns)
+    }
+
+    /// Returns what differs in a setting: its named values, such as the keys of a ConfigMap, or the content of its file.
+    ///
+    /// The metadata of a Kubernetes object does not count.
+    private static func changedValues(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Set<Aspect> {
+        let valueNames = Set(old.parts.keys).union(new.parts.keys).filter { !$0.hasPrefix("metadata.") }
+        let changedNames = valueNames.filter { name in old.parts[name] != new.parts[name] }
+        var changed = Set(changedNames.map(Aspect.part))
+        if old.facts["content"] != new.facts["content"] { changed.insert(.content) }
+        return changed
     }
 
     /// Whether an item of the first survey has changed in a way that may affect the next boot.
     private func hasChanged(_ old: LabSurvey.Item) -> Bool {
-        guard !churn.isPassing(old) else { return false }
-        guard old.trace != nil || Self.setUpKinds.contains(old.kind) else { return false }
-        guard let new = last[old.id] else {
-            // The item is gone. Only the loss of an ordinary file inside a data folder cannot affect a boot.
-            let isPlainDataFile = isData(old) && !old.isWhole && !old.within.isEmpty
-            return !isPlainDataFile
-        }
+        let comesAndGoesByItself = churn.isPassing(old)
+        let canAffectBoot = old.hasFileMetadata || Self.setUpKinds.contains(old.kind)
+        guard canAffectBoot, !comesAndGoesByItself else { return false }
+        guard let new = last[old.id] else { return !isOrdinaryFileInDataFolder(old) }
         // An item such as a unit or a crontab has no file metadata, so its own properties are compared.
         guard let oldTrace = old.trace, let newTrace = new.trace else {
             return old.states != new.states || old.facts != new.facts || old.rows != new.rows
         }
-        guard old.looksLike != nil else { return hasFileChanged(from: old, to: new) }
+        if old.looksLikeCacheOrBackup {
+            let isChangedConfiguration = old.isConfiguration && oldTrace != newTrace
+            return isChangedConfiguration || isReplaced(old, from: oldTrace, to: newTrace)
+        }
+        return hasFileChanged(from: old, to: new)
+    }
 
-        // The item is a cache or a backup. A file that also disappears from it without a fault does not count.
-        let stayingInQuietRuns = churn.motions[old.id]?.staying ?? oldTrace.names
-        let lostFiles = oldTrace.replaced(by: newTrace).intersection(stayingInQuietRuns)
-        return !lostFiles.isEmpty || (old.isConfiguration && oldTrace != newTrace)
+    /// Whether an item is a piece of data whose loss cannot affect a boot, such as a photo in a data folder.
+    private func isOrdinaryFileInDataFolder(_ item: LabSurvey.Item) -> Bool {
+        let isInsideFolder = !item.within.isEmpty
+        return isInsideFolder && isData(item) && !item.isRewrittenByProgram
     }
 
     /// Whether a file or a folder has changed in a way that may affect the next boot.
     private func hasFileChanged(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Bool {
-        // For a machine's root folder, `shipped` has the number of the packages' files and the time of their last change.
-        // A deleted file that a process still uses matters too, because the process will not find it after a boot.
-        let hasTouchedPackageFile = old.about["shipped"] != new.about["shipped"]
-        if hasTouchedPackageFile || new.deletedFilesInUse > old.deletedFilesInUse { return true }
+        if Self.haveSystemFilesChanged(from: old, to: new) { return true }
         // Changed data normally needs no reboot. The exception is a server that keeps its data in a single file. For
         // example, Redis answers from memory, so damage to its file shows only at its next start.
-        let isSingleDataFile = old.isWhole && old.kind == .file
-        guard !isData(old) || isSingleDataFile else { return false }
-        return hasHit(old) || old.facts["mode"] != new.facts["mode"]
-            || old.facts["owner"] != new.facts["owner"]
+        let isSingleDataFile = old.isRewrittenByProgram && old.kind == .file
+        if isData(old), !isSingleDataFile { return false }
+        let hasOtherPermissions =
+            old.facts["mode"] != new.facts["mode"] || old.facts["owner"] != new.facts["owner"]
+        return hasOtherPermissions || hasHit(old)
     }
 
-    /// Whether an item is new and may affect the next boot.
+    /// Whether a machine has a changed file of a package, or more deleted files that a process still uses.
+    ///
+    /// The process will not find such a file after a boot. Only the item for a machine's root folder records these things.
+    private static func haveSystemFilesChanged(from old: LabSurvey.Item, to new: LabSurvey.Item) -> Bool {
+        old.summaryOfPackageFiles != new.summaryOfPackageFiles
+            || new.deletedFilesInUse > old.deletedFilesInUse
+    }
+
+    /// Whether the case has added an item that may affect the next boot.
+    ///
+    /// That is a part of a machine's setup, such as a unit, or a file that is neither data nor a cache nor a backup.
     private func isAddition(_ new: LabSurvey.Item) -> Bool {
         guard isAddedByCase(new) else { return false }
-        guard new.trace != nil else { return Self.setUpKinds.contains(new.kind) || new.kind == .cronJob }
-        let isCacheOrBackup = new.looksLike != nil && !new.isConfiguration
+        guard new.hasFileMetadata else { return Self.setUpKinds.contains(new.kind) || new.kind == .cronJob }
+        let isCacheOrBackup = new.looksLikeCacheOrBackup && !new.isConfiguration
         // A file that the backup has created is not part of the recovery.
         let isCreatedByBackup = history.afterBackup.items.contains { $0.id == new.id }
         return !isData(new) && !isCacheOrBackup && !isCreatedByBackup
@@ -103,15 +115,28 @@ extension Impact {
         first[new.id] == nil && !churn.added.contains(new.id)
     }
 
+    /// Whether an item is the user's data, and not a configuration file or a part of the system.
     private func isData(_ item: LabSurvey.Item) -> Bool {
         guard !item.isConfiguration else { return false }
-        return item.server != nil || item.kind == .database || !root(of: item).isExtra
+        let belongsToServer = item.server != nil
+        return belongsToServer || item.kind == .database || !root(of: item).isOutsideDataFolders
     }
 }
 
 extension LabSurvey.Item {
     /// Whether this item is a ConfigMap or a Secret of Kubernetes.
-    fileprivate var isForPods: Bool { place == "kubernetes" && [.configMap, .secret].contains(kind) }
+    fileprivate var isConfigMapOrSecret: Bool {
+        place == "kubernetes" && [.configMap, .secret].contains(kind)
+    }
+
+    /// Whether this item is a file of settings, or holds settings in Kubernetes or in Vault.
+    fileprivate var holdsSettings: Bool {
+        let isSettingInVault = place == "vault" && [.secret, .policy, .definition].contains(kind)
+        return isConfigMapOrSecret || isSettingInVault || settings != nil
+    }
+
+    /// For a machine's root folder, the number of the files that packages have installed, and the time of their last change.
+    fileprivate var summaryOfPackageFiles: String? { about["shipped"] }
 
     /// For a machine's root folder, the number of deleted files that processes still use.
     fileprivate var deletedFilesInUse: Int { Int(about["deleted"] ?? "") ?? 0 }

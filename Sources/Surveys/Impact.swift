@@ -15,6 +15,12 @@ struct Impact {
     /// The labels of the servers whose data files the case has deleted, replaced or overwritten.
     private var hitServers: Set<String> = []
 
+    /// Prepares to judge one case.
+    ///
+    /// - Parameters:
+    ///   - first: The items of the survey before the fault, by their ids.
+    ///   - last: The items of the survey after the recovery, by their ids.
+    ///   - churn: The changes that a healthy lab makes by itself.
     init(
         of history: CaseHistory, from first: [String: LabSurvey.Item], to last: [String: LabSurvey.Item],
         churn: Churn
@@ -25,8 +31,8 @@ struct Impact {
         self.last = last
         beforeFault = history.beforeFault.itemsByID
         afterFault = history.afterFault.itemsByID
-        let hitFiles = first.values.filter { item in item.isWhole && hasHit(item) }
-        hitServers = Set(hitFiles.compactMap(\.server))
+        let damagedDataFiles = first.values.filter { item in item.isRewrittenByProgram && hasHit(item) }
+        hitServers = Set(damagedDataFiles.compactMap(\.server))
     }
 
     /// Whether the case has hit an item of the first survey, that is, has deleted, replaced or overwritten it.
@@ -34,18 +40,23 @@ struct Impact {
     /// Only files and folders have the metadata that shows this. Another item, such as a table, counts as hit if its
     /// server or its database was hit.
     func hasHit(_ item: LabSurvey.Item) -> Bool {
-        if item.kind == .server { return hitServers.contains(item.label) || isDestroyed(item) }
-        guard let oldTrace = traceBeforeFault(of: item) else {
-            guard let parent = serverOrParent(of: item) else { return false }
-            return hasHit(parent)
+        if item.kind == .server { return hitServers.contains(item.label) || isOnDestroyedMachine(item) }
+        if let oldTrace = traceBeforeFault(of: item) {
+            return wasHitByFault(item) || looksHitAfterRecovery(item, comparedWith: oldTrace)
         }
-        if wasHitByFault(item) { return true }
+        guard let parent = serverOrParent(of: item) else { return false }
+        return hasHit(parent)
+    }
+
+    /// Whether the survey after the recovery shows that a file or a folder was deleted, replaced or overwritten.
+    ///
+    /// - Parameter oldTrace: The item's metadata before the fault.
+    private func looksHitAfterRecovery(_ item: LabSurvey.Item, comparedWith oldTrace: Trace) -> Bool {
         guard let newTrace = last[item.id]?.trace else { return true }
         if isReplaced(item, from: oldTrace, to: newTrace) { return true }
-        // A program also writes its own files during a recovery, so a write does not show that the case has hit them.
-        // A folder or file that the program rewrites (`isWhole`) counts only if it was replaced, which was checked above.
-        // Another file that is written in a healthy lab also counts if it has shrunk to less than half.
-        if item.isWhole { return false }
+        // A program writes its own data files during a recovery too, so a write to them proves nothing.
+        if item.isRewrittenByProgram { return false }
+        // If a healthy lab also writes the file, only a loss of more than half of its size counts.
         if isWrittenByItself(item) { return oldTrace.isCutDown(in: newTrace) }
         return oldTrace.written != newTrace.written
     }
@@ -56,7 +67,8 @@ struct Impact {
     func isSurelyHit(_ item: LabSurvey.Item) -> Bool {
         if item.kind == .server { return hasHit(item) }
         if wasHitByFault(item) { return true }
-        guard item.trace == nil, let parent = serverOrParent(of: item) else { return false }
+        // An item such as a table has no file metadata, so its server or its database decides.
+        guard !item.hasFileMetadata, let parent = serverOrParent(of: item) else { return false }
         return isSurelyHit(parent)
     }
 
@@ -65,12 +77,12 @@ struct Impact {
     /// A folder that looks like a cache does not count, because its loss would only cause a warning.
     func isGoneWithItsFolder(_ item: LabSurvey.Item) -> Bool {
         guard let id = item.folderID, last[id] == nil, let folder = first[id] else { return false }
-        return folder.looksLike == nil
+        return !folder.looksLikeCacheOrBackup
     }
 
     /// Whether an item also disappears in a lab without a fault.
     ///
-    /// A service that disappears only at a boot counts if its machine has booted in this case.
+    /// That includes a service which does not start at boot, but only if its machine has booted during the case.
     func alsoDisappearsInQuietRuns(_ item: LabSurvey.Item) -> Bool {
         if churn.isPassing(item) { return true }
         return churn.boot.excuses(item) && hasBooted(under: item)
@@ -79,18 +91,27 @@ struct Impact {
     /// Returns the parts of an item that are not compared, because they also change without the case.
     func mask(of item: LabSurvey.Item) -> Churn.Changes {
         var mask = churn.changes[item.id] ?? Churn.Changes()
-        guard item.isExtra, item.kind == .file else { return mask }
-        guard item.trace?.isOpen == true || hasChangedBeforeFault(item) else { return mask }
-        // The file was open for writing, or it changed between the first survey and the fault. So its content may differ.
-        // Its lines are still compared, except in two situations:
-        // - The quiet runs, which have no fault, never change the file. Then the case's preparation wrote it after the first
-        //   survey, and nobody knows which lines the file had at the time of the fault.
-        // - Nothing has written the file since the fault, so every difference is older than the fault.
-        let areLinesUnknown = churn.isMeasured == true && !mask.aspects.contains(.content)
-        let isUnchangedSinceFault = traceBeforeFault(of: item)?.written == last[item.id]?.trace?.written
-        if areLinesUnknown || isUnchangedSinceFault { mask.aspects.insert(.lines) }
+        guard mayHaveOtherContent(item) else { return mask }
+        if !canCompareLines(of: item) { mask.aspects.insert(.lines) }
         mask.aspects.formUnion([.content, .fact("size"), .fact("target"), .rows])
         return mask
+    }
+
+    /// Whether an item is a file outside the data folders that was already being written before the fault.
+    private func mayHaveOtherContent(_ item: LabSurvey.Item) -> Bool {
+        guard item.isOutsideDataFolders, item.kind == .file else { return false }
+        return item.trace?.isOpen == true || hasChangedBeforeFault(item)
+    }
+
+    /// Whether a missing line would prove a loss, in a file that was already being written before the fault.
+    private func canCompareLines(of file: LabSurvey.Item) -> Bool {
+        // If no quiet run changes the file, then the case's preparation has written it after the first survey. So nobody
+        // knows which lines it had at the time of the fault.
+        let changesInQuietRuns = churn.changes[file.id]?.aspects.contains(.content) == true
+        if churn.isMeasured == true, !changesInQuietRuns { return false }
+        // If nothing has written the file since the fault, every difference is older than the fault.
+        let isWrittenSinceFault = traceBeforeFault(of: file)?.written != last[file.id]?.trace?.written
+        return isWrittenSinceFault
     }
 
     /// The ids of the files and folders that the fault has destroyed.
@@ -99,53 +120,85 @@ struct Impact {
         return Set(destroyed.keys)
     }
 
-    /// Whether the fault has destroyed a file or a folder.
+    /// Whether the fault has destroyed a file, or most of a folder.
     ///
-    /// A file is destroyed if it was deleted, replaced or overwritten. Some folders are one item for all their files, such
-    /// as the data folder of a database. Such a folder is destroyed if it has lost more than half of its files.
+    /// Caches and backups never count.
     func wasDestroyed(_ item: LabSurvey.Item, id: String) -> Bool {
         guard let oldTrace = beforeFault[id]?.trace ?? item.trace else { return false }
         let newTrace = afterFault[id]?.trace
-        guard oldTrace != newTrace, item.looksLike == nil, wasHitByFault(item) else { return false }
-        guard !isDestroyed(item), let newTrace else { return true }
-        // For a very large folder, only the number of files is known. The count of a repository is its commits, not files.
+        guard oldTrace != newTrace, !item.looksLikeCacheOrBackup, wasHitByFault(item) else { return false }
+        if isOnDestroyedMachine(item) { return true }
+        guard let newTrace else { return true }
+        return hasLostMostFiles(item, id: id, from: oldTrace, to: newTrace)
+    }
+
+    /// Whether an item that the fault has damaged has lost more than half of its files.
+    ///
+    /// If the item's files are neither counted nor listed, as for a single file, it counts as lost as a whole.
+    private func hasLostMostFiles(
+        _ item: LabSurvey.Item, id: String, from oldTrace: Trace, to newTrace: Trace
+    ) -> Bool {
+        // For a very large folder, only the number of files is known. In a repository, `count` means commits instead.
         if let oldCount = item.count, item.kind != .repository {
             let newCount = afterFault[id]?.count ?? 0
             return 2 * newCount < oldCount
         }
-        // A trace without a list of files is that of a single file, which the fault has damaged as a whole.
         guard let oldFiles = oldTrace.files else { return true }
-        return 2 * oldTrace.replaced(by: newTrace).count > oldFiles.count
+        let lostFiles = oldTrace.replaced(by: newTrace)
+        return 2 * lostFiles.count > oldFiles.count
     }
 
-    /// Whether the fault deleted, replaced or overwrote the item before the section began.
+    /// Whether the fault deleted, replaced or overwrote an item before the section began.
+    ///
+    /// It compares the item's file metadata just before and just after the fault.
     private func wasHitByFault(_ item: LabSurvey.Item) -> Bool {
-        if isDestroyed(item) { return true }
-        guard let oldTrace = traceBeforeFault(of: item), hasAnswered(for: item, in: afterFault) else {
-            return false
-        }
+        if isOnDestroyedMachine(item) { return true }
+        guard let oldTrace = traceBeforeFault(of: item) else { return false }
+        let wasReadAfterFault = hasAnswered(for: item, in: afterFault)
+        guard wasReadAfterFault else { return false }
+        // The fault has deleted an item that has no metadata afterwards.
         guard let newTrace = afterFault[item.id]?.trace else { return true }
-        if oldTrace.isCutDown(in: newTrace) || isReplaced(item, from: oldTrace, to: newTrace) { return true }
-        if item.isWhole { return hasChangedIdleFile(in: item, from: oldTrace, to: newTrace) }
+        return oldTrace.isCutDown(in: newTrace) || isReplaced(item, from: oldTrace, to: newTrace)
+            || isWrittenUnexpectedly(item, from: oldTrace, to: newTrace)
+    }
+
+    /// Whether something has written to an item where a healthy lab does not write.
+    private func isWrittenUnexpectedly(_ item: LabSurvey.Item, from oldTrace: Trace, to newTrace: Trace)
+        -> Bool
+    {
+        if item.isRewrittenByProgram { return hasChangedIdleFile(in: item, from: oldTrace, to: newTrace) }
         return oldTrace.written != newTrace.written && !isWrittenByItself(item)
     }
 
-    /// Whether a file has changed in a program's folder, although the program does not normally write that file.
+    /// Whether a file that a program does not normally write has changed in that program's folder.
+    ///
+    /// - Parameters:
+    ///   - oldTrace: The folder's metadata just before the fault.
+    ///   - newTrace: The folder's metadata just after the fault.
     private func hasChangedIdleFile(in item: LabSurvey.Item, from oldTrace: Trace, to newTrace: Trace) -> Bool
     {
-        guard let firstTrace = item.trace else { return false }
-        let busyFiles = firstTrace.touched(by: oldTrace).union(firstTrace.openFiles ?? [])
+        let changedFiles = oldTrace.touched(by: newTrace)
+        return !changedFiles.isDisjoint(with: idleFiles(in: item, until: oldTrace))
+    }
+
+    /// Returns the names of the files in a program's folder that the program does not normally write.
+    ///
+    /// Such a file was not open in the first survey, has not changed until the fault, and does not change in quiet runs.
+    private func idleFiles(in item: LabSurvey.Item, until traceBeforeFault: Trace) -> Set<String> {
+        guard let firstTrace = item.trace else { return [] }
+        let openFiles = firstTrace.openFiles ?? []
+        let changedBeforeFault = firstTrace.touched(by: traceBeforeFault)
         let untouchedInQuietRuns = churn.motions[item.id]?.untouched ?? firstTrace.names
-        let idleFiles = untouchedInQuietRuns.subtracting(busyFiles)
-        return !oldTrace.touched(by: newTrace).isDisjoint(with: idleFiles)
+        return untouchedInQuietRuns.subtracting(openFiles).subtracting(changedBeforeFault)
     }
 
     /// Whether an item, or a file in it, was deleted or created again.
     ///
     /// A file does not count if the same happens to it in a lab without a fault.
-    private func isReplaced(_ item: LabSurvey.Item, from oldTrace: Trace, to newTrace: Trace) -> Bool {
-        let stayingFiles = churn.motions[item.id]?.staying ?? oldTrace.names
-        return !oldTrace.replaced(by: newTrace).isDisjoint(with: stayingFiles)
+    func isReplaced(_ item: LabSurvey.Item, from oldTrace: Trace, to newTrace: Trace) -> Bool {
+        let replacedFiles = oldTrace.replaced(by: newTrace)
+        let stayingInQuietRuns = churn.motions[item.id]?.staying ?? oldTrace.names
+        return !replacedFiles.isDisjoint(with: stayingInQuietRuns)
     }
 
     /// Whether an item is also written in a healthy lab.
@@ -153,15 +206,17 @@ struct Impact {
         churn.motions[item.id] != nil || item.trace?.isOpen == true || hasChangedBeforeFault(item)
     }
 
-    /// Whether an item has changed between the first survey and the fault.
+    /// Whether a file or a folder was changed or deleted between the first survey and the fault.
     ///
     /// In that time, the drill's clients write data, and the case runs its preparation and its backup.
     func hasChangedBeforeFault(_ item: LabSurvey.Item) -> Bool {
-        guard let trace = item.trace, hasAnswered(for: item, in: beforeFault) else { return false }
-        guard let later = beforeFault[item.id]?.trace else { return true }
+        guard let firstTrace = item.trace else { return false }
+        let wasReadBeforeFault = hasAnswered(for: item, in: beforeFault)
+        guard wasReadBeforeFault else { return false }
+        guard let laterTrace = beforeFault[item.id]?.trace else { return true }
         // The modification time is preferred, because `written` also changes when a backup makes a hard link.
-        if trace.modified != nil { return later.modified != trace.modified }
-        return later.written != trace.written
+        if firstTrace.modified != nil { return laterTrace.modified != firstTrace.modified }
+        return laterTrace.written != firstTrace.written
     }
 
     /// Whether a file or a folder outside the data folders does not have to be restored.
@@ -169,10 +224,11 @@ struct Impact {
     /// That is so if it was already gone before the fault. It is also so for a file such as an SSH host key, if the fault
     /// has destroyed the machine. The new machine may have a new identity.
     func excuses(_ item: LabSurvey.Item) -> Bool {
-        guard item.isExtra, item.trace != nil else { return false }
+        guard item.isOutsideDataFolders, item.hasFileMetadata else { return false }
         let wasGoneBeforeFault = hasAnswered(for: item, in: beforeFault) && beforeFault[item.id] == nil
         if wasGoneBeforeFault { return true }
-        return isDestroyed(item) && item.about["identity"] != nil
+        let identifiesItsMachine = item.about["identity"] != nil
+        return identifiesItsMachine && isOnDestroyedMachine(item)
     }
 
     /// The ids of the servers and databases whose data was in an `emptyDir` of a pod that has been replaced.
@@ -194,7 +250,9 @@ struct Impact {
     }
 
     /// Whether the fault has destroyed the disks of the machine that an item is on.
-    func isDestroyed(_ item: LabSurvey.Item) -> Bool { history.destroyed.contains(machine(of: item)) }
+    func isOnDestroyedMachine(_ item: LabSurvey.Item) -> Bool {
+        history.destroyed.contains(machine(of: item))
+    }
 
     /// Whether the machine of an item has booted between the two surveys.
     func hasBooted(under item: LabSurvey.Item) -> Bool {
@@ -219,14 +277,16 @@ struct Impact {
         traces[machineID(of: item)] != nil && !isBetweenPods(item, in: traces)
     }
 
-    /// Whether `traces` lacks an item only because no pod had mounted the item's Kubernetes volume at that moment.
+    /// Whether an item's Kubernetes volume existed at some moment, but could not be read because no pod had mounted it.
     ///
-    /// The survey can read a volume only while it is mounted. The volume was not lost if it has the same UID afterwards.
+    /// - Parameter traces: The metadata of the files at that moment, such as ``beforeFault``.
     private func isBetweenPods(_ item: LabSurvey.Item, in traces: [String: LabSurvey.Item]) -> Bool {
-        let about = root(of: item).about
-        guard let uid = about["volumeUID"], let claim = about["claim"] else { return false }
+        let volume = root(of: item)
+        guard let oldUID = volume.about["volumeUID"], let claim = volume.about["claim"] else { return false }
         let volumeID = LabSurvey.Item(.volume, "of claim \(claim)", in: item.place).id
-        return traces[volumeID] == nil && last[volumeID]?.about["volumeUID"] == uid
+        let wasNotRead = traces[volumeID] == nil
+        let isSameVolumeAfterRecovery = last[volumeID]?.about["volumeUID"] == oldUID
+        return wasNotRead && isSameVolumeAfterRecovery
     }
 
     /// Returns the file metadata of an item from just before the fault, or else from the first survey.

@@ -1,7 +1,9 @@
 /// Something that can change in an item of a survey, such as a table's rows or a file's mode.
 package enum Aspect: Codable, Sendable, Hashable {
     case existence, rows, lines, repeats, position
-    /// The values in all columns of a table's rows. The rows themselves are not included.
+    /// The values in the cells of a table.
+    ///
+    /// If this aspect may differ, a row may be updated, but must not be deleted.
     case values
     case column(String)
     case fact(String)
@@ -47,9 +49,9 @@ package enum ItemChange: Sendable, Equatable {
     case lostPart(String)
     case otherPart(String)
     case secondPrimary(beside: [String])
-    /// A change has dropped this column.
+    /// A table no longer has this column, as after a migration.
     ///
-    /// `values` is the number of values in it, or nil if the table's single cells were not read.
+    /// `values` is the number of values that the column had, or nil if the table's single cells were not read.
     case lostColumn(String, values: Int?)
     /// The data may still exist, but its service no longer uses it, as when a volume is no longer mounted.
     ///
@@ -58,6 +60,8 @@ package enum ItemChange: Sendable, Equatable {
     case unprotected(Protection.Lapse)
 
     /// Creates the change that describes an item which a later survey lacks.
+    ///
+    /// The change says what the user would notice. For example, a port no longer listens, or a keyspace is empty.
     init(missing item: LabSurvey.Item) {
         self =
             switch item.kind {

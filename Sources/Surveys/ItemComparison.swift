@@ -10,15 +10,18 @@ struct ItemComparison {
     /// The comparison of a text file's lines; nil unless the content has changed and is allowed to change.
     private(set) var lines: RowComparison?
 
+    /// Compares one item of an earlier survey with the same item of a later survey.
+    ///
+    /// - Parameter ignoring: The parts of the item that may differ, such as those that change by themselves.
     init(old: LabSurvey.Item, new: LabSurvey.Item, ignoring: Churn.Changes = .init()) {
         self.old = old
         self.new = new
         self.ignoring = ignoring
         rows = RowComparison(from: old, to: new, ignoring: ignoring)
-        guard ignoring.aspects.contains(.content), old.facts["content"] != new.facts["content"] else {
-            return
-        }
-        if let oldLines = old.lines, let newLines = new.lines {
+        // A file whose content may change must still keep its lines, except for those that change by themselves.
+        let hasAllowedContentChange =
+            ignoring.aspects.contains(.content) && old.facts["content"] != new.facts["content"]
+        if hasAllowedContentChange, let oldLines = old.lines, let newLines = new.lines {
             lines = RowComparison(from: oldLines, to: newLines, ignoring: ignoring)
         }
     }
@@ -87,8 +90,8 @@ struct ItemComparison {
         guard let lines, let oldLineCount = old.lines?.values.count else {
             return old.facts["content"] == new.facts["content"]
         }
-        // Lines that change by themselves are not compared. At least one line must be compared, and the others may be at
-        // most half of the file, or `fewLines`.
+        // Lines that change by themselves are ignored. There may be as many of them as there are compared lines, or
+        // `fewLines` if that is more. But the whole file must not be ignored.
         let comparedLines = oldLineCount - lines.masked
         let mostMaskedLines = comparedLines > 0 ? max(comparedLines, Self.fewLines) : 0
         return lines.lost == 0 && lines.masked <= mostMaskedLines
@@ -135,6 +138,7 @@ struct ItemComparison {
         return partChanges
     }
 
+    /// Returns the change which says that `count` lines of this file are missing or different.
     private func otherLines(_ count: Int) -> ItemChange {
         .otherLines(
             count, had: old.lines?.values.count ?? 0, has: new.lines?.values.count ?? 0,

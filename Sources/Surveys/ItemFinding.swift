@@ -103,17 +103,16 @@ extension SurveyComparison {
             }
         }
 
-        /// Whether this finding after a recovery is final, because a lab without a fault would not cause it by itself.
+        /// Whether a lab without a fault cannot cause this finding, so that no further quiet run is needed to confirm it.
         ///
-        /// No further quiet run is needed for such a finding. An example is a changed configuration file whose path appears
-        /// in the section's commands.
-        ///
-        /// - Parameter named: The paths that appear in the commands of the runbook's section.
+        /// - Parameter named: The paths that appear in the commands of the runbook's section; nil if they are not known.
         package func isFinal(named: Targets?) -> Bool {
             // `paths` is indexed by machine, and the empty key means any machine.
             let isNamedBySection = named?.paths[""]?.contains(item.name) == true
             let isEditedBySection = item.kind == .file && item.isConfiguration && isNamedBySection
-            return isPlainLoss || lapse != nil || newHome != nil || isEditedBySection
+            let hasBrokenSafeguard = lapse != nil
+            let hasMovedToOtherMachine = newHome != nil
+            return isPlainLoss || hasBrokenSafeguard || hasMovedToOtherMachine || isEditedBySection
         }
 
         /// Whether only rows, keys or lines differ.
@@ -140,7 +139,7 @@ extension SurveyComparison {
             }
         }
 
-        /// Whether the item has lost more rows or files than a quiet run is allowed to excuse.
+        /// Whether the item has lost so many rows or files that the loss counts even if a lab without a fault has it too.
         package var isPlainLoss: Bool {
             guard case .fewer(let had, let has) = changes.first else { return false }
             return MaskLimit.isExceeded(by: had - has, of: had)

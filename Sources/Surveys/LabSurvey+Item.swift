@@ -66,7 +66,9 @@ extension LabSurvey {
         case key
     }
 
-    /// The digests of the long words in one value of a Secret, both as plain text and encoded in Base64.
+    /// The digests of the long words in one value of a Kubernetes Secret.
+    ///
+    /// Kubernetes stores the value in Base64. `encoded` is made from that text, and `plain` from the decoded text.
     struct SecretWords: Codable, Sendable, Equatable {
         let plain: Set<String>
         let encoded: Set<String>
@@ -74,7 +76,8 @@ extension LabSurvey {
 
     /// One thing in a lab, such as a machine, a service, a table or a file.
     ///
-    /// Each property is compared by one rule, which is the same for all kinds of item.
+    /// All kinds of item are compared by the same rules. For example, ``count`` must not decrease, whether it counts rows
+    /// or files.
     package struct Item: Sendable, Equatable {
         /// The place that contains the item: the name of a machine, or `kubernetes` or `vault`.
         package var place: String
@@ -151,7 +154,7 @@ extension LabSurvey {
         var absentColumns: Set<String> = []
         /// For a text file, the existing folders whose paths appear in the text.
         var namedFolders: Set<String>?
-        /// For a Secret of Kubernetes, the words of each of its ``parts``.
+        /// For a Secret of Kubernetes, the digests of the long words in each value, by the value's name in ``parts``.
         var words: [String: SecretWords]?
         /// For a machine's root folder, the version of each Debian package.
         var packages: [String: String]?
@@ -160,6 +163,11 @@ extension LabSurvey {
         /// True for a file that has the same content as a file of an installed program.
         var isCopy: Bool?
 
+        /// Creates an item that has no details yet, such as `Item(.table, "payments", in: "db")`.
+        ///
+        /// - Parameters:
+        ///   - place: The name of a machine, or `kubernetes` or `vault`.
+        ///   - states: The things that the item does, such as `runs`.
         package init(_ kind: Kind, _ name: String, in place: String, states: [State] = []) {
             self.kind = kind
             self.name = name
@@ -167,20 +175,42 @@ extension LabSurvey {
             self.states = states
         }
 
-        /// The name of the item in messages and in `mayDiffer`, such as `db: table payments`.
+        /// The text that identifies the item for the user, such as `db: table payments`.
+        ///
+        /// Messages show it, and the user writes it into a case's `mayDiffer` to allow the item to differ.
         package var label: String { "\(place): \(kind.rawValue) \(name)" }
 
         package var id: String { within.isEmpty ? label : "\(label) in \(within)" }
         var parentID: String? { within.isEmpty ? nil : "\(place): \(within)" }
 
-        /// The id of the folder that directly contains this file or folder.
+        /// The id of the folder that directly contains this file or folder, such as `/srv/a` for the file `/srv/a/b`.
         ///
-        /// A top folder is a folder at which the survey starts to read, such as a data folder of the manifest. Its id is
-        /// ``parentID``. For an item directly in a top folder, `folderID` is nil or is the id of no item.
+        /// Use ``parentID`` for the outermost folder, at which the survey starts to read. If the item is directly in that
+        /// folder, `folderID` is nil or matches no item.
         var folderID: String? {
             guard kind.isInFolder, !within.isEmpty, let slash = name.lastIndex(of: "/") else { return nil }
             return "\(place): folder \(name[..<slash]) in \(within)"
         }
+
+        /// Whether the item's name suggests a log, a cache or a backup.
+        var looksLikeCacheOrBackup: Bool { looksLike != nil }
+
+        /// Whether this is a file or a folder that a program rewrites by itself, as a database does with its data folder.
+        var isRewrittenByProgram: Bool { isWhole }
+
+        /// Whether this file or folder is neither in a volume nor in a folder that the manifest lists under `data`.
+        var isOutsideDataFolders: Bool { isExtra }
+
+        /// Whether the survey has read the file system's metadata of this item, as it does for files and folders.
+        var hasFileMetadata: Bool { trace != nil }
+
+        /// Whether this is a folder for which the survey has one item for each file.
+        ///
+        /// That is not so for a folder that a program rewrites, or for a very large folder whose files are only counted.
+        var isFolderOfSeparateItems: Bool { kind == .folder && !isRewrittenByProgram && count == nil }
+
+        /// Whether this is a file or a folder in which a server keeps its data.
+        func isDataFile(of server: Item) -> Bool { isRewrittenByProgram && self.server == server.label }
 
         /// Whether this item is a server whose data is read with a dump command.
         var isDumped: Bool { about["owns"] != nil }

@@ -8,7 +8,8 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         package var what: String
         /// The kinds of item that may be missing in that place because of this failure.
         ///
-        /// An empty list means no kind on a machine, and all kinds in another place, such as `vault`.
+        /// If the list is empty, the place decides. On a machine, the failure then explains no missing item. In another
+        /// place, such as `vault`, it explains every missing item.
         package var kinds: [Kind]
         package var reason: String
         /// True if the reader only ran out of time.
@@ -51,7 +52,8 @@ package struct LabSurvey: Codable, Sendable, Equatable {
     package func hasRestarted(by later: LabSurvey) -> Bool {
         let laterItems = later.itemsByID
         return items.contains { old in
-            guard old.about["pid"] != nil else { return false }
+            let hasProcess = old.about["pid"] != nil
+            guard hasProcess else { return false }
             let new = laterItems[old.id]
             return old.about["pid"] != new?.about["pid"] || old.about["boot"] != new?.about["boot"]
         }
@@ -74,10 +76,13 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         markServersWithoutReaderAsUnread()
     }
 
+    /// Records each Kubernetes claim whose volume could not be read, because no machine has mounted it.
     private mutating func markUnmountedClaimsAsUnread() {
         let volumeNames = Set(items(.volume).map(\.name))
         for (index, claim) in items.enumerated() where claim.kind == .claim {
-            guard !claim.about.isEmpty, !volumeNames.contains("of claim \(claim.name)") else { continue }
+            let hasVolume = !claim.about.isEmpty
+            let isVolumeRead = volumeNames.contains("of claim \(claim.name)")
+            guard hasVolume, !isVolumeRead else { continue }
             let reason = "no machine has it mounted"
             items[index].doubt = reason
             unread.append(
@@ -85,6 +90,7 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
     }
 
+    /// Records each open port of MongoDB, Vault or OpenBao whose data the survey has not read, with the reason.
     private mutating func markServersWithoutReaderAsUnread() {
         var reasonsByProgram = ["mongod": "the survey has no reader for it"]
         let isVaultRead = items(.server).contains { $0.place == "vault" }
@@ -118,11 +124,12 @@ package struct LabSurvey: Codable, Sendable, Equatable {
         }
     }
 
-    /// Whether a reader's failure concerns the place and the kind of an item.
+    /// Whether a failure to read something can explain that an item is missing in this survey.
     private func mayHide(_ item: Item, failure: Unread) -> Bool {
         guard failure.place == item.place else { return false }
-        guard failure.kinds.isEmpty else { return failure.kinds.contains(item.kind) }
-        // A failure that lists no kinds hides no item on a machine. In another place, such as `vault`, it hides all items.
+        if !failure.kinds.isEmpty { return failure.kinds.contains(item.kind) }
+        // The failure does not say which kinds of item it concerns. In a place such as `vault`, it then concerns all items.
+        // On a machine, it concerns none.
         let isOnMachine = items(.machine).contains { $0.name == failure.place }
         return !isOnMachine
     }

@@ -1,6 +1,6 @@
 /// Limits how much of an item may be left out of a comparison because it changes by itself (docs/survey.md).
 package enum MaskLimit {
-    /// The number of rows or files that may change by themselves even if there are no others.
+    /// The number of rows or files that may always be left out, even if they are all that an item has.
     ///
     /// This lets a small table of counters pass.
     package static let few = 20
@@ -17,7 +17,9 @@ struct Masked: Sendable, Equatable {
     /// The columns whose cells differ; empty if whole rows or files differ.
     let columns: [String]
 
-    /// Returns nil if the count is within the ``MaskLimit``.
+    /// Records that `count` of `total` things differ, or returns nil if they are few enough to be ignored (``MaskLimit``).
+    ///
+    /// - Parameter member: The noun for the counted things, such as `row` or `file`.
     init?(_ count: Int, of total: Int, _ member: String, in columns: [String] = []) {
         guard MaskLimit.isExceeded(by: count, of: total) else { return nil }
         self.count = count
@@ -62,7 +64,7 @@ extension Impact {
     /// Files that come and go in a healthy lab, as in a queue, are not compared. The ``MaskLimit`` says how many of them
     /// the case may damage. If a folder over that limit is inside another one, only the outer folder is reported.
     var maskedFolders: [SurveyComparison.ItemFinding] {
-        let files = first.values.filter { file in file.kind == .file && file.looksLike == nil }
+        let files = first.values.filter { file in file.kind == .file && !file.looksLikeCacheOrBackup }
         let maskedFiles = files.filter(isMaskedFile)
         guard maskedFiles.count > MaskLimit.few else { return [] }
 
@@ -81,11 +83,15 @@ extension Impact {
 
     /// Whether the case has changed a file that is not compared, because it comes and goes by itself.
     private func isMaskedFile(_ file: LabSurvey.Item) -> Bool {
-        guard last[file.id]?.facts["content"] != file.facts["content"] else { return false }
-        return churn.isPassing(file) && !excuses(file) && isSurelyHit(file)
+        let isChangedOrGone = last[file.id]?.facts["content"] != file.facts["content"]
+        guard isChangedOrGone else { return false }
+        let comesAndGoesByItself = churn.isPassing(file)
+        guard comesAndGoesByItself else { return false }
+        let mustBeRestored = !excuses(file)
+        return mustBeRestored && isSurelyHit(file)
     }
 
-    /// Returns for each folder's id how many of some files are in that folder or in its subfolders.
+    /// Counts how many of `files` each folder contains, including its subfolders; the result is indexed by the folder's id.
     private func countByFolder(_ files: [LabSurvey.Item]) -> [String: Int] {
         var counts: [String: Int] = [:]
         for file in files {
@@ -105,6 +111,7 @@ extension Impact {
         return ids
     }
 
+    /// Returns the folder that directly contains an item, or else the outermost folder or volume around it, or else nil.
     private func enclosingFolder(of item: LabSurvey.Item) -> LabSurvey.Item? {
         if let id = item.folderID, let folder = first[id] { return folder }
         guard let id = item.parentID else { return nil }

@@ -1,11 +1,13 @@
 /// Counts the rows, keys or lines that an item has lost, apart from those that change by themselves.
 struct RowComparison {
-    /// A number of changed rows that is accepted, because quiet runs change about as many other rows.
+    /// A number of changed rows that is accepted, because a lab without a fault changes about as many rows at random.
     struct Allowance {
+        /// The column in which the rows have changed; nil if whole rows were compared.
         var column: String?
         let changed: Int
         let limit: Int
 
+        /// Returns the note that tells the user why the changed rows of an item were accepted.
         func words(for item: LabSurvey.Item) -> String {
             let label = column.map { item.label(of: .column($0)) } ?? item.label
             let members = item.isJSON == true ? "values" : "\(item.kind.member)s"
@@ -28,7 +30,9 @@ struct RowComparison {
     private(set) var rewrite: Rewrite?
     /// The number of rows that are gone or different.
     private(set) var lost = 0
-    /// The columns in which rows differ; empty if a row is missing.
+    /// The columns in which some rows have other values.
+    ///
+    /// The list is filled only if no row is missing, and if the table is small enough to be compared cell by cell.
     private(set) var columns: [String] = []
     /// The number of rows that are gone, including those that also disappear in quiet runs.
     private(set) var gone = 0
@@ -39,62 +43,90 @@ struct RowComparison {
     /// Compares two lists that have one checksum for each row.
     ///
     /// An updated row has a new checksum. So it looks like one row that is gone and another row that is new.
+    ///
+    /// - Parameter churn: The rows that change by themselves, which do not count as lost.
     init(from oldRows: Checksums, to newRows: Checksums, ignoring churn: Churn.Changes) {
-        let lastingRows = churn.lastingRows?.shared(with: oldRows) ?? oldRows
-        lost = lastingRows.count(missingFrom: newRows)
-        masked = oldRows.values.count - lastingRows.values.count
+        let comparedRows = churn.lastingRows?.shared(with: oldRows) ?? oldRows
+        lost = comparedRows.count(missingFrom: newRows)
+        masked = oldRows.values.count - comparedRows.values.count
         gone = max(0, oldRows.values.count - newRows.values.count)
-        guard lost > 0, gone == 0, let replacedRows = churn.replacedRows else { return }
 
-        // Some rows differ, but the number of rows has not fallen. That is accepted if quiet runs change rows at random.
-        // A quiet run has its own sandbox, in which a row with a counter has another checksum than here. Such a row would
-        // look like a different row in each run. So only the checksums that `oldRows` also contains are used.
-        let changedInQuietRuns = RowsChangedInQuietRuns(replacedRows.map { $0.shared(with: oldRows) })
-        guard changedInQuietRuns.differEachTime else { return }
-        let changedCount = oldRows.count(missingFrom: newRows)
-        guard let allowance = changedInQuietRuns.allowance(for: changedCount, among: oldRows.values.count)
-        else { return }
-        lost = 0
-        allowances = [allowance]
+        let mayOnlyBeUpdated = lost > 0 && gone == 0
+        if mayOnlyBeUpdated, let allowance = Self.allowanceForRandomUpdates(from: oldRows, to: newRows, churn)
+        {
+            lost = 0
+            allowances = [allowance]
+        }
     }
 
-    /// Compares the rows of an item, cell by cell if the single cells were read.
+    /// Accepts the changed rows if quiet runs change about as many rows at random; otherwise returns nil.
+    private static func allowanceForRandomUpdates(
+        from oldRows: Checksums, to newRows: Checksums, _ churn: Churn.Changes
+    ) -> Allowance? {
+        guard let replacedRows = churn.replacedRows else { return nil }
+        // Only rows that `oldRows` also contains are used. Otherwise one row with a counter would look like many random
+        // rows, because it has another checksum in each quiet run.
+        let changedInQuietRuns = RowsChangedInQuietRuns(replacedRows.map { $0.shared(with: oldRows) })
+        guard changedInQuietRuns.differEachTime else { return nil }
+        let changedCount = oldRows.count(missingFrom: newRows)
+        return changedInQuietRuns.allowance(for: changedCount, among: oldRows.values.count)
+    }
+
+    /// Compares the rows of an item, or returns nil if the surveys have no checksums of its rows.
     ///
-    /// It returns nil if the rows were only counted.
+    /// It first compares whole rows. For a small table, it then corrects the counts by comparing single cells.
     init?(from old: LabSurvey.Item, to new: LabSurvey.Item, ignoring churn: Churn.Changes) {
         guard let oldRows = old.rows, let newRows = new.rows else { return nil }
         self.init(from: oldRows, to: newRows, ignoring: churn)
-        // The comparison of single cells is needed only if whole rows differ, or if some rows were left out.
-        guard lost > 0 || masked > 0 else { return }
+        let hasDifferentRows = lost > 0
+        let hasIgnoredRows = masked > 0
+        guard hasDifferentRows || hasIgnoredRows else { return }
+
         let comparedColumns = old.columns(comparedDespite: churn)
         guard let changes = TableChanges(from: old, to: new, in: comparedColumns) else { return }
         gone = changes.gone.count
-        if lost > 0 { countLostRows(of: old, changes: changes, in: comparedColumns, churn) }
+        if hasDifferentRows { countLostRows(of: old, changes: changes, in: comparedColumns, churn) }
     }
 
-    /// Corrects ``lost`` by comparing single cells, so that cells and rows that change by themselves do not count.
+    /// Lowers ``lost`` to the number of rows that are missing or updated, apart from those that change by themselves.
+    ///
+    /// It also records the updates in ``rewrite``, and their columns in ``columns`` if no row is missing.
     private mutating func countLostRows(
         of table: LabSurvey.Item, changes: TableChanges, in comparedColumns: [String], _ churn: Churn.Changes
     ) {
         let temporaryRows = Self.temporaryRows(of: table, churn)
-        let missingRows = Set(changes.gone).subtracting(temporaryRows)
-        var rewrittenRows: Set<Int> = []
-        var rewrittenColumns: [String] = []
+        let missingCount = Set(changes.gone).subtracting(temporaryRows).count
+        let updates = unexplainedUpdates(
+            changes, of: table, in: comparedColumns, except: temporaryRows, churn)
+
+        lost = min(lost, missingCount + updates.rows.count)
+        if !updates.rows.isEmpty {
+            rewrite = Rewrite(rows: updates.rows.count, columns: updates.columns, missingRows: missingCount)
+        }
+        if missingCount == 0 { columns = updates.columns }
+    }
+
+    /// Returns the rows and the columns of all updated cells that quiet runs do not explain.
+    ///
+    /// - Parameter temporaryRows: The numbers of the rows that come and go by themselves.
+    private mutating func unexplainedUpdates(
+        _ changes: TableChanges, of table: LabSurvey.Item, in comparedColumns: [String],
+        except temporaryRows: Set<Int>, _ churn: Churn.Changes
+    ) -> (rows: Set<Int>, columns: [String]) {
+        var updatedRows: Set<Int> = []
+        var updatedColumns: [String] = []
         for column in comparedColumns {
-            let updated = changes.updated[column, default: []].filter { !temporaryRows.contains($0) }
-            let rows = unexplainedRows(updated, in: column, of: table, churn)
-            if !rows.isEmpty { rewrittenColumns.append(column) }
-            rewrittenRows.formUnion(rows)
+            let candidates = changes.updated[column, default: []].filter { !temporaryRows.contains($0) }
+            let rows = unexplainedRows(candidates, in: column, of: table, churn)
+            if !rows.isEmpty { updatedColumns.append(column) }
+            updatedRows.formUnion(rows)
         }
-        if missingRows.isEmpty { columns = rewrittenColumns }
-        if !rewrittenRows.isEmpty {
-            rewrite = Rewrite(
-                rows: rewrittenRows.count, columns: rewrittenColumns, missingRows: missingRows.count)
-        }
-        lost = min(lost, missingRows.count + rewrittenRows.count)
+        return (updatedRows, updatedColumns)
     }
 
     /// Returns the numbers of the rows that come and go in quiet runs.
+    ///
+    /// If quiet runs have deleted rows, `churn` lists the keys of the rows that stayed. Every other row counts as temporary.
     private static func temporaryRows(of table: LabSurvey.Item, _ churn: Churn.Changes) -> Set<Int> {
         var rows: Set<Int> = []
         for (keyColumns, checksums) in churn.lastingKeys ?? [:] {
@@ -105,19 +137,23 @@ struct RowComparison {
         return rows
     }
 
-    /// Returns the updated rows whose cell in one column does not change by itself.
+    /// Takes the rows in which one column was updated, and returns those that quiet runs do not explain.
     ///
-    /// If quiet runs update about as many other rows, it records an allowance and returns no rows.
+    /// Quiet runs explain a row if they update the same cell. They explain all rows if they update about as many rows at
+    /// random, which is then noted in ``allowances``.
     private mutating func unexplainedRows(
         _ updatedRows: [Int], in column: String, of table: LabSurvey.Item, _ churn: Churn.Changes
     ) -> [Int] {
         let quietUpdates = QuietUpdates.all(in: column, of: table, churn)
-        let rows = updatedRows.filter { row in
+        let neverUpdatedInQuietRuns = updatedRows.filter { row in
             !quietUpdates.contains { updates in updates.includes(row) }
         }
-        guard !rows.isEmpty else { return [] }
-        let candidates = quietUpdates.compactMap { $0.allowance(for: updatedRows.count) }
-        guard var strictest = candidates.min(by: { $0.limit < $1.limit }) else { return rows }
+        guard !neverUpdatedInQuietRuns.isEmpty else { return [] }
+
+        let possibleAllowances = quietUpdates.compactMap { $0.allowance(for: updatedRows.count) }
+        guard var strictest = possibleAllowances.min(by: { $0.limit < $1.limit }) else {
+            return neverUpdatedInQuietRuns
+        }
         strictest.column = column
         allowances.append(strictest)
         return []
@@ -147,26 +183,33 @@ private struct QuietUpdates {
     func includes(_ row: Int) -> Bool { changedRows.all.contains(key[row]) }
 
     /// Accepts a number of changed rows if quiet runs change about as many rows at random; otherwise returns nil.
-    ///
-    /// If the quiet runs always update the same rows, nothing is random, and no other row may change.
     func allowance(for changedCount: Int) -> RowComparison.Allowance? {
-        // If quiet runs have updated rows that this table lacks, then the keys differ from one sandbox to the next.
-        let keysOfTable = key.rows.map { key[$0] }
-        let hasSeenOtherRows = !changedRows.all.isSubset(of: keysOfTable)
-        guard changedRows.differEachTime || changedRows.keepGrowing || hasSeenOtherRows else { return nil }
+        guard areRandom else { return nil }
         return changedRows.allowance(for: changedCount, among: key.rows.count)
+    }
+
+    /// Whether it cannot be predicted which rows a lab without a fault updates.
+    private var areRandom: Bool {
+        changedRows.differEachTime || changedRows.keepGrowing || includeUnknownRows
+    }
+
+    /// Whether quiet runs have updated rows that this table lacks, because each sandbox gives its rows other keys.
+    private var includeUnknownRows: Bool {
+        let keysOfTable = key.rows.map { key[$0] }
+        return !changedRows.all.isSubset(of: keysOfTable)
     }
 }
 
 /// The checksums of the rows that have changed in quiet runs.
 private struct RowsChangedInQuietRuns {
-    /// The number of further rows that may change by chance, which matters if only a few rows change.
+    /// The number of rows that is added to each limit, because an estimate from only a few changed rows is not exact.
     private static let slack = 3
 
     /// The different sets of changed rows that the surveys have found, the smallest set first.
     private let changedSets: [Set<UInt32>]
     let all: Set<UInt32>
 
+    /// Collects the changed rows from several surveys of quiet runs, each of which gives one list of checksums.
     init(_ checksumLists: [Checksums]) {
         let distinctSets = Set(checksumLists.map { Set($0.values) })
         changedSets = distinctSets.filter { !$0.isEmpty }.sorted { $0.count < $1.count }
@@ -182,25 +225,39 @@ private struct RowsChangedInQuietRuns {
         }
     }
 
-    /// Whether the set of changed rows has grown at least twice.
+    /// Whether the surveys of quiet runs have found at least three different sets of changed rows.
     ///
-    /// Growing once is not a trend, because a boot or a request may always change the same further row.
+    /// An example is `{a}`, `{a, b}` and `{a, b, c}`. Two sets are not a trend, because a boot or a request may always
+    /// change the same further row.
     var keepGrowing: Bool { changedSets.count > 2 }
 
-    /// Accepts a number of changed rows if random changes can explain it; otherwise returns nil.
-    ///
-    /// The limit is about the number of rows that a quiet run would change if it ran twice as long. The limit stays below
-    /// the number of all rows, unless a quiet run has changed every row.
+    /// Accepts `changed` rows in a table of `total` rows if random changes can explain them; otherwise returns nil.
     func allowance(for changed: Int, among total: Int) -> RowComparison.Allowance? {
-        guard let mostChanged = changedSets.last?.count else { return nil }
-        let changedAtRandom = mostChanged - alwaysChangedCount
-        let unchanged = max(0, total - mostChanged)
-        let rowsThatMayChangeAtRandom = max(1, total - alwaysChangedCount)
-        // A second run of the same length would change the same share of the rows that are still unchanged.
-        let changedInSecondRun = changedAtRandom * unchanged / rowsThatMayChangeAtRandom
-        let highestLimit = max(mostChanged, total - 1)
-        let limit = min(mostChanged + changedInSecondRun + Self.slack, highestLimit)
-        return changed <= limit ? RowComparison.Allowance(changed: changed, limit: limit) : nil
+        guard let limit = limit(among: total), changed <= limit else { return nil }
+        return RowComparison.Allowance(changed: changed, limit: limit)
+    }
+
+    /// Returns how many of `total` rows may change, or nil if no quiet run has changed a row.
+    ///
+    /// That is about as many as a quiet run would change if it ran twice as long.
+    private func limit(among total: Int) -> Int? {
+        guard let changedInOneRun = changedSets.last?.count else { return nil }
+        let estimate =
+            changedInOneRun + furtherRowsInSecondRun(after: changedInOneRun, among: total) + Self.slack
+        // At least one row must stay the same, unless a quiet run has changed every row.
+        let highestLimit = max(changedInOneRun, total - 1)
+        return min(estimate, highestLimit)
+    }
+
+    /// Estimates how many more of `total` rows a second quiet run would change, after the first has changed some.
+    ///
+    /// For example, the first run has changed 20 of 100 rows at random, which is one fifth. The second run then changes
+    /// one fifth of the other 80 rows, which is 16. Rows that change in every run are left out of that share.
+    private func furtherRowsInSecondRun(after changedInFirstRun: Int, among total: Int) -> Int {
+        let changedAtRandom = changedInFirstRun - alwaysChangedCount
+        let couldChangeAtRandom = max(1, total - alwaysChangedCount)
+        let stillUnchanged = max(0, total - changedInFirstRun)
+        return stillUnchanged * changedAtRandom / couldChangeAtRandom
     }
 
     /// The number of rows that are in each of the sets of changed rows, and so do not change at random.

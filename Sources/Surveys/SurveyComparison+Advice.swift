@@ -17,7 +17,7 @@ extension SurveyComparison {
         notes += Self.note(on: serviceLosses, "Add a step to the runbook that makes this work as before:")
         notes += Self.advice(onChanged: differences.filter(\.mayBeIntended))
 
-        // A server that cannot start needs a fix. Advice to add a reader for it would not help.
+        // An item that no longer works must be repaired first. So it gets no advice on how to check its data.
         let brokenIDs = Set(differences.filter { $0.lapse != nil }.map(\.item.id))
         for finding in unseen where !brokenIDs.contains(finding.item.id) {
             notes.append(advice(onUnseen: finding))
@@ -35,12 +35,14 @@ extension SurveyComparison {
         return ["\(opening) \(names)\(more)."]
     }
 
+    /// Returns one note about the changes that may be intended, or no note if there are none.
     private static func advice(onChanged findings: [ItemFinding]) -> [String] {
         guard let first = findings.first else { return [] }
-        // So many changes are hardly intended, and nobody would read so many entries for `mayDiffer`.
+        // A long list of changes is probably not intended, so no entries for `mayDiffer` are suggested for it.
         guard findings.count <= MaskLimit.few else { return note(on: findings, "Have the runbook restore") }
         let entries = findings.flatMap(\.suggestedEntries)
-        guard findings.count == 1, first.newHome == nil else {
+        let hasServiceMoved = first.newHome != nil
+        if findings.count > 1 || hasServiceMoved {
             return [
                 "Check that each of these changes is intended, and have the runbook undo the others. Then add `mayDiffer: \(list(entries))` to the case. The drill no longer compares what these entries name."
             ]
@@ -52,16 +54,24 @@ extension SurveyComparison {
         ]
     }
 
+    /// Tells the user how to check an item whose restore the survey could not check.
     private func advice(onUnseen finding: ItemFinding) -> String {
         let item = finding.item
         guard item.kind != .machine else {
             return "Run the case again, since the files of \(item.name) could not be read."
         }
+        // A "masked" item was read, but too much of it changes by itself to be compared.
         if case .masked(let masked) = finding.doubt {
             let aspects = masked.columns.isEmpty ? [.content] : masked.columns.map(Aspect.column)
             return
                 "Check `\(item.label)` with an `expect` of the case, and then add `mayDiffer: \(Self.list(aspects.map(item.label)))`."
         }
+        return adviceToAddBaseline(for: finding)
+    }
+
+    /// Suggests a `baseline` command for an item that could not be read, and names a dump that was tried and has failed.
+    private func adviceToAddBaseline(for finding: ItemFinding) -> String {
+        let item = finding.item
         let triedDump = failedDump(for: item)
         let failure = triedDump.map { dump in
             "The reader for \(dump.what) was tried, and has failed: \(dump.reason). "
@@ -88,10 +98,13 @@ extension SurveyComparison {
     /// Returns a template for an entry under `baseline` in the manifest, with which the user can check a finding's item.
     ///
     /// Such an entry has a command that prints the item's data. The user must fill in that command.
+    ///
+    /// - Parameter failedDump: A dump that should have checked the item, if any. The entry then takes its name and folders.
     private static func baselineEntry(for finding: ItemFinding, failedDump: LabSurvey.Unread?) -> String {
         let item = finding.item
         let run = "run: A COMMAND THAT PRINTS ONE RECORD ON EACH LINE"
-        guard item.kind.isInFolder, item.name.hasPrefix("/") else {
+        let hasAbsolutePath = item.kind.isInFolder && item.name.hasPrefix("/")
+        guard hasAbsolutePath else {
             return "\(quoted(item.label)): {\(run)}"
         }
         var path = item.name

@@ -38,9 +38,11 @@ package struct SurveyComparison: Sendable {
     package private(set) var onlyCounted: [String] = []
     /// Descriptions of the things that one of the two surveys could not read.
     package let unread: [String]
-    /// The number of compared things for each noun, such as 3 for `table` and 500 for `row`.
+    /// How many things of each sort were compared, such as `["table": 3, "row": 500]`.
     package private(set) var compared: [String: Int] = [:]
-    /// The labels of the databases and volumes that the case has damaged, if none of them had a row or a file before.
+    /// The labels of the databases, volumes and folders that the case has damaged, if all of them were empty before.
+    ///
+    /// A restore of empty data proves nothing. If any of them had a row or a file, the list is empty.
     package private(set) var emptyData: [String] = []
     /// The entries of `mayDiffer` that have allowed something.
     package private(set) var usedDeclarations: Set<String> = []
@@ -62,11 +64,13 @@ package struct SurveyComparison: Sendable {
     private let baselines: Declarations
     private let churn: Churn
 
-    /// Compares two surveys.
+    /// Compares the survey before a fault with the survey after the recovery.
     ///
     /// - Parameters:
+    ///   - churn: The changes that a healthy lab makes by itself, which are not compared.
     ///   - patterns: The entries of `mayDiffer`. Each is a label in which `*` matches any text.
     ///   - baselines: The names of the `baseline` commands. A command that is named after an item checks that item.
+    ///   - history: What has happened to the files between the two surveys.
     package init(
         from before: LabSurvey, to after: LabSurvey, churn: Churn = Churn(), allowing patterns: [String] = [],
         baselines: [String] = [], history: CaseHistory = CaseHistory()
@@ -78,45 +82,43 @@ package struct SurveyComparison: Sendable {
         failedDumps = before.unread.filter { $0.paths != nil }
 
         let impact = Impact(of: history, from: before.itemsByID, to: after.itemsByID, churn: churn)
-        ephemeral = impact.endedWithTheirPods
-        destroyed = impact.destroyedIDs
-        emptyData = impact.emptyData(in: before)
-        changeOnAMachine = unreadReason ?? impact.changeOnAMachine
-        changedSetting = impact.changedSetting()
-
-        findOutdatedDeclarations(in: before, impact)
-        compareItems(of: SurveyPair(before: before, after: after, impact: impact))
-        findLostCachesAndBackups(impact)
-        add(impact.maskedFolders)
-        add(before.secondPrimaries(in: after))
-        findChangedPackageFiles(in: after, history)
-        findUnreadFiles(in: before)
-
-        differences.addDetails(from: before, to: after, impact)
-        differences = differences.mostTellingFirst
-        unseen = unseen.mostTellingFirst
-        let surelyHit = differences.map(\.item).filter(impact.isSurelyHit)
-        touched = history.afterFault.changedPackageFiles.union(surelyHit.map(\.id))
+        recordEffectsOfCase(on: before, impact)
+        collectFindings(from: before, to: after, impact)
+        rankFindings(from: before, to: after, impact)
+        recordTouchedItems(impact)
     }
 
-    /// Compares the lab before and after a change by the same rules, but only in the data that must be kept.
+    /// Compares the data of a lab before and after a change, for `drillctl apply`.
+    ///
+    /// - Parameters:
+    ///   - kept: The two surveys, reduced to the data that the change must keep.
+    ///   - churn: The changes that a healthy lab makes by itself, which are not compared.
+    ///   - patterns: The entries of `mayDiffer`, which name what the user allows to differ.
     package init(of kept: KeptData, churn: Churn, allowing patterns: [String]) {
         self.init(from: kept.before, to: kept.after, churn: churn, allowing: patterns)
-        for index in differences.indices {
-            differences[index].changes.removeAll { $0.aspect == .repeats }
-        }
-        tolerated += differences.filter(\.isOfSchemaVersion)
-        differences.removeAll { finding in finding.changes.isEmpty || finding.isOfSchemaVersion }
+        acceptRepeatedRowsAndNewSchemaVersions()
         add(kept.findings)
         differences = differences.mostTellingFirst
         changeOnAMachine = unreadReason ?? kept.changeOnAMachine
         changedSetting = kept.changedSetting
     }
 
+    /// Removes two sorts of difference that fail a recovery, but do not fail a change.
+    ///
+    /// Additional copies of old rows are ignored. A new version in a migration tool's table moves to ``tolerated``.
+    private mutating func acceptRepeatedRowsAndNewSchemaVersions() {
+        for index in differences.indices {
+            differences[index].changes.removeAll { $0.aspect == .repeats }
+        }
+        tolerated += differences.filter(\.isOfSchemaVersion)
+        differences.removeAll { finding in finding.changes.isEmpty || finding.isOfSchemaVersion }
+    }
+
     /// Adds a finding for each replica, subscription, WAL archive and certificate that no longer works.
     ///
     /// A quiet run never excuses these findings.
     package mutating func addProtection(from before: LabSurvey, to after: LabSurvey) {
+        // A machine counts as retired if it differs, and the user has allowed that with `mayDiffer`.
         let declaredMachines = declared.filter { $0.item.kind == .machine }
         let retired = Set(declaredMachines.map(\.item.place))
         add(Protection(before: before, after: after, retired: retired).findings)
@@ -163,7 +165,7 @@ package struct SurveyComparison: Sendable {
     /// Whether there is a finding that a quiet run might still explain.
     package var hasFindings: Bool { !differences.isEmpty || !unseen.allSatisfy(\.isMasked) }
 
-    /// Whether waiting may end a difference, because a service that is missing may still be starting.
+    /// Whether waiting may help, because an item that is missing or unread may belong to a service that is still starting.
     package var mayPass: Bool { isIncomplete || differences.contains(where: \.mayPass) }
 
     /// Whether every difference may end after a wait, as when a service is still starting.
@@ -187,9 +189,47 @@ package struct SurveyComparison: Sendable {
     private var unreadReason: String? { unread.first.map { "this was not read: \($0)" } }
 }
 
+// MARK: - The steps of a comparison
+
+extension SurveyComparison {
+    /// Records what the case has destroyed, and whether it has changed something that must be checked with a reboot.
+    private mutating func recordEffectsOfCase(on before: LabSurvey, _ impact: Impact) {
+        ephemeral = impact.endedWithTheirPods
+        destroyed = impact.destroyedIDs
+        emptyData = impact.emptyData(in: before)
+        changeOnAMachine = unreadReason ?? impact.changeOnAMachine
+        changedSetting = impact.changedSetting()
+    }
+
+    /// Runs all checks, each of which adds its findings to lists such as ``differences``.
+    private mutating func collectFindings(from before: LabSurvey, to after: LabSurvey, _ impact: Impact) {
+        findOutdatedDeclarations(in: before, impact)
+        compareItems(of: SurveyPair(before: before, after: after, impact: impact))
+        findLostCachesAndBackups(impact)
+        add(impact.maskedFolders)
+        add(before.secondPrimaries(in: after))
+        findChangedPackageFiles(in: after, impact.history)
+        findUnreadFiles(in: before)
+    }
+
+    /// Sorts the findings so that the most important come first.
+    private mutating func rankFindings(from before: LabSurvey, to after: LabSurvey, _ impact: Impact) {
+        differences.addDetails(from: before, to: after, impact)
+        differences = differences.mostTellingFirst
+        unseen = unseen.mostTellingFirst
+    }
+
+    /// Records the items whose difference is certainly caused by the case, and not by chance.
+    private mutating func recordTouchedItems(_ impact: Impact) {
+        let surelyHit = differences.map(\.item).filter(impact.isSurelyHit)
+        touched = impact.history.afterFault.changedPackageFiles.union(surelyHit.map(\.id))
+    }
+}
+
 // MARK: - Comparing the items
 
 extension SurveyComparison {
+    /// Looks for each item of the first survey in the second survey, and records the results.
     private mutating func compareItems(of surveys: SurveyPair) {
         let itemsByKind = Dictionary(grouping: surveys.before.items, by: \.kind)
         // `allCases` lists servers and tables before files. That order is needed, because a missing data file of a server
@@ -197,7 +237,7 @@ extension SurveyComparison {
         for kind in LabSurvey.Kind.allCases {
             for old in itemsByKind[kind, default: []] {
                 // Caches and backups are compared later, and only by their file names.
-                if old.looksLike != nil || surveys.isGoneWithItsMachineOrParent(old) { continue }
+                if old.looksLikeCacheOrBackup || surveys.isGoneWithItsMachineOrParent(old) { continue }
                 check(old, in: surveys)
             }
         }
@@ -212,14 +252,13 @@ extension SurveyComparison {
         let impact = surveys.impact
         let new = impact.last[old.id]
         if impact.excuses(old) {
-            churning.append(old.id)
+            recordAsChangingByItself(old)
         } else if impact.alsoDisappearsInQuietRuns(old) {
-            churning.append(old.id)
-            if new == nil, !impact.isGoneWithItsFolder(old) {
-                excuse(ItemChange(missing: old), of: old, impact)
-            }
-        } else if old.isWhole, let server = old.server, impact.first[server] != nil {
-            compareServerFile(old, with: new, isServerRead: impact.last[server] != nil, impact)
+            recordAsChangingByItself(old)
+            let isMissingOnItsOwn = new == nil && !impact.isGoneWithItsFolder(old)
+            if isMissingOnItsOwn { excuse(ItemChange(missing: old), of: old, impact) }
+        } else if let server = surveys.serverThatKeepsItsData(in: old) {
+            compareServerFile(old, with: new, of: server, impact)
         } else if let new {
             compare(old, with: new, impact)
         } else {
@@ -227,9 +266,13 @@ extension SurveyComparison {
         }
     }
 
+    /// Notes for the report that an item was compared only in part or not at all, because it changes by itself.
+    private mutating func recordAsChangingByItself(_ item: LabSurvey.Item) { churning.append(item.id) }
+
     /// Records an item that the second survey does not contain.
     private mutating func recordMissing(_ old: LabSurvey.Item, in surveys: SurveyPair) {
-        if surveys.after.mayLack(old, unlike: surveys.before) {
+        let mayOnlyBeUnread = surveys.after.mayLack(old, unlike: surveys.before)
+        if mayOnlyBeUnread {
             if !allows(old) { unreadable.append(old) }
             return
         }
@@ -239,6 +282,7 @@ extension SurveyComparison {
             if !isReported { add(ItemFinding(item: folder, doubt: .onlyCounted)) }
             return
         }
+        // A lost folder is reported once, and not again for each file in it.
         guard !surveys.impact.isGoneWithItsFolder(old) else { return }
         if surveys.isRenamed(old) {
             add(ItemFinding(item: old, doubt: .renamed))
@@ -252,87 +296,106 @@ extension SurveyComparison {
     /// The survey checks such data by asking the server for it. So a missing file counts as lost only if the server could
     /// not be asked, or if its data differs.
     private mutating func compareServerFile(
-        _ old: LabSurvey.Item, with new: LabSurvey.Item?, isServerRead: Bool, _ impact: Impact
+        _ old: LabSurvey.Item, with new: LabSurvey.Item?, of server: LabSurvey.Item, _ impact: Impact
     ) {
-        if old.isExtra {
-            // A server's files outside the data folders are normally skipped. The exception is a single file of a server
-            // that has a dump command. That file may contain a private key, so its owner and mode must stay the same.
-            let isServerDumped = impact.first[old.server ?? ""]?.isDumped == true
-            guard old.kind == .file, new != nil, isServerDumped else { return }
-        }
         if let new {
-            let mask = churn.changes[old.id] ?? Churn.Changes()
-            let changes = ItemComparison(old: old, new: new, ignoring: mask).changes
-            if !changes.isEmpty { add(ItemFinding(item: old, changes: changes)) }
-        } else if !isServerRead || differences.contains(where: { $0.item.server == old.server }) {
+            compareRemainingServerFile(old, with: new, of: server)
+            return
+        }
+        guard !old.isOutsideDataFolders else { return }
+        let wasServerAsked = impact.last[server.id] != nil
+        if !wasServerAsked || hasDifference(inDataOfServer: old.server) {
             add(ItemFinding(item: old, changes: [.gone]))
         }
     }
 
-    /// Compares an item that both surveys contain.
+    private func hasDifference(inDataOfServer label: String?) -> Bool {
+        differences.contains { $0.item.server == label }
+    }
+
+    /// Compares the properties, such as the owner, of a server's file or folder that both surveys contain.
+    ///
+    /// Outside the data folders, this is done only for a single file of a server that has a dump command. That file may
+    /// contain a private key, so its owner and mode must stay the same.
+    private mutating func compareRemainingServerFile(
+        _ old: LabSurvey.Item, with new: LabSurvey.Item, of server: LabSurvey.Item
+    ) {
+        let mayContainKey = old.kind == .file && server.isDumped
+        if old.isOutsideDataFolders, !mayContainKey { return }
+        let changesOfQuietRuns = churn.changes[old.id] ?? Churn.Changes()
+        let changes = ItemComparison(old: old, new: new, ignoring: changesOfQuietRuns).changes
+        if !changes.isEmpty { add(ItemFinding(item: old, changes: changes)) }
+    }
+
+    /// Compares an item that both surveys contain, and records it as unchanged, as allowed to differ, or as changed.
     private mutating func compare(_ old: LabSurvey.Item, with new: LabSurvey.Item, _ impact: Impact) {
         let comparison = ItemComparison(old: old, new: new, ignoring: impact.mask(of: old))
         updateStatistics(with: comparison)
         let changes = comparison.changes
         guard !changes.isEmpty else { return recordUnchanged(comparison, impact) }
 
-        let undeclared = applyDeclarations(to: comparison, changes: changes)
-        let undeclaredChanges = undeclared.changes
-        guard undeclaredChanges.isEmpty else {
-            return recordChanged(undeclared, changes: undeclaredChanges, impact)
+        let withoutAllowedChanges = ignoringWhatMayDiffer(in: comparison, changes: changes)
+        let forbiddenChanges = withoutAllowedChanges.changes
+        guard forbiddenChanges.isEmpty else {
+            return recordChanged(withoutAllowedChanges, changes: forbiddenChanges, impact)
         }
 
         declared.append(ItemFinding(item: old, changes: changes, rewrite: comparison.rows?.rewrite))
-        // If only a property such as the mode was declared, the content must still be shown to be restored.
+        // The user has allowed all changes with `mayDiffer`. If they concern only properties such as the mode, the report
+        // must still say whether the content is restored.
         let hasOtherContent = changes.contains { Self.contentAspects.contains($0.aspect) }
-        if !hasOtherContent { recordUnchanged(undeclared, impact) }
+        if !hasOtherContent { recordUnchanged(withoutAllowedChanges, impact) }
     }
 
     private static let contentAspects: Set<Aspect> = [
         .content, .fact("size"), .fact("target"), .rows, .lines,
     ]
 
+    /// Counts an item and its rows or files for the report, and notes whether the item was compared only in part.
     private mutating func updateStatistics(with comparison: ItemComparison) {
         let old = comparison.old
         compared[old.kind.rawValue, default: 0] += 1
         if let count = old.count, count > 0 { compared[old.kind.member, default: 0] += count }
         if comparison.isOnlyCounted { onlyCounted.append(old.id) }
-        if comparison.ignoring != Churn.Changes() { churning.append(old.id) }
+        let isPartlyIgnored = comparison.ignoring != Churn.Changes()
+        if isPartlyIgnored { recordAsChangingByItself(old) }
     }
 
-    /// Returns a comparison that also ignores the aspects and columns that `mayDiffer` names.
-    private mutating func applyDeclarations(to comparison: ItemComparison, changes: [ItemChange])
+    /// Returns a comparison that also ignores what the user allows to differ with `mayDiffer`, such as a mode or a column.
+    ///
+    /// - Parameter changes: The changes that `comparison` has found.
+    private mutating func ignoringWhatMayDiffer(in comparison: ItemComparison, changes: [ItemChange])
         -> ItemComparison
     {
         let item = comparison.old
-        var candidates: [Aspect] = []
-        for change in changes {
-            candidates.append(change.aspect)
-            // A declaration of a file's content includes its lines.
-            if change.aspect == .content { candidates.append(.lines) }
-        }
-        candidates += (item.columns ?? []).map(Aspect.column)
-        let declaredAspects = candidates.filter { allows($0, of: item) }
-        let result = comparison.alsoIgnoring(declaredAspects)
+        let allowedAspects = Self.aspectsToLookUp(for: changes, of: item).filter { allows($0, of: item) }
+        let result = comparison.alsoIgnoring(allowedAspects)
 
-        guard let rewrite = result.rows?.rewrite, allows(.values, of: item) else { return result }
+        guard let updatedColumns = result.rows?.rewrite?.columns, allows(.values, of: item) else {
+            return result
+        }
         // `mayDiffer` allows other values in this table, so the columns with changed values are ignored. The columns that
         // identify a row are still compared, so a missing row is still found.
-        return result.alsoIgnoring(rewrite.columns.map(Aspect.column))
+        return result.alsoIgnoring(updatedColumns.map(Aspect.column))
     }
 
-    /// Records an item with changes that `mayDiffer` does not allow.
+    /// Returns the aspects to look for in `mayDiffer`: each changed aspect of an item, and each of its columns.
+    private static func aspectsToLookUp(for changes: [ItemChange], of item: LabSurvey.Item) -> [Aspect] {
+        var aspects: [Aspect] = []
+        for change in changes {
+            aspects.append(change.aspect)
+            // An entry that allows other content in a file also allows other lines.
+            if change.aspect == .content { aspects.append(.lines) }
+        }
+        return aspects + (item.columns ?? []).map(Aspect.column)
+    }
+
+    /// Adds a finding for changes that `mayDiffer` does not allow, unless pushes to Git repositories explain them.
     private mutating func recordChanged(_ comparison: ItemComparison, changes: [ItemChange], _ impact: Impact)
     {
         let old = comparison.old
         let inStableColumns = comparison.ignoringChangingColumns
-        // A Git server such as Gitea has a table with one row for each repository, and updates that row at each push.
-        // A quiet run shows which columns change, but only for the one repository to which the drill's clients push.
-        // So one changed row is accepted for each repository that has new commits, if only those columns differ.
-        if inStableColumns.changes.isEmpty,
-            let changedRows = ItemComparison(old: old, new: comparison.new).rows?.lost,
-            changedRows <= impact.grownRepositories
-        {
+        if Self.isExplainedByPushes(inStableColumns, impact) {
             allowances.append(
                 "In `\(old.label)`, one row may differ for each repository that has new commits, "
                     + "but only in the columns that change by themselves.")
@@ -344,30 +407,51 @@ extension SurveyComparison {
         add(finding)
     }
 
+    /// Whether pushes to Git repositories can explain all changed rows of a table.
+    ///
+    /// A Git server such as Gitea has one row for each repository, and updates it at each push. A quiet run shows which
+    /// columns change, but only in the row of the one repository to which the drill's clients push. So one row may differ
+    /// in these columns for each repository that has new commits.
+    ///
+    /// - Parameter inStableColumns: A comparison of the table that ignores the columns which change in quiet runs.
+    private static func isExplainedByPushes(_ inStableColumns: ItemComparison, _ impact: Impact) -> Bool {
+        guard inStableColumns.changes.isEmpty else { return false }
+        let inAllColumns = ItemComparison(old: inStableColumns.old, new: inStableColumns.new)
+        guard let changedRowCount = inAllColumns.rows?.lost else { return false }
+        return changedRowCount <= impact.grownRepositories
+    }
+
     /// Records an item in which no difference was found.
     ///
-    /// Some of the item's content may have been left out of the comparison. So an item that the case has damaged is
-    /// recorded as restored only if enough of its content was compared.
+    /// Parts that change by themselves were not compared. If they are most of the item, and the case has damaged the item,
+    /// it is unknown whether the item is restored. If the case has not damaged it, the user only gets a note.
     private mutating func recordUnchanged(_ comparison: ItemComparison, _ impact: Impact) {
         let old = comparison.old
-        if let records = comparison.rows ?? comparison.lines {
-            allowances += records.allowances.map { $0.words(for: old) }
+        noteAcceptedRowChanges(of: comparison, impact)
+        if let tooManyIgnoredRows = comparison.masked {
+            if impact.hasHit(old) { return add(tooManyIgnoredRows, in: old) }
+            allowances.append(
+                "In `\(old.label)`, \(tooManyIgnoredRows.words). Damage to them is not noticed.")
         }
-        if !comparison.ignoring.aspects.contains(.lines), let loss = comparison.goneRows {
-            excuse(loss, of: old, impact)
-        }
-        // Most of the item differs, but it also changes by itself. If the case has damaged the item, its restore cannot be
-        // checked. Otherwise the user only gets a note.
-        if let masked = comparison.masked {
-            guard !impact.hasHit(old) else { return add(masked, in: old) }
-            allowances.append("In `\(old.label)`, \(masked.words). Damage to them is not noticed.")
-        }
+        if impact.needsProofOfRestore(comparison) { recordWhetherRestored(comparison, impact) }
+    }
 
-        guard impact.needsProofOfRestore(comparison) else { return }
+    /// Tells the user about rows or lines that have changed or are gone, and were accepted because quiet runs do the same.
+    private mutating func noteAcceptedRowChanges(of comparison: ItemComparison, _ impact: Impact) {
+        let old = comparison.old
+        if let rowsOrLines = comparison.rows ?? comparison.lines {
+            allowances += rowsOrLines.allowances.map { $0.words(for: old) }
+        }
+        let areAllLinesIgnored = comparison.ignoring.aspects.contains(.lines)
+        if !areAllLinesIgnored, let loss = comparison.goneRows { excuse(loss, of: old, impact) }
+    }
+
+    /// Records a damaged item that shows no difference as restored, or adds a finding if too little of it was compared.
+    private mutating func recordWhetherRestored(_ comparison: ItemComparison, _ impact: Impact) {
+        let old = comparison.old
         if let doubt = comparison.doubt { return add(ItemFinding(item: old, doubt: doubt)) }
-        // The files of a plain folder are separate items. That the folder itself exists again says nothing about them.
-        let isPlainFolder = old.kind == .folder && !old.isWhole && old.count == nil
-        if !isPlainFolder { back.append(old) }
+        // That a folder exists again says nothing about its files, if those are separate items.
+        if !old.isFolderOfSeparateItems { back.append(old) }
         if impact.hasLostModificationTime(comparison) { retimed.append(old) }
     }
 }
@@ -375,12 +459,17 @@ extension SurveyComparison {
 // MARK: - Other checks
 
 extension SurveyComparison {
+    /// Records each log, cache and backup that has lost files.
+    ///
+    /// Most of these losses only cause a warning. A loss that fails the case, or that the user has allowed with
+    /// `mayDiffer`, is treated like any other finding.
     private mutating func findLostCachesAndBackups(_ impact: Impact) {
         for loss in impact.lostCachesAndBackups {
-            if loss.failsCase || allowed.cover(loss.finding.item) {
-                add(loss.finding)
-            } else {
+            let isOnlyWarning = !loss.failsCase && !allowed.cover(loss.finding.item)
+            if isOnlyWarning {
                 tolerated.append(loss.finding)
+            } else {
+                add(loss.finding)
             }
         }
     }
@@ -395,7 +484,7 @@ extension SurveyComparison {
             let changingAspects = churn.changes[id]?.aspects ?? []
             finding.changes.removeAll { changingAspects.contains($0.aspect) }
             if finding.changes.isEmpty || changedBeforeFault.contains(id) {
-                churning.append(id)
+                recordAsChangingByItself(finding.item)
             } else {
                 add(finding)
             }
@@ -407,7 +496,9 @@ extension SurveyComparison {
     /// On such a machine, it is not known which files the case has hit.
     private mutating func findUnreadFiles(in before: LabSurvey) {
         for failure in before.unread {
-            guard failure.kinds.contains(.file), !failure.kinds.contains(.workload) else { continue }
+            let concernsFiles = failure.kinds.contains(.file)
+            let concernsKubernetes = failure.kinds.contains(.workload)
+            guard concernsFiles, !concernsKubernetes else { continue }
             let machine = LabSurvey.Item(.machine, failure.place, in: failure.place)
             add(ItemFinding(item: machine, doubt: .unknown(failure.reason)))
         }
@@ -415,18 +506,18 @@ extension SurveyComparison {
 
     /// Finds the entries of `mayDiffer` that name the files of a server, although a dump can check that server's data.
     ///
-    /// The user may have written such an entry before the server had a dump command. The entry still allows the loss of
-    /// the server's data.
+    /// The user may have written such an entry before the server had a dump command. If the entries name all damaged files
+    /// of the server, they still allow the loss of its data.
     private mutating func findOutdatedDeclarations(in before: LabSurvey, _ impact: Impact) {
-        for server in before.items(.server) where server.isDumped && !allowed.cover(server) {
-            let hitFiles = before.items.filter { item in
-                item.isWhole && item.server == server.label && impact.hasHit(item)
-            }
-            let entries = Set(hitFiles.flatMap(allowed.covering))
+        let serversCheckedByDump = before.items(.server).filter { $0.isDumped && !allowed.cover($0) }
+        for server in serversCheckedByDump {
+            let damagedFiles = before.items.filter { $0.isDataFile(of: server) && impact.hasHit($0) }
+            let entries = Set(damagedFiles.flatMap(allowed.covering))
             guard !entries.isEmpty else { continue }
             outdatedDeclarations[server.label] = entries.sorted()
             usedDeclarations.formUnion(entries)
-            if hitFiles.allSatisfy(allowed.cover) { declaredServers.insert(server.label) }
+            let mayLoseItsData = damagedFiles.allSatisfy(allowed.cover)
+            if mayLoseItsData { declaredServers.insert(server.label) }
         }
     }
 }
@@ -438,26 +529,35 @@ extension SurveyComparison {
         for finding in findings { add(finding) }
     }
 
+    /// Puts a finding into the one list that says what it means for the verdict.
     private mutating func add(_ finding: ItemFinding) {
+        let isCertainDifference = finding.doubt == nil
+        let hasNoKnownChange = finding.changes.isEmpty
         if allows(finding) {
+            // The user has allowed it with `mayDiffer`.
             declared.append(finding)
         } else if isEphemeral(finding.item) {
+            // The data was in an `emptyDir`, which Kubernetes deletes together with its pod.
             tolerated.append(finding)
-        } else if finding.doubt == nil {
+        } else if isCertainDifference {
             differences.append(finding)
-        } else if finding.changes.isEmpty, baselines.cover(finding.item) {
+        } else if hasNoKnownChange, baselines.cover(finding.item) {
+            // The survey could not check the item, but a `baseline` command of the manifest does.
             checked.append(finding)
         } else {
+            // Nothing shows whether the item is restored.
             unseen.append(finding)
         }
     }
 
     /// Records an item that could not be checked, because too much of it changes by itself.
+    ///
+    /// If only some columns are affected, and the user has named each of them in `mayDiffer`, the finding is allowed.
     private mutating func add(_ masked: Masked, in item: LabSurvey.Item) {
         let finding = ItemFinding(item: item, doubt: .masked(masked))
         let columns = masked.columns.map(Aspect.column)
-        let areColumnsDeclared = !columns.isEmpty && columns.allSatisfy { allows($0, of: item) }
-        if areColumnsDeclared {
+        let areColumnsAllowed = !columns.isEmpty && columns.allSatisfy { allows($0, of: item) }
+        if areColumnsAllowed {
             declared.append(finding)
         } else {
             add(finding)
@@ -481,7 +581,8 @@ extension SurveyComparison {
         // A finding without changes says that the content could not be checked, so `mayDiffer` must allow other content.
         let aspects = finding.changes.isEmpty ? [.content] : finding.changes.map(\.aspect)
         if aspects.allSatisfy({ allows($0, of: item) }) { return true }
-        // Only the values of a large table are unknown. If it has lost rows, another finding reports that.
+        // Of a large table, the survey has counted the rows, but has not read their values. So it is enough that
+        // `mayDiffer` allows other values.
         let isLargeTable = finding.doubt == .onlyCounted && item.kind == .table
         return isLargeTable && allows(.values, of: item)
     }
@@ -493,6 +594,7 @@ extension SurveyComparison {
         let entries = allowed.covering(item)
         usedDeclarations.formUnion(entries)
         if !entries.isEmpty { return true }
+        // An item such as a table may also differ if its server is allowed to lose all its data.
         guard let server = item.server else { return false }
         return declaredServers.contains(server)
     }

@@ -25,27 +25,35 @@ struct SurveyPair {
         self.before = before
         self.after = after
         self.impact = impact
-        for machine in before.items(.machine) where impact.last[machine.id] == nil {
-            stoppedMachines.insert(machine.place)
-        }
-        for item in impact.last.values where impact.first[item.id] == nil && item.facts["size"] != "0" {
-            newContents.insert(FileContent(of: item))
-        }
+        let missingMachines = before.items(.machine).filter { impact.last[$0.id] == nil }
+        stoppedMachines = Set(missingMachines.map(\.place))
+        // The content of the new files is kept to recognize a renamed file. An empty file cannot be recognized in that way.
+        let newItems = impact.last.values.filter { impact.first[$0.id] == nil }
+        let nonEmptyItems = newItems.filter { $0.facts["size"] != "0" }
+        newContents = Set(nonEmptyItems.map(FileContent.init))
+    }
+
+    /// Returns the server of the first survey that keeps its data in a file or a folder; nil for any other item.
+    func serverThatKeepsItsData(in item: LabSurvey.Item) -> LabSurvey.Item? {
+        guard item.isRewrittenByProgram, let server = item.server else { return nil }
+        return impact.first[server]
     }
 
     /// Whether the machine, the database or the folder that contained an item is gone.
     ///
-    /// The report then names only that machine, database or folder. A folder that looks like a cache or a backup does not
-    /// count. Its loss may cause only a warning, which would hide the loss of the item.
+    /// The report then names only what contained the item. A folder that looks like a cache or a backup is an exception,
+    /// because its loss may cause only a warning. An item in such a folder must be reported on its own.
     func isGoneWithItsMachineOrParent(_ item: LabSurvey.Item) -> Bool {
         if item.kind != .machine, stoppedMachines.contains(item.place) { return true }
         guard let parentID = item.parentID else { return false }
-        return impact.last[parentID] == nil && impact.first[parentID]?.looksLike == nil
+        let isParentGone = impact.last[parentID] == nil
+        return isParentGone && impact.first[parentID]?.looksLikeCacheOrBackup != true
     }
 
     /// Returns the folder of an item if it has grown so large that the second survey only counts its files.
     func parentThatGrewTooLarge(of item: LabSurvey.Item) -> LabSurvey.Item? {
-        guard !item.isWhole, let parentID = item.parentID, let parent = impact.last[parentID] else {
+        guard !item.isRewrittenByProgram, let parentID = item.parentID, let parent = impact.last[parentID]
+        else {
             return nil
         }
         let wasCounted = impact.first[parent.id]?.count != nil

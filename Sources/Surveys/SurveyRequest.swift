@@ -18,6 +18,13 @@ package struct SurveyRequest: Encodable, Sendable {
         let folders: [String]
         let ignore: [String]
 
+        /// Describes a program whose data a command can dump.
+        ///
+        /// - Parameters:
+        ///   - run: The command that prints the program's data.
+        ///   - process: The names of the program's processes.
+        ///   - folders: The folders in which the program keeps that data.
+        ///   - ignore: Regular expressions for text that is removed from the command's output before it is compared.
         package init(name: String, run: String, process: [String], folders: [String], ignore: [String]) {
             self.name = name
             self.run = run
@@ -85,17 +92,25 @@ package struct SurveyRequest: Encodable, Sendable {
         if let first { earlier = itemsToReadAgain(from: first).map(Known.init) }
     }
 
-    /// Returns the items of the first survey that the readers of this request need to know.
+    /// Returns the items of the first survey that the readers need in order to read the same things again.
+    ///
+    /// Files and folders are included only if this request reads files, and never from another machine.
     private func itemsToReadAgain(from first: LabSurvey) -> [LabSurvey.Item] {
         let readsFiles = !Set(readers).isDisjoint(with: [.folders, .claims, .sqlite, .files, .traces])
         let otherMachines = Set(first.items(.machine).map(\.place)).subtracting([place])
         return first.items.filter { item in
-            if item.trace != nil {
-                return readsFiles && !item.about.isEmpty && !otherMachines.contains(item.place)
-            }
-            if [.server, .claim, .firewall].contains(item.kind) || item.certificates != nil { return true }
-            return item.kind == .secret && !item.isExtra
+            guard item.hasFileMetadata else { return Self.isNeededByEveryRequest(item) }
+            let hasDetailsForReader = !item.about.isEmpty
+            return readsFiles && hasDetailsForReader && !otherMachines.contains(item.place)
         }
+    }
+
+    /// Whether every later request is told about an item that is not a file or a folder.
+    private static func isNeededByEveryRequest(_ item: LabSurvey.Item) -> Bool {
+        let isPortWithTLS = item.certificates != nil
+        // The Secrets of Kubernetes are marked with `isExtra`, and those of Vault are not.
+        let isSecretOfVault = item.kind == .secret && !item.isExtra
+        return [.server, .claim, .firewall].contains(item.kind) || isPortWithTLS || isSecretOfVault
     }
 
     /// Tells this request which servers run on its machine, so that the survey can tell which files belong to a server.

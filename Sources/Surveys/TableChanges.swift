@@ -2,13 +2,13 @@
 ///
 /// Rows are numbered as in the earlier survey.
 struct TableChanges {
-    /// The old cells of the columns by which the updated rows were recognized.
+    /// The earlier survey's cells in the columns that identify a row, such as `id`.
     ///
-    /// If no row was recognized, it contains all compared columns.
+    /// These columns were used to find the updated rows again. If no updated row was found, all compared columns are used.
     let key: Cells
-    /// For each column, the rows that have another value in it.
+    /// The numbers of the rows whose value has changed, by the name of the column.
     ///
-    /// A cell that was empty does not count, because a change may fill it.
+    /// A cell that was empty does not count, because a migration may fill it.
     private(set) var updated: [String: [Int]] = [:]
     let gone: [Int]
 
@@ -18,21 +18,32 @@ struct TableChanges {
     init?(from old: LabSurvey.Item, to new: LabSurvey.Item, in columns: [String]) {
         guard var search = KeySearch(from: old, to: new, in: columns) else { return nil }
         search.run()
+        // A changed row that the search has found again by its key was updated. Any other changed row is gone.
         let pairs = search.pairs
         key = search.key
         gone = search.missingRows.filter { pairs[$0] == nil }
 
         for column in columns {
-            guard let oldCells = Cells([column], of: old), let newCells = Cells([column], of: new) else {
-                continue
-            }
-            var rows: [Int] = []
-            for (oldRow, newRow) in pairs {
-                let oldValue = oldCells[oldRow]
-                if oldValue != newCells[newRow], oldValue != Cells.empty { rows.append(oldRow) }
-            }
+            let rows = Self.updatedRows(in: column, from: old, to: new, pairs: pairs)
             if !rows.isEmpty { updated[column] = rows }
         }
+    }
+
+    /// Returns the numbers of the rows whose cell in one column was not empty, and has another value now.
+    ///
+    /// - Parameter pairs: Maps the number of each changed row in `old` to the number of the same row in `new`.
+    private static func updatedRows(
+        in column: String, from old: LabSurvey.Item, to new: LabSurvey.Item, pairs: [Int: Int]
+    ) -> [Int] {
+        guard let oldCells = Cells([column], of: old), let newCells = Cells([column], of: new) else {
+            return []
+        }
+        var rows: [Int] = []
+        for (oldRow, newRow) in pairs {
+            let oldValue = oldCells[oldRow]
+            if oldValue != newCells[newRow], oldValue != Cells.empty { rows.append(oldRow) }
+        }
+        return rows
     }
 }
 
@@ -60,6 +71,9 @@ private struct KeySearch {
     /// Maps each missing row to the added row that has the same ``key``.
     private(set) var pairs: [Int: Int] = [:]
 
+    /// Prepares the search by finding the rows that only one of the two surveys contains.
+    ///
+    /// It returns nil if either survey has no checksums of the cells in these columns.
     init?(from old: LabSurvey.Item, to new: LabSurvey.Item, in columns: [String]) {
         guard let oldCells = Cells(columns, of: old), let newCells = Cells(columns, of: new) else {
             return nil
@@ -76,16 +90,22 @@ private struct KeySearch {
         key = oldCells
     }
 
-    /// Tries each single column, then the first two and three columns, and then all columns that have not changed.
+    /// Tries as the key each single column, then the first two and three columns, and then all unchanged columns.
     mutating func run() {
         for column in columns { tryKey([column]) }
         for length in 2...3 { tryKey(Array(columns.prefix(length))) }
-        // The last try is made only if some missing rows are still not found, and each of them could be an updated row.
-        guard pairs.count < missingRows.count, missingRows.count <= addedRows.count else { return }
+        let areRowsStillMissing = pairs.count < missingRows.count
+        let couldAllBeUpdated = missingRows.count <= addedRows.count
+        if areRowsStillMissing, couldAllBeUpdated { tryUnchangedColumnsAsKey() }
+    }
 
+    /// Tries as the key all columns that still contain all their old values.
+    ///
+    /// If over 90% of the rows have changed, even a key that is not unique is better than none. Such a key must begin with
+    /// the table's first column.
+    private mutating func tryUnchangedColumnsAsKey() {
         let changedColumns = old.columns(changedIn: new)
         let unchangedColumns = columns.filter { !changedColumns.contains($0) }
-        // If nearly all rows have changed, a key that is not unique is still better than no key.
         let haveNearlyAllChanged = 10 * unchangedRowCount < oldRowCount
         let hasFirstColumn = unchangedColumns.first == columns.first
         tryKey(unchangedColumns, mayRepeat: hasFirstColumn && haveNearlyAllChanged)
@@ -95,9 +115,8 @@ private struct KeySearch {
     ///
     /// - Parameter mayRepeat: Whether to accept columns in which several rows have the same values.
     private mutating func tryKey(_ names: [String], mayRepeat: Bool = false) {
-        let mostPossiblePairs = min(missingRows.count, addedRows.count)
-        guard pairs.count < mostPossiblePairs, !names.isEmpty else { return }
-        guard names.first == columns.first || oldRowCount >= Self.fewestRowsToFindKey else { return }
+        let canFindMoreRows = pairs.count < min(missingRows.count, addedRows.count)
+        guard canFindMoreRows, isPlausibleKey(names) else { return }
         guard let oldKey = Cells(names, of: old), let newKey = Cells(names, of: new) else { return }
         guard mayRepeat || oldKey.isKey else { return }
         let candidatePairs = oldKey.pair(missingRows, with: addedRows, of: newKey)
@@ -105,5 +124,13 @@ private struct KeySearch {
             key = oldKey
             pairs = candidatePairs
         }
+    }
+
+    /// Whether some columns are worth a try as the key.
+    ///
+    /// In a very small table, any column may be unique by chance. So there the key must begin with the first column.
+    private func isPlausibleKey(_ names: [String]) -> Bool {
+        guard !names.isEmpty else { return false }
+        return oldRowCount >= Self.fewestRowsToFindKey || names.first == columns.first
     }
 }

@@ -28,23 +28,34 @@ struct Trace: Codable, Sendable, Equatable {
     ///
     /// The empty name means the traced file or folder itself.
     func replaced(by later: Trace) -> Set<String> {
-        let replacedFiles = changedFiles(in: later) { oldNumbers, newNumbers in
-            // The first number of each pair is `born`.
-            newNumbers == nil || oldNumbers.first != newNumbers?.first
-        }
-        var names = Set(replacedFiles)
-        // Only a plain folder, whose files have their own traces, has no `written`. Its `born` proves nothing, because
-        // an overlay file system creates a folder again at the first change in that folder.
-        let isPlainFolder = written == nil
-        if !isPlainFolder, born != later.born { names.insert("") }
+        var names = Set(changedFiles(in: later, isDifferent: Self.isDeletedOrCreatedAgain))
+        if isItselfCreatedAgain(in: later) { names.insert("") }
         return names
+    }
+
+    /// Whether a file was deleted or created again, judged by its entries in ``files`` at two moments.
+    ///
+    /// Each entry is `[born, written]`, and `born` changes when the file is created again. A deleted file has no entry.
+    private static func isDeletedOrCreatedAgain(_ oldEntry: [Int], _ newEntry: [Int]?) -> Bool {
+        guard let newEntry else { return true }
+        return oldEntry.first != newEntry.first
+    }
+
+    /// Whether the traced file or folder itself was deleted and created again.
+    ///
+    /// This is never assumed for a folder whose files have their own traces. An overlay file system creates such a folder
+    /// again at the first change in it, so a new ``born`` proves nothing.
+    private func isItselfCreatedAgain(in later: Trace) -> Bool {
+        let isFolderOfSeparateItems = written == nil
+        return !isFolderOfSeparateItems && born != later.born
     }
 
     /// The names of the files that were changed in any way between this trace and a later one.
     ///
     /// For the trace of a single file, the empty name means that file.
     func touched(by later: Trace) -> Set<String> {
-        guard files != nil else { return written == later.written ? [] : [""] }
+        let isSingleFile = files == nil
+        if isSingleFile { return written == later.written ? [] : [""] }
         return Set(changedFiles(in: later, isDifferent: !=))
     }
 
@@ -52,10 +63,14 @@ struct Trace: Codable, Sendable, Equatable {
     ///
     /// A program that deletes one of its own files normally writes another one, so such a loss suggests damage.
     func isCutDown(in later: Trace) -> Bool {
-        guard files != nil, later.files != nil else { return (later.size ?? 0) < (size ?? 0) / 2 }
-        return later.names.isStrictSubset(of: names)
+        let isFolder = files != nil && later.files != nil
+        if isFolder { return later.names.isStrictSubset(of: names) }
+        return (later.size ?? 0) < (size ?? 0) / 2
     }
 
+    /// Returns the names of the files in this folder that differ in a later trace.
+    ///
+    /// - Parameter isDifferent: Compares a file's old and new entry in ``files``. The new entry is nil if the file is gone.
     private func changedFiles(in later: Trace, isDifferent: ([Int], [Int]?) -> Bool) -> [String] {
         guard let files, files != later.files else { return [] }
         let changed = files.filter { name, numbers in isDifferent(numbers, later.files?[name]) }
