@@ -15,12 +15,13 @@ struct StartingOver {
     /// The only step after which the operator starts over, counted from 1; nil if that happens after every step.
     private var onlyBreak: Int? { plan.onlyBreak ?? plan.variant?.afterStep }
 
-    /// Runs the section with all its interruptions and then once to its end; returns the output of each step that ran.
+    /// Runs the section with all its breaks, and then once to its end; returns the output of each step that ran.
     func follow(in lab: CaseLab, _ record: inout CaseRecord) async throws -> [String] {
         let began = lab.now
         let interrupted = try await followWithBreaks(in: lab, &record)
-        if onlyBreak == nil { noteStepsWithoutBreak(in: &record) }
-        // Only the last, uninterrupted run of the section counts as recovery time. So the time until now is taken out.
+        let breaksAfterEveryStep = onlyBreak == nil
+        if breaksAfterEveryStep { noteStepsWithoutBreak(in: &record) }
+        // Only the last pass counts as recovery time. So the earlier passes are booked as a wait, which does not count.
         record.draft.addWait(lab.now - began)
         record.section.humanSeconds = 0
         return try await interrupted.outputs + player.follow(interrupted.sectionToRepeat, filling: &record)
